@@ -128,24 +128,20 @@ import World
             let server = try Server(on: loop)
             let peer = RawPeer(connectedTo: server.listener.endpoint)
             let first = try await server.next()
-            let waiting = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
-            var held: [Int32] = []
-            // No higher than what is open now, so that the next descriptor is one too many.
-            while held.count < 50 { held.append(dup(0)) }
-            var limit = rlimit()
-            limit.rlim_cur = rlim_t(held.last ?? 0) + 1
-            limit.rlim_max = limit.rlim_cur
-            precondition(unsafe setrlimit(__rlimit_resource_t(7), &limit) == 0)
-            precondition(dup(0) < 0)
-            close(waiting)
-            let late = RawPeer(connectedTo: server.listener.endpoint)  // takes the one just freed
+            // On the loop, so that the listener can't accept the connection before the limit is set.
+            let late = await loop.perform {
+                defer { limitDescriptors(to: 0) }
+                return RawPeer(connectedTo: server.listener.endpoint)
+            }
             let refusal = try await server.nextRefusal()
-            precondition(refusal == .tooManyOpenFiles)
             let before = clock()
             _ = try await server.nextRefusal()
-            // Processor time: a busy loop would have used all of the delay.
-            precondition(clock() - before < 40_000)
-            for descriptor in held { close(descriptor) }
+            let processorTime = clock() - before
+            // Before any check: the report of a crash needs descriptors.
+            limitDescriptors(to: 1_024)
+            precondition(refusal == .tooManyOpenFiles)
+            // A busy loop would have used all of the delay.
+            precondition(processorTime < 40_000)
             let second = try await server.next()
             await loop.perform {
                 _ = first.stream.write([1])
@@ -155,4 +151,13 @@ import World
             exit(0)
         }
     }
+}
+
+/// Sets the soft limit of this process. Open descriptors stay usable.
+private func limitDescriptors(to count: rlim_t) {
+    let resource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
+    var limit = rlimit()
+    precondition(unsafe getrlimit(resource, &limit) == 0)
+    limit.rlim_cur = min(count, limit.rlim_max)
+    precondition(unsafe setrlimit(resource, &limit) == 0)
 }
