@@ -109,6 +109,8 @@ package enum Scenario: String, CaseIterable, Sendable {
             plan.hasMoves = random.chance(0.5)
             plan.groupCount = plan.hasMoves ? 3 : Int.random(in: 1...2, using: &random)
             plan.add([.kill], every: .seconds(4), &random)
+            // Gateways without replicas, which forward all requests.
+            if !plan.hasMoves, seed % 2 == 0 { plan.spareCount = 2 }
         }
         if self == .backups {
             plan.hasDrives = random.chance(0.7)

@@ -25,6 +25,12 @@ void   cairn__errand_reply__init
   static const Cairn__ErrandReply init_value = CAIRN__ERRAND_REPLY__INIT;
   *message = init_value;
 }
+void   cairn__group_news__init
+                     (Cairn__GroupNews         *message)
+{
+  static const Cairn__GroupNews init_value = CAIRN__GROUP_NEWS__INIT;
+  *message = init_value;
+}
 void   cairn__group_message__init
                      (Cairn__GroupMessage         *message)
 {
@@ -401,6 +407,38 @@ const ProtobufCMessageDescriptor cairn__errand_reply__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__errand_reply__number_ranges,
   (ProtobufCMessageInit) cairn__errand_reply__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__group_news__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__GroupNews, has_changed),
+    offsetof(Cairn__GroupNews, changed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__group_news__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__group_news__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__GroupNews),
+  1,
+  cairn__group_news__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__group_news__number_ranges,
+  (ProtobufCMessageInit) cairn__group_news__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__group_message__field_descriptors[18] =

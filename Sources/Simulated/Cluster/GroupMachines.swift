@@ -52,7 +52,9 @@ package struct GroupMachines: StateMachine {
                 state.memory as? Ancestors ?? budget.map { Ancestors($0) } ?? Ancestors()
             state.memory = ancestors
             let answer = try drive.apply(operation, time: time, to: &state, ancestors)
-            if let changed = ancestors.takeChangedDrive() { watch?.changed(changed) }
+            if let changed = ancestors.takeChangedDrive() {
+                watch?.changed(changed, in: state.group)
+            }
             return answer
         }
     }

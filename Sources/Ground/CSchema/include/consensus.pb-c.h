@@ -18,6 +18,7 @@ PROTOBUF_C__BEGIN_DECLS
 typedef struct Cairn__Round Cairn__Round;
 typedef struct Cairn__ErrandCall Cairn__ErrandCall;
 typedef struct Cairn__ErrandReply Cairn__ErrandReply;
+typedef struct Cairn__GroupNews Cairn__GroupNews;
 typedef struct Cairn__GroupMessage Cairn__GroupMessage;
 typedef struct Cairn__VoteRequest Cairn__VoteRequest;
 typedef struct Cairn__VoteAnswer Cairn__VoteAnswer;
@@ -192,6 +193,24 @@ struct  Cairn__ErrandReply
 #define CAIRN__ERRAND_REPLY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__errand_reply__descriptor) \
     , 0, 0, {0,NULL}, 0, 0 }
+
+
+/*
+ * From the leader of a group to nodes that don't vote in it, whose clients may wait for changes.
+ */
+struct  Cairn__GroupNews
+{
+  ProtobufCMessage base;
+  /*
+   * The ids of the changed items, 8 bytes each, big-endian. Absent if any item may have changed. At
+   * most 32 KiB.
+   */
+  protobuf_c_boolean has_changed;
+  ProtobufCBinaryData changed;
+};
+#define CAIRN__GROUP_NEWS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__group_news__descriptor) \
+    , 0, {0,NULL} }
 
 
 typedef enum {
@@ -754,6 +773,9 @@ void   cairn__errand_call__init
 /* Cairn__ErrandReply methods */
 void   cairn__errand_reply__init
                      (Cairn__ErrandReply         *message);
+/* Cairn__GroupNews methods */
+void   cairn__group_news__init
+                     (Cairn__GroupNews         *message);
 /* Cairn__GroupMessage methods */
 void   cairn__group_message__init
                      (Cairn__GroupMessage         *message);
@@ -851,6 +873,9 @@ typedef void (*Cairn__ErrandCall_Closure)
                   void *closure_data);
 typedef void (*Cairn__ErrandReply_Closure)
                  (const Cairn__ErrandReply *message,
+                  void *closure_data);
+typedef void (*Cairn__GroupNews_Closure)
+                 (const Cairn__GroupNews *message,
                   void *closure_data);
 typedef void (*Cairn__GroupMessage_Closure)
                  (const Cairn__GroupMessage *message,
@@ -952,6 +977,7 @@ extern const ProtobufCEnumDescriptor    cairn__group_absence__descriptor;
 extern const ProtobufCMessageDescriptor cairn__round__descriptor;
 extern const ProtobufCMessageDescriptor cairn__errand_call__descriptor;
 extern const ProtobufCMessageDescriptor cairn__errand_reply__descriptor;
+extern const ProtobufCMessageDescriptor cairn__group_news__descriptor;
 extern const ProtobufCMessageDescriptor cairn__group_message__descriptor;
 extern const ProtobufCMessageDescriptor cairn__vote_request__descriptor;
 extern const ProtobufCMessageDescriptor cairn__vote_answer__descriptor;

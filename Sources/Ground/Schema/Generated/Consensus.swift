@@ -186,6 +186,35 @@ package struct ErrandReply: Message {
     }
 }
 
+/// From the leader of a group to nodes that don't vote in it, whose clients may wait for changes.
+package struct GroupNews: Message {
+    /// The ids of the changed items, 8 bytes each, big-endian. Absent if any item may have changed. At
+    /// most 32 KiB.
+    package var changed: [UInt8]?
+
+    package init(changed: [UInt8]? = nil) {
+        self.changed = changed
+    }
+
+    package static let layout = unsafe Layout(cairn__group_news__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__GroupNews.self)
+        changed =
+            unsafe try c.pointee.has_changed != 0
+            ? readBytes(c.pointee.changed, max: 32768, "GroupNews.changed") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__group_news__init, for: "GroupNews")
+        if let changed {
+            unsafe c.pointee.has_changed = 1
+            unsafe c.pointee.changed = try arena.bytes(changed, max: 32768, "GroupNews.changed")
+        }
+        return unsafe Native(c)
+    }
+}
+
 package enum GroupMessageBody: Equatable, Sendable {
     case voteRequest(VoteRequest)
     case voteAnswer(VoteAnswer)

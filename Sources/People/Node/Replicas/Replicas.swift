@@ -88,7 +88,7 @@ package final class Replicas: Sendable {
                         // changed since.
                         let slots = SlotMap { _ in GroupMachines.firstShard }
                         host.assumeIsolated { host in
-                            let tasks = ClusterTasks.begin(on: host, slots: slots)
+                            let tasks = ClusterTasks.begin(on: host, slots: slots, watch: watch)
                             let client = LocalClient(
                                 on: host, slots: slots, seed: world.random.next())
                             running.withLock { $0 = client }

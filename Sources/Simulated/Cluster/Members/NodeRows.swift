@@ -30,3 +30,12 @@ extension FormatVersions {
         self.init(row.versionMin...Swift.max(row.versionMin, row.versionMax))
     }
 }
+
+extension [ClusterNodeItem] {
+    /// The nodes that are to hold chunks, in the order of their numbers.
+    package var placementMembers: [PlacementMember] {
+        filter { $0.row.state == .active && $0.row.roles.storage && $0.row.weight > 0 }
+            .sorted { $0.node < $1.node }
+            .map { PlacementMember(node: $0.node, weight: $0.row.weight, zone: $0.row.zone) }
+    }
+}

@@ -38,3 +38,28 @@ extension ControlAsking {
         }
     }
 }
+
+extension ControlAsking {
+    /// Groups of people, not of replicas.
+    package func allGroups() async throws -> [GroupItem] {
+        var groups: [GroupItem] = []
+        while case .groups(let page) = try await ask(
+            .groups(GroupsQuery(after: groups.last?.group ?? 0, countMax: 1_000)))
+        {
+            groups += page.groups
+            guard page.hasMore else { break }
+        }
+        return groups
+    }
+
+    package func allDomains() async throws -> [DomainItem] {
+        var domains: [DomainItem] = []
+        while case .domains(let page) = try await ask(
+            .domains(DomainsQuery(after: domains.last?.name ?? "", countMax: 1_000)))
+        {
+            domains += page.domains
+            guard page.hasMore else { break }
+        }
+        return domains
+    }
+}

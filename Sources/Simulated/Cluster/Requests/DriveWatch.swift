@@ -1,21 +1,61 @@
+internal import KeyValue
+internal import Schema
 internal import Synchronization
 
 /// Tells whoever listens that a drive has changed. The state machines of this node's shards report each
-/// change, so nobody has to ask for it, and an idle listener costs other requests nothing.
+/// change, so nobody has to ask for it, and an idle listener costs other requests nothing. Changes in
+/// other shards come from their leaders (`ClusterTasks+News`).
 package final class DriveWatch: Sendable {
     private struct State {
         var listeners: [UInt64: [UInt64: @Sendable () -> Void]] = [:]
         var idLast: UInt64 = 0
+        /// By shard: the drives that have changed since `takeNews`.
+        var changed: [UInt64: Set<UInt64>] = [:]
     }
+
+    /// With this many drives, news says that any drive may have changed.
+    private static let changedCountMax = 4_096
 
     private let state = Mutex(State())
 
     package init() {}
 
     /// On the lane that applies commands.
-    func changed(_ drive: UInt64) {
+    func changed(_ drive: UInt64, in shard: UInt64) {
+        state.withLock { state in
+            guard state.changed[shard]?.count ?? 0 < Self.changedCountMax else { return }
+            state.changed[shard, default: []].insert(drive)
+        }
+        tellListeners(of: drive)
+    }
+
+    private func tellListeners(of drive: UInt64) {
         let told = state.withLock { $0.listeners[drive]?.values.map { $0 } ?? [] }
         for tell in told { tell() }
+    }
+
+    /// Nil if no drive of the shard has changed since the last call.
+    func takeNews(of shard: UInt64) -> GroupNews? {
+        guard let drives = state.withLock({ $0.changed.removeValue(forKey: shard) }) else {
+            return nil
+        }
+        guard drives.count < Self.changedCountMax else { return GroupNews() }
+        return GroupNews(changed: drives.sorted().reduce(into: []) { $0.append(fixed: $1) })
+    }
+
+    func hear(_ news: GroupNews) {
+        guard let changed = news.changed else { return tellAllListeners() }
+        var reader = KeyReader(changed[...])
+        while let drive = reader.fixed() { tellListeners(of: drive) }
+    }
+
+    /// For when any drive may have changed unnoticed.
+    package func tellAllListeners() {
+        for drive in state.withLock({ $0.listeners.keys.sorted() }) { tellListeners(of: drive) }
+    }
+
+    package func listenerCount(of drive: UInt64) -> Int {
+        state.withLock { $0.listeners[drive]?.count ?? 0 }
     }
 
     /// Calls `tell` on any thread, after changes that this node has seen. It has to return soon.

@@ -124,13 +124,20 @@ package final class LocalClient: RequestClient, @unchecked Sendable {
         requests.step(input, at: now, into: &effects)
         for answer in effects.answers { callers.removeValue(forKey: answer.caller)?(answer.body) }
         host.assumeIsolated { host in
-            for send in effects.sends {
-                host.ask(send.request.body, ticket: send.request.ticket, client: self)
-            }
+            for send in effects.sends { self.send(send.request, on: host) }
         }
         effects.removeAll()
         self.effects = effects
         armTimer()
+    }
+
+    /// Every working node has a replica of the control group. Shards may be on other nodes only.
+    private func send(_ request: ClientRequest, on host: isolated ReplicaHost) {
+        guard let group = request.body.group, GroupMachines.hasDrives(group), !host.serves(group)
+        else { return host.ask(request.body, ticket: request.ticket, client: self) }
+        host.forward(request.body, to: group) { [weak self, ticket = request.ticket] in
+            self?.step(.answered(ticket: ticket, $0))
+        }
     }
 
     private func armTimer() {

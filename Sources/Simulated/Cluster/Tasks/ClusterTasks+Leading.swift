@@ -6,9 +6,19 @@ internal import Schema
 internal import World
 
 extension ClusterTasks: HostHooks, RequestClient {
-    package nonisolated func applied(_ group: UInt64) { assumeIsolated { $0.checkSoon(group) } }
+    package nonisolated func applied(_ group: UInt64) {
+        assumeIsolated { tasks in
+            tasks.checkSoon(group)
+            tasks.sendNews(of: group)
+        }
+    }
 
-    package nonisolated func leads(_ group: UInt64) { assumeIsolated { $0.checkSoon(group) } }
+    package nonisolated func leads(_ group: UInt64) {
+        assumeIsolated { tasks in
+            tasks.checkSoon(group)
+            tasks.beginNews(of: group)
+        }
+    }
 
     /// The map group has no tasks, and questions would keep it awake.
     private func checkSoon(_ group: UInt64) {
@@ -24,6 +34,7 @@ extension ClusterTasks: HostHooks, RequestClient {
     func time(of group: UInt64) -> UInt64 { host.assumeIsolated { $0.time(of: group) } }
 
     private func begin() {
+        sendDueNews()
         let (tick, isStopping) = host.assumeIsolated { ($0.tick, $0.isStopping) }
         guard !isStopping else { return due = [] }
         // A busy group changes with every tick, and each check costs a few reads.

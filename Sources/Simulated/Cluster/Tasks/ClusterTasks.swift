@@ -78,6 +78,9 @@ package actor ClusterTasks {
     var slots: SlotMap?
     /// Nil if an operator decides about memberships.
     package internal(set) var reconciler: GroupReconciler?
+    /// Nil where nobody listens for changes of drives.
+    let watch: DriveWatch?
+    var news = News()
     var led: [UInt64: Led] = [:]
     /// Groups to check with the next tick.
     var due: Set<UInt64> = []
@@ -104,14 +107,17 @@ package actor ClusterTasks {
         unsafe host.unownedExecutor
     }
 
-    private init(_ host: ReplicaHost, _ slots: SlotMap?) {
+    private init(_ host: ReplicaHost, _ slots: SlotMap?, _ watch: DriveWatch?) {
         self.host = host
+        self.watch = watch
         self.slots = slots
     }
 
     /// Begins the tasks of a node. They end with its host.
-    package static func begin(on host: isolated ReplicaHost, slots: SlotMap?) -> ClusterTasks {
-        let tasks = ClusterTasks(host, slots)
+    package static func begin(
+        on host: isolated ReplicaHost, slots: SlotMap?, watch: DriveWatch? = nil
+    ) -> ClusterTasks {
+        let tasks = ClusterTasks(host, slots, watch)
         host.hooks = tasks
         return tasks
     }

@@ -1,4 +1,5 @@
 package import Raft
+package import Schema
 
 /// Tells a node's other parts about events of its replicas. Called on the host's lane, where
 /// implementations may call the host: requests (`ask`), groups (`createGroup`, `removeGroup`),
@@ -13,6 +14,12 @@ package protocol HostHooks: AnyObject, Sendable {
 
     /// This node has begun to lead a group.
     func leads(_ group: UInt64)
+
+    /// A new link to a peer is ready. Messages on the link before it may have been lost.
+    func linked(_ node: NodeID)
+
+    /// A peer has sent news of a group that it leads, or a snapshot has replaced the state of a group.
+    func heard(_ news: GroupNews)
 
     /// The nodes that are to stay in a group: when leaders are spread evenly, no other gets it. Nil:
     /// any member may.

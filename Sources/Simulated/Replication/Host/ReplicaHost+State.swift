@@ -1,5 +1,6 @@
 internal import KeyValue
 internal import Raft
+internal import Schema
 internal import World
 
 /// What the host has with the state machine's store: one batch of jobs at a time, on the state's lane
@@ -127,6 +128,7 @@ extension ReplicaHost {
         case .installed(let group, let id):
             forgetWaiting(group)
             step(group, .snapshotInstalled(id))
+            hooks?.heard(GroupNews())
         case .digest(let group, let index, let digest): compare(group, index, digest)
         case .inconsistent(let group, let reason):
             guard inconsistencies.updateValue(reason, forKey: group) != reason else { break }

@@ -39,6 +39,7 @@ extension ReplicaHost {
             shareOut()
         }
         if !isStopping { expireRelay() }
+        expireForwarding()
         hooks?.ticked()
         continueStopping()
         tickLinks()

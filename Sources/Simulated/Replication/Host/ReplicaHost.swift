@@ -152,6 +152,7 @@ package actor ReplicaHost {
     // MARK: Other groups
 
     var relay = Relay()
+    var forwarding = Forwarding()
     /// The latest of all groups that this node has the state of, or heard of with a relayed request.
     package internal(set) var timeSeen: UInt64 = 0
 

@@ -11,9 +11,11 @@ struct BulkLink {
         case piece(GroupMessage)
         case errand(ErrandCall)
         case reply(ErrandReply)
+        case request(ClientRequest)
+        case answer(ClientAnswer)
     }
 
-    /// Of an errand or its answer: below, it is sent with everything else.
+    /// Shorter requests and answers go over the normal link.
     static let byteCountMin = 64 << 10
     private static let waitingCountMax = 64
 

@@ -1,6 +1,6 @@
 internal import Coding
 package import Raft
-internal import Schema
+package import Schema
 internal import World
 
 /// The connection to one other node. Of two nodes the lower one dials, so they share one link,
@@ -9,7 +9,8 @@ internal import World
 ///
 /// The first byte of each message is its type: `H` a Hello, `A` the answer to it, `R` a round, `D`
 /// the sender's date (nanoseconds since 1970, 8 bytes, little-endian), `E` an errand and `T` its
-/// answer. Before the handshake is complete, a link carries only the first two.
+/// answer, `Q` a forwarded request and `P` its answer, `N` news of a group.
+/// Before the handshake is complete, a link carries only the first two.
 ///
 /// A node that was down doesn't know newer nodes, although one of them may lead its groups now. So
 /// a node without a leader accepts connections from nodes with higher numbers than it knows.
@@ -68,6 +69,9 @@ private enum FrameKind: UInt8 {
     case date = 0x44
     case errand = 0x45
     case errandReply = 0x54
+    case request = 0x51
+    case requestAnswer = 0x50
+    case news = 0x4E
 }
 
 /// Enters the host's isolation for a link. Holds the host for as long as the link is open.
@@ -179,6 +183,7 @@ extension ReplicaHost {
         peers[node]?.ledCount = nil
         peers[node]?.commits = [:]
         dropQueue(to: node)
+        expireForwarding()
         for group in groupNumbers {
             step(group, .unreachable(node))
             if groups[group]?.core.leader == node { step(group, .wake) }
@@ -255,6 +260,16 @@ extension ReplicaHost {
                 let reply = try coder.decode(ErrandReply.self, from: body)
                 timeSeen = max(timeSeen, reply.time ?? 0)
                 relayAnswered(reply.ticket, reply.answer.map { .done($0) } ?? .unknown)
+            case .request:
+                guard let (node, _) = sender(on: link) else { return }
+                carryOut(try coder.decode(ClientRequest.self, from: body), for: node)
+            case .requestAnswer:
+                guard sender(on: link) != nil else { return }
+                let answer = try coder.decode(ClientAnswer.self, from: body)
+                forwardingAnswered(answer.ticket, answer.body)
+            case .news:
+                guard sender(on: link) != nil else { return }
+                hooks?.heard(try coder.decode(GroupNews.self, from: body))
             case .hello, .answer: link.abort()
             }
         } catch {
@@ -343,6 +358,7 @@ extension ReplicaHost {
             tellDate(on: link)
             sendRound([], on: link)  // what there is to know of this node
         }
+        hooks?.linked(node)
         // The peer may have restarted and look for its leaders. Waking its groups avoids elections.
         for group in groupNumbers {
             guard let core = groups[group]?.core, core.isQuiescent, core.role == .leader,
@@ -431,22 +447,21 @@ extension ReplicaHost {
         case .piece(let message): sendRound([message], on: link)
         case .errand(let call): send(.errand, call, on: link)
         case .reply(let reply): send(.errandReply, reply, on: link)
+        case .request(let request): send(.request, request, on: link)
+        case .answer(let answer): send(.requestAnswer, answer, on: link)
         }
     }
 
-    func send(_ call: ErrandCall, to node: NodeID) {
-        guard call.body.count < BulkLink.byteCountMin else { return send(.errand(call), to: node) }
-        if let peer = peers[node], peer.isReady, let link = peer.link {
-            send(.errand, call, on: link)
-        }
+    /// Chooses the link by the size of the payload.
+    func send(_ cargo: BulkLink.Cargo, byteCount: Int, to node: NodeID) {
+        guard byteCount < BulkLink.byteCountMin else { return send(cargo, to: node) }
+        if let peer = peers[node], peer.isReady, let link = peer.link { send(cargo, on: link) }
     }
 
-    func send(_ reply: ErrandReply, to node: NodeID) {
-        guard reply.answer?.count ?? 0 < BulkLink.byteCountMin else {
-            return send(.reply(reply), to: node)
-        }
+    /// The peer's `HostHooks.heard` gets it, unless the link closes first.
+    package func send(_ news: GroupNews, to node: NodeID) {
         if let peer = peers[node], peer.isReady, let link = peer.link {
-            send(.errandReply, reply, on: link)
+            send(.news, news, on: link)
         }
     }
 

@@ -43,19 +43,17 @@ extension ReplicaHost: RequestClient {
         if let slot = groups[request.group], !slot.core.isWitness {
             return carryOut(request, ticket: ticket, client: client)
         }
-        guard let node = relay.peers[request.group] ?? nextPeer(after: nil) else {
+        guard let node = relayPeer(for: request.group) else {
             return client.answered(ticket, .unknown)
         }
-        relay.peers[request.group] = node
         let number = drawNumber()
         relay.sent[number] = Relay.Request(
             group: request.group, peer: node, deadlineTick: tick + settings.requestTicks,
             ticket: ticket, client: client)
-        send(
-            ErrandCall(
-                ticket: number, group: request.group, isQuery: request.isQuery,
-                body: request.body, after: timeSeen),
-            to: node)
+        let call = ErrandCall(
+            ticket: number, group: request.group, isQuery: request.isQuery, body: request.body,
+            after: timeSeen)
+        send(.errand(call), byteCount: request.body.count, to: node)
     }
 
     private func carryOut(_ request: GroupRequest, ticket: UInt64, client: any RequestClient) {
@@ -66,10 +64,23 @@ extension ReplicaHost: RequestClient {
         }
     }
 
-    /// Of those that can be reached, in a circle.
-    private func nextPeer(after node: NodeID?) -> NodeID? {
+    /// The peer to ask about a group. Each node begins with its neighbour, which spreads the load.
+    func relayPeer(for group: UInt64) -> NodeID? {
+        let known = relay.peers[group]
+        if let known, peers[known]?.isReady == true { return known }
+        relay.peers[group] = nextPeer(after: known ?? identity.node)
+        return relay.peers[group]
+    }
+
+    /// Goes on to the next peer, unless another request has done so already.
+    func leaveRelayPeer(_ node: NodeID, of group: UInt64) {
+        if relay.peers[group] == node { relay.peers[group] = nextPeer(after: node) }
+    }
+
+    /// Reachable peers take turns in the order of their numbers.
+    private func nextPeer(after node: NodeID) -> NodeID? {
         let ready = peers.filter(\.value.isReady).keys.sorted()
-        return ready.first { peer in node.map { $0 < peer } ?? true } ?? ready.first
+        return ready.first { node < $0 } ?? ready.first
     }
 
     func expireRelay() {
@@ -80,7 +91,7 @@ extension ReplicaHost: RequestClient {
     /// By a peer.
     func relayAnswered(_ number: UInt64, _ answer: Answer) {
         guard let request = relay.sent.removeValue(forKey: number), !hasFailed else { return }
-        if case .unknown = answer { relay.peers[request.group] = nextPeer(after: request.peer) }
+        if case .unknown = answer { leaveRelayPeer(request.peer, of: request.group) }
         request.client.answered(request.ticket, answer)
     }
 
@@ -102,7 +113,8 @@ extension ReplicaHost: RequestClient {
             }
             var bytes: [UInt8]?
             if case .done(let answer) = answer { bytes = answer }
-            host.send(ErrandReply(ticket: theirs, answer: bytes, time: host.timeSeen), to: node)
+            let reply = ErrandReply(ticket: theirs, answer: bytes, time: host.timeSeen)
+            host.send(.reply(reply), byteCount: bytes?.count ?? 0, to: node)
         }
     }
 }

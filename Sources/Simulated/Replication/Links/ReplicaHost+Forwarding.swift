@@ -1,0 +1,157 @@
+internal import Raft
+package import Schema
+internal import World
+
+/// Client requests that go through a peer, because this node has no usable replica of their group.
+///
+/// 1. A command keeps its session and number, so the group does it once through any peer.
+/// 2. A peer answers from its own replica or refuses. It never forwards the request again.
+/// 3. After such a refusal the next peer is asked at once, each peer at most once.
+/// 4. The outcome is unknown if the link closes or the answer is late. The client then retries, and
+///    another peer is asked.
+struct Forwarding {
+    struct Request {
+        let group: UInt64
+        let body: ClientRequestBody
+        let whenAnswered: (ClientAnswerBody) -> Void
+        /// Peers that may still be asked: (3).
+        var peerCountLeft: Int
+    }
+
+    /// Bytes of requests under way. Half of a link's buffer, so the link never drops a request.
+    static let byteCountMax = 4 << 20
+
+    /// By the ticket that the peer was given.
+    var sent: [UInt64: (request: Request, peer: NodeID, deadlineTick: Int)] = [:]
+    var byteCount = 0
+}
+
+extension ReplicaHost {
+    /// Whether this node votes in the group and has its state. A replica that is joining, leaving or
+    /// being rebuilt would keep clients waiting.
+    package func serves(_ group: UInt64) -> Bool {
+        guard let slot = groups[group], !fenced.contains(group) else { return false }
+        let own = identity.node
+        return slot.ask {
+            !$0.isWitness && $0.membership.configuration.incoming.voters.contains(own)
+        }
+    }
+
+    /// Asks the group through a peer. `whenAnswered` is called once, on the host's lane.
+    package func forward(
+        _ body: ClientRequestBody, to group: UInt64,
+        whenAnswered: @escaping (ClientAnswerBody) -> Void
+    ) {
+        if let reason = refusalToForward(body.byteCount) {
+            return whenAnswered(.refused(reason.failure))
+        }
+        forward(
+            Forwarding.Request(
+                group: group, body: body, whenAnswered: whenAnswered, peerCountLeft: peers.count))
+    }
+
+    private func refusalToForward(_ byteCount: Int) -> NotDone? {
+        if isStopping { return .stopping }
+        guard byteCount <= settings.raft.commandByteCountMax else {
+            return .tooLarge(byteCount: byteCount, max: settings.raft.commandByteCountMax)
+        }
+        guard forwarding.byteCount + byteCount <= Forwarding.byteCountMax else {
+            return .overloaded(
+                waiting: forwarding.byteCount, max: Forwarding.byteCountMax,
+                retryAfter: settings.tick)
+        }
+        return nil
+    }
+
+    private func forward(_ request: Forwarding.Request) {
+        guard let peer = relayPeer(for: request.group) else {
+            return request.whenAnswered(.refused(NotDone.noGroup(request.group).failure))
+        }
+        let ticket = drawNumber()
+        // Half of the usual time leaves the client enough to ask another peer.
+        forwarding.sent[ticket] = (request, peer, tickNow + settings.requestTicks / 2)
+        forwarding.byteCount += request.body.byteCount
+        send(
+            .request(ClientRequest(ticket: ticket, body: request.body)),
+            byteCount: request.body.byteCount, to: peer)
+    }
+
+    func forwardingAnswered(_ ticket: UInt64, _ answer: ClientAnswerBody) {
+        guard let sent = forwarding.sent.removeValue(forKey: ticket) else { return }
+        var request = sent.request
+        forwarding.byteCount -= request.body.byteCount
+        if case .refused(let failure) = answer, failure.remedy != .none {
+            leaveRelayPeer(sent.peer, of: request.group)
+            request.peerCountLeft -= 1
+            if failure.remedy == .askAnotherNode, request.peerCountLeft > 0 {
+                return forward(request)  // (3)
+            }
+        }
+        request.whenAnswered(answer)
+    }
+
+    /// (4).
+    func expireForwarding() {
+        let lost = forwarding.sent.filter {
+            $0.value.deadlineTick <= tick || peers[$0.value.peer]?.isReady != true
+        }
+        for ticket in lost.keys.sorted() { forwardingAnswered(ticket, Answer.unknown.body) }
+    }
+
+    /// (2).
+    func carryOut(_ request: ClientRequest, for node: NodeID) {
+        let client = ForwardingPeer(node, of: self)
+        if let group = request.body.group, !serves(group) {
+            return client.answered(request.ticket, .refused(.noGroup(group)))
+        }
+        ask(request.body, ticket: request.ticket, client: client)
+    }
+
+    fileprivate func send(_ answer: Answer, _ ticket: UInt64, to node: NodeID) {
+        var byteCount = 0
+        if case .done(let bytes) = answer { byteCount = bytes.count }
+        // With room for the frame around it.
+        guard byteCount + 64 <= settings.link.byteCountMessageMax else {
+            return send(.unknown, ticket, to: node)
+        }
+        send(
+            .answer(ClientAnswer(ticket: ticket, body: answer.body)), byteCount: byteCount, to: node
+        )
+    }
+}
+
+/// Sends the answer to a forwarded request back.
+private final class ForwardingPeer: RequestClient {
+    private let node: NodeID
+    private unowned let host: ReplicaHost
+
+    init(_ node: NodeID, of host: ReplicaHost) {
+        self.node = node
+        self.host = host
+    }
+
+    func answered(_ ticket: UInt64, _ answer: Answer) {
+        host.assumeIsolated { $0.send(answer, ticket, to: node) }
+    }
+}
+
+extension ClientRequestBody {
+    /// Nil for requests that `ReplicaHost.ask` doesn't take.
+    package var group: UInt64? {
+        switch self {
+        case .open(let open): open.group
+        case .command(let command): command.group
+        case .read(let read): read.group
+        case .mark(let mark): mark.group
+        default: nil
+        }
+    }
+
+    fileprivate var byteCount: Int {
+        switch self {
+        case .command(let command): command.operation.count
+        case .read(let read): read.query.count
+        default: 0
+        }
+    }
+}
