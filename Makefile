@@ -16,7 +16,7 @@ TESTED_FLAGS = $(SWIFT_FLAGS) --traits Tests -c release --scratch-path .build/te
 	-Xswiftc -assert-config -Xswiftc Debug -Xswiftc -gline-tables-only \
 	-Xswiftc -no-emit-module-separately-wmo
 
-.PHONY: help deps build cairn test sim-check fuzz kill sim mutants chaos bench up down deb \
+.PHONY: help deps build cairn test sim-check fuzz kill sim mutants chaos trial bench up down deb \
 	web-test deployment-check schema schema-check format lint
 
 help: ## List the commands
@@ -104,6 +104,11 @@ chaos: deps build ## Break a real cluster under load (MINUTES=1 NODES=3 SEED=…
 	@for story in replace grow full-disk stalled-disk wrong-clock strangers; do \
 	    .build/release/cairn-chaos $$story || exit 1; \
 	done
+
+TRIAL = upkeep-latency
+
+trial: cairn ## Run a long trial with real nodes (TRIAL=upkeep-latency or full-cluster)
+	Tests/Trials/$(TRIAL)
 
 bench: deps ## Measure the parts beside their peers (BENCH="loop http" picks some)
 	swift build -c release $(SWIFT_FLAGS) --product cairn-bench

@@ -8,7 +8,7 @@ import VirtualWorld
 import World
 
 @Suite struct StorageTests {
-    private static func contents(_ count: Int, seed: UInt64 = 7) -> [[UInt8]] {
+    static func contents(_ count: Int, seed: UInt64 = 7) -> [[UInt8]] {
         var draws = Draws(seed: seed)
         return (0..<count).map { place in
             let byteCount = draws.chance(10) ? 1_500_000 : 1 + draws.below(9_000)
@@ -16,7 +16,7 @@ import World
         }
     }
 
-    private static func machines(
+    static func machines(
         _ nodes: ClosedRange<UInt64>, seed: UInt64 = 1, network settings: NetworkSettings = .init()
     ) -> StorageMachines {
         let simulator = Simulator(seed: seed)
@@ -96,7 +96,7 @@ import World
     }
 
     /// Knows which chunks files refer to, as the shards do.
-    private final class Files: ChunkReferences {
+    final class Files: ChunkReferences {
         var referenced: Set<Digest>
         let simulator: Simulator
 
@@ -165,20 +165,29 @@ import World
         #expect(all.count == 5 && cluster.inventory() == [1: all, 2: all, 3: all])
     }
 
-    /// As after a restored backup, whose files refer to what was deleted since.
-    @Test func `files that come back find the bytes of deleted chunks`() {
+    @Test(arguments: [(false, 2), (true, 2), (true, 1)])
+    func `repair gives way to people, unless only one copy is left`(isBusy: Bool, copyCount: Int) {
         let cluster = Self.machines(1...3)
         let seen = StorageMachines.Seen()
-        let files = Files([], cluster.simulator)
-        cluster.references = files
-        cluster.store(Self.contents(5), through: 1, seen)
-        cluster.run { $0.allSatisfy { $0.chunkCount == 0 && $0.deletedCount == 5 } }
-        files.referenced = Set(seen.stored.keys)
-        cluster.check(seen, through: 3)
-        cluster.simulator.run(for: .seconds(60))
-        let all = Set(seen.stored.keys)
-        #expect(seen.readCount == 5 && seen.failures == [])
-        #expect(cluster.inventory() == [1: all, 2: all, 3: all])
+        cluster.store((0..<20).map { [UInt8](repeating: $0, count: 1 << 20) }, through: 1, seen)
+        cluster.simulator.run(for: .seconds(10))
+        if copyCount == 1 { cluster.stop(2) }
+        cluster.wipe(3)
+        cluster.simulator.run(for: .milliseconds(500))
+        cluster.host(3)?.run { await $0.upkeep?.change { $0.repairRateBusy = 1 << 20 } }
+        // Half a second each. People use the first node only.
+        let reports = (0..<80).compactMap { _ in
+            cluster.host(1)?.run { host in
+                for _ in 0..<(isBusy ? 10 : 1) { host.storage?.demand.countRequest() }
+            }
+            return cluster.reports()[3]
+        }
+        #expect(reports.last?.chunkCount == 20)
+        let during = reports.filter { (1..<20).contains($0.chunkCount) }
+        guard isBusy, copyCount > 1 else { return #expect(during.count < 10) }
+        #expect(during.count > 24)
+        let halfway = during.first { $0.chunkCount >= 10 }
+        #expect((3...15).contains(halfway?.secondsLeft ?? 0))
     }
 
     /// Messages are lost, links break, and one node at a time loses power.

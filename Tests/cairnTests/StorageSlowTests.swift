@@ -137,6 +137,13 @@ import Testing
             let drained = try cluster.cairn("admin", "node", "drain", "4")
             #expect(drained.code == 0, "\(drained.output)\(drained.talk)")
             #expect(try counts() == [8, 8, 8, 0])
+
+            #expect(try cluster.cairn("admin", "storage", "drain", "1").talk.contains("too few"))
+            #expect(try cluster.cairn("admin", "node", "undrain", "4").code == 0)
+            #expect(try cluster.cairn("admin", "storage", "drain", "1").code == 0)
+            let repaired = try cluster.cairn("admin", "storage", "repair")
+            #expect(repaired.code == 0, "\(repaired.output)\(repaired.talk)")
+            #expect(try counts().suffix(3) == [8, 8, 8])
         }
     }
 }

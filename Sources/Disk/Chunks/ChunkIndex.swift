@@ -78,7 +78,12 @@ struct ChunkIndex: Sendable {
     /// In the order of `ids`.
     func entries(of ids: [Digest]) throws(ChunkError) -> [Entry?] {
         var entries = [Entry?](repeating: nil, count: ids.count)
-        let keys = ids.flatMap(Self.key)
+        var keys: [UInt8] = []
+        keys.reserveCapacity(ids.count * (1 + Digest.byteCount))
+        for id in ids {
+            keys.append(1)
+            id.append(to: &keys)
+        }
         try translated { () throws(StoreError) in
             try unsafe store.read(keys.span.bytes, keyByteCount: 1 + Digest.byteCount) {
                 entries[$0] = Entry($1)
@@ -116,15 +121,6 @@ struct ChunkIndex: Sendable {
     }
 
     /// Chunks whose names follow `after`, in their order.
-    func list(after: Digest?, countMax: Int) throws(ChunkError) -> [(Digest, ChunkPlace)] {
-        var found: [(Digest, ChunkPlace)] = []
-        try forEach(after: after) { id, place in
-            found.append((id, place))
-            return found.count < countMax
-        }
-        return found
-    }
-
     func forEach(
         after: Digest? = nil, _ body: (Digest, ChunkPlace) -> Bool
     ) throws(ChunkError) {

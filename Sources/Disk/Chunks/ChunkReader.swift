@@ -33,8 +33,16 @@ package final class ChunkReader: @unchecked Sendable {
     }
 
     /// Names and lengths of stored chunks, in the order of their names.
-    package func list(after id: Digest?, countMax: Int) throws(ChunkError) -> [(Digest, Int)] {
-        try index.list(after: id, countMax: countMax).map { ($0.0, Int($0.1.byteCount)) }
+    package func list(
+        after id: Digest?, through last: Digest? = nil, countMax: Int
+    ) throws(ChunkError) -> [(Digest, Int)] {
+        var found: [(Digest, Int)] = []
+        try index.forEach(after: id) { id, place in
+            if let last, last < id { return false }
+            found.append((id, Int(place.byteCount)))
+            return found.count < countMax
+        }
+        return found
     }
 
     /// The chunk, with its checksum verified; nil if it isn't stored here. `makeBuffer` hands out an

@@ -121,13 +121,25 @@ void   cairn__storage_report__init
   static const Cairn__StorageReport init_value = CAIRN__STORAGE_REPORT__INIT;
   *message = init_value;
 }
+void   cairn__list_problems__init
+                     (Cairn__ListProblems         *message)
+{
+  static const Cairn__ListProblems init_value = CAIRN__LIST_PROBLEMS__INIT;
+  *message = init_value;
+}
+void   cairn__node_problems__init
+                     (Cairn__NodeProblems         *message)
+{
+  static const Cairn__NodeProblems init_value = CAIRN__NODE_PROBLEMS__INIT;
+  *message = init_value;
+}
 void   cairn__storage_failure__init
                      (Cairn__StorageFailure         *message)
 {
   static const Cairn__StorageFailure init_value = CAIRN__STORAGE_FAILURE__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[10] =
+static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[11] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -249,25 +261,37 @@ static const ProtobufCFieldDescriptor cairn__storage_call__field_descriptors[10]
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    11,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__StorageCall, call_case),
+    offsetof(Cairn__StorageCall, problems),
+    &cairn__list_problems__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__storage_call__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor cairn__storage_call__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StorageCall),
-  10,
+  11,
   cairn__storage_call__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__storage_call__number_ranges,
   (ProtobufCMessageInit) cairn__storage_call__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__store_chunk__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__store_chunk__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -329,18 +353,30 @@ static const ProtobufCFieldDescriptor cairn__store_chunk__field_descriptors[5] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__StoreChunk, has_for_upkeep),
+    offsetof(Cairn__StoreChunk, for_upkeep),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__store_chunk__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__store_chunk__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StoreChunk),
-  5,
+  6,
   cairn__store_chunk__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__store_chunk__number_ranges,
@@ -706,7 +742,7 @@ const ProtobufCMessageDescriptor cairn__describe_chunk__descriptor =
   (ProtobufCMessageInit) cairn__describe_chunk__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__storage_reply__field_descriptors[9] =
+static const ProtobufCFieldDescriptor cairn__storage_reply__field_descriptors[11] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -816,18 +852,42 @@ static const ProtobufCFieldDescriptor cairn__storage_reply__field_descriptors[9]
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    10,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__StorageReply, has_is_busy),
+    offsetof(Cairn__StorageReply, is_busy),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    11,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__StorageReply, reply_case),
+    offsetof(Cairn__StorageReply, problems),
+    &cairn__node_problems__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__storage_reply__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor cairn__storage_reply__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StorageReply),
-  9,
+  11,
   cairn__storage_reply__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__storage_reply__number_ranges,
@@ -1101,7 +1161,7 @@ const ProtobufCMessageDescriptor cairn__chunk_state__descriptor =
   (ProtobufCMessageInit) cairn__chunk_state__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[16] =
+static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[18] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1295,22 +1355,93 @@ static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[1
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    17,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__StorageReport, has_missing_count),
+    offsetof(Cairn__StorageReport, missing_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    18,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__StorageReport, has_seconds_left),
+    offsetof(Cairn__StorageReport, seconds_left),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__storage_report__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 16 }
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor cairn__storage_report__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StorageReport),
-  16,
+  18,
   cairn__storage_report__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__storage_report__number_ranges,
   (ProtobufCMessageInit) cairn__storage_report__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define cairn__list_problems__field_descriptors NULL
+#define cairn__list_problems__field_indices_by_name NULL
+#define cairn__list_problems__number_ranges NULL
+const ProtobufCMessageDescriptor cairn__list_problems__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ListProblems),
+  0,
+  cairn__list_problems__field_descriptors,
+  NULL, /* CODE_SIZE */
+  0,  cairn__list_problems__number_ranges,
+  (ProtobufCMessageInit) cairn__list_problems__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__node_problems__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_STRING,
+    offsetof(Cairn__NodeProblems, n_sentences),
+    offsetof(Cairn__NodeProblems, sentences),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__node_problems__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__node_problems__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__NodeProblems),
+  1,
+  cairn__node_problems__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__node_problems__number_ranges,
+  (ProtobufCMessageInit) cairn__node_problems__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__storage_failure__field_descriptors[2] =

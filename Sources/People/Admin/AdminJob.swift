@@ -13,10 +13,13 @@ package enum AdminJob: Sendable {
     case shardList, shardAdd, shardRemove, shardSplit, shardMove, shardKeep, shardPlace
     case userList, userDescribe, userAdd, userSet, userDisable, userEnable, userRemove
     case userRevoke, userToken, userTokens, userPassword, userRecover
+    case userGroupList, userGroupAdd, userGroupRemove, userGroupJoin, userGroupLeave
+    case domainList, domainAdd, domainRemove
     case settingsGet, settingsSet, settingsReset
     case upgradeStatus, upgradeFinish
     case backupCreate, backupList, backupVerify, backupRemove, backupRestore, backupExport
     case storageStatus, storageList, storageVerify, storageGarbage, chunkLocate
+    case storageDrain, storageWeight, storageRepair
     case recoverQuorum
     case kvGet, kvPut, kvDelete, kvCompareAndSet, kvRange
     case placementSimulate
@@ -46,6 +49,9 @@ package enum AdminJob: Sendable {
             .userRevoke, .userToken, .userTokens, .userPassword:
             try await UserCommands(admin: AdminCommands(settings)).run(self)
         case .userRecover: try await UserCommands(recovering: settings, with: folders).run(self)
+        case .userGroupList, .userGroupAdd, .userGroupRemove, .userGroupJoin, .userGroupLeave,
+            .domainList, .domainAdd, .domainRemove:
+            try await UserGroupCommands(admin: AdminCommands(settings)).run(self)
         case .settingsGet, .settingsSet, .settingsReset:
             try await SettingsCommands(admin: AdminCommands(settings)).run(self)
         case .upgradeStatus, .upgradeFinish:
@@ -53,7 +59,8 @@ package enum AdminJob: Sendable {
         case .backupCreate, .backupList, .backupVerify, .backupRemove, .backupRestore,
             .backupExport:
             try await BackupCommands(settings, folders).run(self)
-        case .storageStatus, .storageList, .storageVerify, .storageGarbage, .chunkLocate:
+        case .storageStatus, .storageList, .storageVerify, .storageGarbage, .chunkLocate,
+            .storageDrain, .storageWeight, .storageRepair:
             try await StorageCommands(admin: AdminCommands(settings)).run(self)
         case .recoverQuorum: try await RecoverCommand(settings).run()
         case .kvGet, .kvPut, .kvDelete, .kvCompareAndSet, .kvRange:

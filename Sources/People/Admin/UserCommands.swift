@@ -9,7 +9,7 @@ internal import World
 
 /// Accounts of people.
 struct UserCommands {
-    private static let user = Key(required: "user", .string, help: "The account's number or name.")
+    static let user = Key(required: "user", .string, help: "The account's number or name.")
     private static let name = Key(
         required: "name", .string, help: "Lower case letters, digits, dots and hyphens.")
     private static let displayName = Key(
@@ -105,7 +105,7 @@ struct UserCommands {
                                 data, ClusterKeys.address, ClusterKeys.timeout, Terminal.json,
                             ]),
                     ], action: .userRecover),
-            ])
+            ] + UserGroupCommands.commands)
     }()
 
     let admin: AdminCommands
@@ -138,7 +138,7 @@ struct UserCommands {
         }
     }
 
-    private func named() async throws -> AccountAnswer {
+    func named() async throws -> AccountAnswer {
         let word = settings[Self.user]
         let query = UInt64(word).map { AccountQuery(account: $0) } ?? AccountQuery(name: word)
         guard case .account(let found) = try await admin.cluster.control(.account(query)) else {
@@ -147,11 +147,15 @@ struct UserCommands {
         return found
     }
 
-    private func accounts() async throws -> [AccountItem] {
+    /// All accounts, or the members of a group.
+    func accounts(in group: UInt64? = nil) async throws -> [AccountItem] {
         var accounts: [AccountItem] = []
         while true {
-            let query = AccountsQuery(after: accounts.last?.account ?? 0, countMax: 1000)
-            guard case .accounts(let page) = try await admin.cluster.control(.accounts(query))
+            let last = accounts.last?.account ?? 0
+            let question: ControlQueryQuestion =
+                group.map { .members(MembersQuery(group: $0, after: last, countMax: 1000)) }
+                ?? .accounts(AccountsQuery(after: last, countMax: 1000))
+            guard case .accounts(let page) = try await admin.cluster.control(question)
             else { break }
             accounts += page.accounts
             if !page.hasMore { break }

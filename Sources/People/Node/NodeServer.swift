@@ -1,6 +1,7 @@
 package import Platform
 internal import Raft
 internal import Schema
+internal import Storage
 internal import Cluster
 package import Replication
 package import Telemetry
@@ -173,6 +174,7 @@ package final class NodeServer: Sendable {
     /// From now on the node takes part in the cluster, and people are told that they reach it at
     /// `endpoint`.
     package func begin(servingPeopleAt endpoint: Endpoint) async {
+        await storage.disk.tellProblems { [weak self] in await self?.problems() ?? [] }
         await maintenance.begin(addresses + [advertised(endpoint)])
     }
 

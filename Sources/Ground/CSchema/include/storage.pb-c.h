@@ -34,6 +34,8 @@ typedef struct Cairn__ChunkDigests Cairn__ChunkDigests;
 typedef struct Cairn__ChunkNumbers Cairn__ChunkNumbers;
 typedef struct Cairn__ChunkState Cairn__ChunkState;
 typedef struct Cairn__StorageReport Cairn__StorageReport;
+typedef struct Cairn__ListProblems Cairn__ListProblems;
+typedef struct Cairn__NodeProblems Cairn__NodeProblems;
 typedef struct Cairn__StorageFailure Cairn__StorageFailure;
 
 
@@ -72,7 +74,8 @@ typedef enum {
   CAIRN__STORAGE_CALL__CALL_DIGEST = 7,
   CAIRN__STORAGE_CALL__CALL_CONDEMN = 8,
   CAIRN__STORAGE_CALL__CALL_DELETE_CHUNKS = 9,
-  CAIRN__STORAGE_CALL__CALL_DESCRIBE = 10
+  CAIRN__STORAGE_CALL__CALL_DESCRIBE = 10,
+  CAIRN__STORAGE_CALL__CALL_PROBLEMS = 11
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__STORAGE_CALL__CALL__CASE)
 } Cairn__StorageCall__CallCase;
 
@@ -99,6 +102,7 @@ struct  Cairn__StorageCall
     Cairn__CondemnChunks *condemn;
     Cairn__DeleteChunks *delete_chunks;
     Cairn__DescribeChunk *describe;
+    Cairn__ListProblems *problems;
   };
 };
 #define CAIRN__STORAGE_CALL__INIT \
@@ -130,10 +134,15 @@ struct  Cairn__StoreChunk
    * The latest placement that the caller knows.
    */
   uint64_t epoch;
+  /*
+   * A copy for repair, not an upload.
+   */
+  protobuf_c_boolean has_for_upkeep;
+  protobuf_c_boolean for_upkeep;
 };
 #define CAIRN__STORE_CHUNK__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__store_chunk__descriptor) \
-    , {0,NULL}, 0, 0, 0, 0 }
+    , {0,NULL}, 0, 0, 0, 0, 0, 0 }
 
 
 /*
@@ -280,7 +289,8 @@ typedef enum {
   CAIRN__STORAGE_REPLY__REPLY_FAILED = 6,
   CAIRN__STORAGE_REPLY__REPLY_DIGESTS = 7,
   CAIRN__STORAGE_REPLY__REPLY_NUMBERS = 8,
-  CAIRN__STORAGE_REPLY__REPLY_STATE = 9
+  CAIRN__STORAGE_REPLY__REPLY_STATE = 9,
+  CAIRN__STORAGE_REPLY__REPLY_PROBLEMS = 11
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__STORAGE_REPLY__REPLY__CASE)
 } Cairn__StorageReply__ReplyCase;
 
@@ -288,6 +298,11 @@ struct  Cairn__StorageReply
 {
   ProtobufCMessage base;
   uint64_t ticket;
+  /*
+   * People keep the node busy, so repair has to slow down.
+   */
+  protobuf_c_boolean has_is_busy;
+  protobuf_c_boolean is_busy;
   Cairn__StorageReply__ReplyCase reply_case;
   union {
     Cairn__ChunkDone *done;
@@ -298,11 +313,12 @@ struct  Cairn__StorageReply
     Cairn__ChunkDigests *digests;
     Cairn__ChunkNumbers *numbers;
     Cairn__ChunkState *state;
+    Cairn__NodeProblems *problems;
   };
 };
 #define CAIRN__STORAGE_REPLY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__storage_reply__descriptor) \
-    , 0, CAIRN__STORAGE_REPLY__REPLY__NOT_SET, {0} }
+    , 0, 0, 0, CAIRN__STORAGE_REPLY__REPLY__NOT_SET, {0} }
 
 
 struct  Cairn__ChunkDone
@@ -463,10 +479,43 @@ struct  Cairn__StorageReport
    * Partitions that this node is still to take over from former owners.
    */
   uint32_t awaited_count;
+  /*
+   * About how many chunks this node has still to get, and how long that takes at the pace so far.
+   */
+  protobuf_c_boolean has_missing_count;
+  uint64_t missing_count;
+  protobuf_c_boolean has_seconds_left;
+  uint64_t seconds_left;
 };
 #define CAIRN__STORAGE_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__storage_report__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+
+
+struct  Cairn__ListProblems
+{
+  ProtobufCMessage base;
+};
+#define CAIRN__LIST_PROBLEMS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__list_problems__descriptor) \
+     }
+
+
+/*
+ * What an administrator should know about a node.
+ */
+struct  Cairn__NodeProblems
+{
+  ProtobufCMessage base;
+  /*
+   * At most 12 items of at most 4096 bytes.
+   */
+  size_t n_sentences;
+  char **sentences;
+};
+#define CAIRN__NODE_PROBLEMS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__node_problems__descriptor) \
+    , 0,NULL }
 
 
 struct  Cairn__StorageFailure
@@ -540,6 +589,12 @@ void   cairn__chunk_state__init
 /* Cairn__StorageReport methods */
 void   cairn__storage_report__init
                      (Cairn__StorageReport         *message);
+/* Cairn__ListProblems methods */
+void   cairn__list_problems__init
+                     (Cairn__ListProblems         *message);
+/* Cairn__NodeProblems methods */
+void   cairn__node_problems__init
+                     (Cairn__NodeProblems         *message);
 /* Cairn__StorageFailure methods */
 void   cairn__storage_failure__init
                      (Cairn__StorageFailure         *message);
@@ -602,6 +657,12 @@ typedef void (*Cairn__ChunkState_Closure)
 typedef void (*Cairn__StorageReport_Closure)
                  (const Cairn__StorageReport *message,
                   void *closure_data);
+typedef void (*Cairn__ListProblems_Closure)
+                 (const Cairn__ListProblems *message,
+                  void *closure_data);
+typedef void (*Cairn__NodeProblems_Closure)
+                 (const Cairn__NodeProblems *message,
+                  void *closure_data);
 typedef void (*Cairn__StorageFailure_Closure)
                  (const Cairn__StorageFailure *message,
                   void *closure_data);
@@ -631,6 +692,8 @@ extern const ProtobufCMessageDescriptor cairn__chunk_digests__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_numbers__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_state__descriptor;
 extern const ProtobufCMessageDescriptor cairn__storage_report__descriptor;
+extern const ProtobufCMessageDescriptor cairn__list_problems__descriptor;
+extern const ProtobufCMessageDescriptor cairn__node_problems__descriptor;
 extern const ProtobufCMessageDescriptor cairn__storage_failure__descriptor;
 
 PROTOBUF_C__END_DECLS

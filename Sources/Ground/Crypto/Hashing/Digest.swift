@@ -38,6 +38,10 @@ package struct Digest: Hashable, Comparable, Sendable, CustomStringConvertible {
         try body(RawSpan(_elements: bytes.span))
     }
 
+    package func append(to array: inout [UInt8]) {
+        unsafe bytes.span.withUnsafeBufferPointer { unsafe array.append(contentsOf: $0) }
+    }
+
     package var hex: String { hexString(bytes.span) }
 
     package var description: String { hex }

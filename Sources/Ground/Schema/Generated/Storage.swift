@@ -27,6 +27,7 @@ package enum StorageCallCall: Equatable, Sendable {
     case condemn(CondemnChunks)
     case deleteChunks(DeleteChunks)
     case describe(DescribeChunk)
+    case problems(ListProblems)
 }
 
 /// Calls to a storage node, on links of their own, so that chunks never delay a heartbeat. A message
@@ -66,6 +67,8 @@ package struct StorageCall: Message {
             call = unsafe try .deleteChunks(DeleteChunks(Native(c.pointee.delete_chunks)))
         case 10:
             call = unsafe try .describe(DescribeChunk(Native(c.pointee.describe)))
+        case 11:
+            call = unsafe try .problems(ListProblems(Native(c.pointee.problems)))
         default: throw .missing(field: "StorageCall.call")
         }
     }
@@ -102,6 +105,9 @@ package struct StorageCall: Message {
         case .describe(let value):
             unsafe c.pointee.call_case = .init(rawValue: 10)
             unsafe c.pointee.describe = try value.fill(arena).bound(to: Cairn__DescribeChunk.self)
+        case .problems(let value):
+            unsafe c.pointee.call_case = .init(rawValue: 11)
+            unsafe c.pointee.problems = try value.fill(arena).bound(to: Cairn__ListProblems.self)
         }
         return unsafe Native(c)
     }
@@ -119,15 +125,19 @@ package struct StoreChunk: Message {
     package var checksum: UInt32
     /// The latest placement that the caller knows.
     package var epoch: UInt64
+    /// A copy for repair, not an upload.
+    package var forUpkeep: Bool?
 
     package init(
-        chunk: FixedBytes<32>, byteCount: UInt32, offset: UInt32, checksum: UInt32, epoch: UInt64
+        chunk: FixedBytes<32>, byteCount: UInt32, offset: UInt32, checksum: UInt32, epoch: UInt64,
+        forUpkeep: Bool? = nil
     ) {
         self.chunk = chunk
         self.byteCount = byteCount
         self.offset = offset
         self.checksum = checksum
         self.epoch = epoch
+        self.forUpkeep = forUpkeep
     }
 
     package static let layout = unsafe Layout(cairn__store_chunk__init)
@@ -139,6 +149,7 @@ package struct StoreChunk: Message {
         offset = unsafe c.pointee.offset
         checksum = unsafe c.pointee.checksum
         epoch = unsafe c.pointee.epoch
+        forUpkeep = unsafe c.pointee.has_for_upkeep != 0 ? c.pointee.for_upkeep != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -148,6 +159,10 @@ package struct StoreChunk: Message {
         unsafe c.pointee.offset = offset
         unsafe c.pointee.checksum = checksum
         unsafe c.pointee.epoch = epoch
+        if let forUpkeep {
+            unsafe c.pointee.has_for_upkeep = 1
+            unsafe c.pointee.for_upkeep = forUpkeep ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }
@@ -384,14 +399,18 @@ package enum StorageReplyReply: Equatable, Sendable {
     case digests(ChunkDigests)
     case numbers(ChunkNumbers)
     case state(ChunkState)
+    case problems(NodeProblems)
 }
 
 package struct StorageReply: Message {
     package var ticket: UInt64
+    /// People keep the node busy, so repair has to slow down.
+    package var isBusy: Bool?
     package var reply: StorageReplyReply
 
-    package init(ticket: UInt64, reply: StorageReplyReply) {
+    package init(ticket: UInt64, isBusy: Bool? = nil, reply: StorageReplyReply) {
         self.ticket = ticket
+        self.isBusy = isBusy
         self.reply = reply
     }
 
@@ -400,6 +419,7 @@ package struct StorageReply: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__StorageReply.self)
         ticket = unsafe c.pointee.ticket
+        isBusy = unsafe c.pointee.has_is_busy != 0 ? c.pointee.is_busy != 0 : nil
         switch unsafe c.pointee.reply_case.rawValue {
         case 2:
             reply = unsafe try .done(ChunkDone(Native(c.pointee.done)))
@@ -417,6 +437,8 @@ package struct StorageReply: Message {
             reply = unsafe try .numbers(ChunkNumbers(Native(c.pointee.numbers)))
         case 9:
             reply = unsafe try .state(ChunkState(Native(c.pointee.state)))
+        case 11:
+            reply = unsafe try .problems(NodeProblems(Native(c.pointee.problems)))
         default: throw .missing(field: "StorageReply.reply")
         }
     }
@@ -424,6 +446,10 @@ package struct StorageReply: Message {
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__storage_reply__init, for: "StorageReply")
         unsafe c.pointee.ticket = ticket
+        if let isBusy {
+            unsafe c.pointee.has_is_busy = 1
+            unsafe c.pointee.is_busy = isBusy ? 1 : 0
+        }
         switch reply {
         case .done(let value):
             unsafe c.pointee.reply_case = .init(rawValue: 2)
@@ -449,6 +475,9 @@ package struct StorageReply: Message {
         case .state(let value):
             unsafe c.pointee.reply_case = .init(rawValue: 9)
             unsafe c.pointee.state = try value.fill(arena).bound(to: Cairn__ChunkState.self)
+        case .problems(let value):
+            unsafe c.pointee.reply_case = .init(rawValue: 11)
+            unsafe c.pointee.problems = try value.fill(arena).bound(to: Cairn__NodeProblems.self)
         }
         return unsafe Native(c)
     }
@@ -669,12 +698,16 @@ package struct StorageReport: Message {
     package var deletedByteCount: UInt64
     /// Partitions that this node is still to take over from former owners.
     package var awaitedCount: UInt32
+    /// About how many chunks this node has still to get, and how long that takes at the pace so far.
+    package var missingCount: UInt64?
+    package var secondsLeft: UInt64?
 
     package init(
         chunkCount: UInt64, byteCount: UInt64, byteCountFree: UInt64, partitionCount: UInt32,
         checked: UInt64, belowTargetCount: UInt64, lost: [String] = [], repairedCount: UInt64,
         repairedByteCount: UInt64, verified: UInt64, verifiedCount: UInt64, damagedCount: UInt64,
-        condemnedCount: UInt64, deletedCount: UInt64, deletedByteCount: UInt64, awaitedCount: UInt32
+        condemnedCount: UInt64, deletedCount: UInt64, deletedByteCount: UInt64,
+        awaitedCount: UInt32, missingCount: UInt64? = nil, secondsLeft: UInt64? = nil
     ) {
         self.chunkCount = chunkCount
         self.byteCount = byteCount
@@ -692,6 +725,8 @@ package struct StorageReport: Message {
         self.deletedCount = deletedCount
         self.deletedByteCount = deletedByteCount
         self.awaitedCount = awaitedCount
+        self.missingCount = missingCount
+        self.secondsLeft = secondsLeft
     }
 
     package static let layout = unsafe Layout(cairn__storage_report__init)
@@ -716,6 +751,8 @@ package struct StorageReport: Message {
         deletedCount = unsafe c.pointee.deleted_count
         deletedByteCount = unsafe c.pointee.deleted_byte_count
         awaitedCount = unsafe c.pointee.awaited_count
+        missingCount = unsafe c.pointee.has_missing_count != 0 ? c.pointee.missing_count : nil
+        secondsLeft = unsafe c.pointee.has_seconds_left != 0 ? c.pointee.seconds_left : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -738,6 +775,61 @@ package struct StorageReport: Message {
         unsafe c.pointee.deleted_count = deletedCount
         unsafe c.pointee.deleted_byte_count = deletedByteCount
         unsafe c.pointee.awaited_count = awaitedCount
+        if let missingCount {
+            unsafe c.pointee.has_missing_count = 1
+            unsafe c.pointee.missing_count = missingCount
+        }
+        if let secondsLeft {
+            unsafe c.pointee.has_seconds_left = 1
+            unsafe c.pointee.seconds_left = secondsLeft
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct ListProblems: Message {
+
+    package init() {
+    }
+
+    package static let layout = unsafe Layout(cairn__list_problems__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__list_problems__init, for: "ListProblems")
+        return unsafe Native(c)
+    }
+}
+
+/// What an administrator should know about a node.
+package struct NodeProblems: Message {
+    /// At most 12 items of at most 4096 bytes.
+    package var sentences: [String]
+
+    package init(sentences: [String] = []) {
+        self.sentences = sentences
+    }
+
+    package static let layout = unsafe Layout(cairn__node_problems__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__NodeProblems.self)
+        sentences = unsafe try readList(
+            c.pointee.sentences, count: c.pointee.n_sentences, max: 12, "NodeProblems.sentences"
+        ) { item throws(SchemaError) in
+            unsafe try readText(item, max: 4096, "NodeProblems.sentences")
+        }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__node_problems__init, for: "NodeProblems")
+        unsafe (c.pointee.sentences, c.pointee.n_sentences) = try arena.list(
+            sentences, max: 12, "NodeProblems.sentences"
+        ) { item throws(SchemaError) in
+            unsafe try arena.text(item, max: 4096, "NodeProblems.sentences")
+        }
         return unsafe Native(c)
     }
 }

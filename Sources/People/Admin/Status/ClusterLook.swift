@@ -174,7 +174,7 @@ struct ClusterLook: Sendable {
 
     // MARK: What it means
 
-    private var storage: StorageSummary {
+    var storage: StorageSummary {
         StorageSummary(nodes.filter { $0.node.row.roles.storage && !$0.isResting })
     }
 

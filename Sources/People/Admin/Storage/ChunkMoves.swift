@@ -36,17 +36,29 @@ struct ChunkMoves {
         let copyCount = PlacementTable.partitionCount * before.copyCount
         let byteCountEach = Double(held) / Double(copyCount)
         let count = gains.values.reduce(0, +)
-        let seconds = byteCountEach * Double(most.value) / Double(try await repairRate(cluster))
+        let byteCountMost = byteCountEach * Double(most.value)
+        let rates = try await repairRates(cluster)
         return
             "about \(shortByteCount(Int(byteCountEach * Double(count)))) of chunks are copied to other "
             + "nodes, \(100 * most.value / count) % of it to node \(most.key), which takes "
-            + "\(Int(seconds / 60) + 1) minutes at most"
+            + "\(roughTime(byteCountMost / rates.quiet)), or \(roughTime(byteCountMost / rates.busy)) while "
+            + "people keep the nodes busy"
     }
 
-    private static func repairRate(_ cluster: ClusterConnection) async throws -> UInt64 {
-        guard case .settings(let answer) = try await cluster.control(.settings(SettingsQuery()))
-        else { return 1 }
-        let known = answer.settings.first { $0.name == Setting.repairRate.name }?.value.number
-        return max(1, known ?? Setting.repairRate.defaultValue.number ?? 1)
+    /// Bytes a second for each node.
+    static func repairRates(_ cluster: ClusterConnection) async throws -> (
+        quiet: Double, busy: Double
+    ) {
+        guard case .settings(let settings) = try await cluster.control(.settings(SettingsQuery()))
+        else { throw ControlError(code: .malformed) }
+        let quiet = Double(settings[.repairRate].number ?? 1)
+        return (quiet, min(quiet, Double(settings[.repairRateBusy].number ?? 1)))
     }
+}
+
+/// An estimate, for people.
+func roughTime(_ seconds: Double) -> String {
+    let minutes = Int((seconds / 60).rounded(.up))
+    if minutes <= 1 { return "a minute at most" }
+    return minutes < 120 ? "about \(minutes) minutes" : "about \((minutes + 30) / 60) hours"
 }

@@ -1,5 +1,6 @@
 internal import Cluster
 internal import CommandLine
+internal import Control
 internal import Crypto
 internal import JSON
 internal import Placement
@@ -13,6 +14,11 @@ struct StorageCommands {
 
     private static let node = Key(
         "node", .string, default: "", help: "Its number or its name; all nodes, if absent.")
+
+    private static let weight = Key(
+        required: "weight", .integer(0...Int(ControlLimits.weightMax)),
+        help: "Its share of all chunks, in proportion to the other nodes' weights.")
+    private static let changing = [AdminCommands.how, ClusterKeys.section]
 
     static let commands = [
         JobCommand(
@@ -28,12 +34,29 @@ struct StorageCommands {
                     "list", summary: "What each node holds, and what it does for it.",
                     sections: [ClusterKeys.section], action: .storageList),
                 Command(
+                    "weight", summary: "Give a node more or fewer of the chunks.",
+                    arguments: [AdminCommands.node, weight], sections: changing,
+                    action: .storageWeight),
+                Command(
+                    "drain",
+                    summary: "Move all chunks away from a node, for example to change its disk.",
+                    discussion:
+                        "Sets its weight to 0. The node keeps its metadata and serves people; "
+                        + "`cairn admin node drain` takes that away too.",
+                    arguments: [AdminCommands.node], sections: changing, action: .storageDrain),
+                Command(
+                    "repair", summary: "Follow repair until a new count shows all copies.",
+                    discussion:
+                        "Nodes repair by themselves, as fast as the settings `repair.…` allow. "
+                        + "Exit code 1 if a node doesn't answer, or chunks have no copy.",
+                    sections: changing, action: .storageRepair),
+                Command(
                     "verify", summary: "Read all chunks now, and replace damaged copies.",
                     discussion:
                         "All nodes do so by themselves, slowly: each chunk within the time that the "
                         + "setting `scrub.time` names. This takes as long as reading the disk, and "
-                        + "makes people wait a little longer. Exit code 1 if a copy was damaged.",
-                    arguments: [node], sections: [ClusterKeys.section], action: .storageVerify),
+                        + "longer while people keep it busy. Exit code 1 if a copy was damaged.",
+                    arguments: [node], sections: changing, action: .storageVerify),
                 Command(
                     "garbage", summary: "Say what is deleted, and when that gives room back.",
                     discussion: "`cairn admin chunk locate HASH` says it of a single chunk.",
@@ -57,9 +80,73 @@ struct StorageCommands {
         if job == .storageList { return list(nodes) }
         if job == .storageGarbage { return showGarbage(nodes) }
         if job == .storageVerify { return try await verify(nodes) }
-        let summary = StorageSummary(nodes)
+        if job == .storageDrain { return try await setWeight(0, nodes) }
+        if job == .storageWeight {
+            return try await setWeight(UInt32(admin.settings[Self.weight]), nodes)
+        }
+        var summary = look.storage
+        if job == .storageRepair {
+            if admin.isDryRun {
+                return admin.plan([summary.progressText ?? "no copies are being made"])
+            }
+            summary = try await followRepair()
+        }
         admin.say(summary.text, summary.json)
         if !summary.isWell { Terminal.exit(.failed) }
+    }
+
+    private func followRepair() async throws -> StorageSummary {
+        let began = try await admin.cluster.time()
+        var told: String?
+        while true {
+            let isPlaced = try await isPlaced()
+            let summary = try await ClusterLook.take(admin.cluster).storage
+            if summary.needsOperator || isPlaced && summary.isSettled && summary.checked > began {
+                return summary
+            }
+            let text = summary.progressText ?? "waiting for the nodes to count their copies"
+            if text != told { Terminal.say(text) }
+            told = text
+            try await Task.sleep(for: .seconds(2))
+        }
+    }
+
+    /// Whether a placement with the nodes' present weights counts alone. Then former owners aren't needed.
+    private func isPlaced() async throws -> Bool {
+        guard
+            case .placement(let placement) = try await admin.cluster.control(
+                .placement(PlacementQuery()))
+        else { return false }
+        let wanted = try await admin.cluster.nodes().placementMembers
+        return placement.next == nil && (wanted.isEmpty || placement.current?.members == wanted)
+    }
+
+    private func setWeight(_ weight: UInt32, _ nodes: [ClusterLook.Node]) async throws {
+        let node = try await admin.cluster.node(admin.settings[AdminCommands.node])
+        let otherCount = nodes.count {
+            $0.number != node.node && $0.node.row.state == .active && $0.node.row.weight > 0
+        }
+        guard weight > 0 || otherCount >= 3 else {
+            throw AdminCommands.Refused(
+                description:
+                    "only \(otherCount) other nodes store chunks, too few for three copies; add "
+                    + "a node first, or accept that with `cairn admin node set \(node.node) --weight 0`"
+            )
+        }
+        let moves = try await ChunkMoves.forecast(admin.cluster) { members in
+            members.removeAll { $0.node == node.node }
+            guard weight > 0 else { return }
+            members.append(
+                Placement.PlacementMember(node: node.node, weight: weight, zone: node.row.zone))
+            members.sort { $0.node < $1.node }
+        }
+        let steps = ["node \(node.node) gets the weight \(weight)", moves].compactMap(\.self)
+            .joined(separator: "\n")
+        let update = UpdateNode(node: node.node, revision: node.row.revision, weight: weight)
+        guard try await admin.change(.updateNode(update), steps) != nil else { return }
+        admin.say(
+            steps + "\n`cairn admin storage repair` waits until the chunks have moved.",
+            object([("node", number(node.node)), ("done", .boolean(true))]))
     }
 
     private func list(_ nodes: [ClusterLook.Node]) {
@@ -114,6 +201,16 @@ struct StorageCommands {
         if !word.isEmpty {
             let named = try await admin.cluster.node(word)
             chosen = nodes.filter { $0.number == named.node }
+        }
+        if admin.isDryRun {
+            let rate = try await ChunkMoves.repairRates(admin.cluster).busy
+            return admin.plan(
+                chosen.map { node in
+                    let byteCount = node.report?.storage?.byteCount ?? 0
+                    return
+                        "node \(node.number) reads \(shortByteCount(byteCount)) as fast as its disk can, "
+                        + "or in \(roughTime(Double(byteCount) / rate)) while people keep it busy"
+                })
         }
         var damagedCount: UInt64 = 0
         var lines: [String] = []
@@ -186,108 +283,6 @@ extension ChunkCopy {
         }
         if state.byteCount != nil { return "there" }
         return state.deleted.map { "deleted \(date($0)), and still kept" } ?? "none"
-    }
-}
-
-/// What all nodes together say of the chunks.
-struct StorageSummary {
-    private let reports: [StorageReport]
-    private let silentNodes: [UInt64]
-
-    init(_ nodes: [ClusterLook.Node]) {
-        reports = nodes.compactMap { $0.report?.storage }
-        silentNodes = nodes.filter { $0.report?.storage == nil }.map(\.number)
-    }
-
-    private var countedCount: Int { reports.reduce(0) { $0 + Int($1.partitionCount) } }
-    /// Nobody can say anything about the others.
-    private var uncountedCount: Int { max(0, PlacementTable.partitionCount - countedCount) }
-    private var belowTargetCount: UInt64 { reports.reduce(0) { $0 + $1.belowTargetCount } }
-    var lost: [String] { Set(reports.flatMap(\.lost)).sorted() }
-    private var awaitedCount: Int { reports.reduce(0) { $0 + Int($1.awaitedCount) } }
-    /// The oldest count.
-    private var checked: UInt64 {
-        reports.filter { $0.partitionCount > 0 }.map(\.checked).min() ?? 0
-    }
-
-    var isWell: Bool {
-        belowTargetCount == 0 && uncountedCount == 0 && lost.isEmpty && silentNodes.isEmpty
-    }
-
-    /// Nil if nothing is lost.
-    var lossText: String? {
-        guard !lost.isEmpty else { return nil }
-        let count = lost.count < 100 ? "\(lost.count)" : "at least 100"
-        return
-            "\(count) chunks of files have no copy that can be read. Start all nodes, and look whether "
-            + "their disks are mounted. If these are lost, save the files from a backup (`cairn admin "
-            + "export`, `cairn put --again`): \(lost.prefix(5).joined(separator: " "))"
-    }
-
-    /// Nodes with less than a tenth of their room left. From then on they search for garbage all the time.
-    var fullCount: Int {
-        reports.count { $0.byteCountFree < ($0.byteCount + $0.byteCountFree) / 10 }
-    }
-
-    /// What `cairn admin status` says of it.
-    var advice: [String] {
-        if let lossText { return [lossText] }
-        var advice: [String] = []
-        if belowTargetCount > 0, silentNodes.isEmpty {
-            advice.append(
-                "\(belowTargetCount) chunks have too few copies, and get them by themselves; `cairn "
-                    + "admin storage status` shows how it goes")
-        }
-        if fullCount > 0 {
-            advice.append(
-                "\(fullCount) of \(reports.count) nodes have less than a tenth of their room for files "
-                    + "left; add a node, or delete files and empty the trash, which gives room back after "
-                    + "an hour or two")
-        }
-        return advice
-    }
-
-    var text: String {
-        var lines: [String] = []
-        let moment = checked == 0 ? "not counted yet" : "as of \(date(checked))"
-        let isWhole =
-            checked != 0 && belowTargetCount == 0 && uncountedCount == 0 && awaitedCount == 0
-            && silentNodes.isEmpty
-        lines.append(
-            isWhole
-                ? "all chunks have all of their verified copies, \(moment)"
-                : "chunks with too few verified copies: \(belowTargetCount), \(moment)")
-        if uncountedCount > 0 {
-            lines.append(
-                "\(uncountedCount) of \(PlacementTable.partitionCount) partitions aren't counted yet; "
-                    + "look again in a minute")
-        }
-        if !silentNodes.isEmpty {
-            lines.append(
-                "nodes \(silentNodes) don't answer: their copies count as missing. Start them again; or "
-                    + "for a node that is gone for good, `cairn admin node remove NODE --dead`")
-        }
-        if awaitedCount > 0 {
-            lines.append("\(awaitedCount) partitions are being copied to their new owners")
-        }
-        if let lossText { lines.append(lossText) }
-        let (free, used) = (
-            reports.reduce(0) { $0 + $1.byteCountFree }, reports.reduce(0) { $0 + $1.byteCount }
-        )
-        lines.append("\(shortByteCount(used)) used on all disks, \(shortByteCount(free)) free")
-        return lines.joined(separator: "\n")
-    }
-
-    var json: JSONValue {
-        object([
-            ("chunks_below_target", number(belowTargetCount)),
-            ("checked_at", checked == 0 ? .null : .string(date(checked))),
-            ("partitions_uncounted", number(uncountedCount)),
-            ("partitions_awaited", number(awaitedCount)),
-            ("lost", array(lost.map { JSONValue(.string($0)) })),
-            ("nodes_silent", array(silentNodes.map { JSONValue(number($0)) })),
-            ("is_well", .boolean(isWell)),
-        ])
     }
 }
 

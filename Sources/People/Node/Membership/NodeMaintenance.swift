@@ -163,7 +163,10 @@ package actor NodeMaintenance {
         }
         if !record.former.isEmpty { obstacle = missing }
         if record.isRemoved { obstacle = "the node was removed from its cluster" }
+        let wasDrained = surroundings.readiness.obstacle == Readiness.drained
         if surroundings.readiness.set(obstacle), obstacle == nil { surroundings.whenReady() }
+        // Waiting clients ask again, and are sent to other nodes.
+        if obstacle == Readiness.drained, !wasDrained { replicas.watch.tellAllListeners() }
         let here = links.union([record.node])
         for text in quorums.look(watched, reached: here, at: now) { surroundings.warn(text) }
     }

@@ -59,13 +59,11 @@ package struct ControlGroup: ControlAsking {
         return state == .draining || state == .drained
     }
 
-    /// Of a cluster setting. One that the cluster does not have yet is as it would be.
     private func value(of setting: Setting) async throws -> SettingValue {
         guard case .settings(let answer) = try await ask(.settings(SettingsQuery())) else {
             throw ControlError(code: .noSetting, name: setting.name)
         }
-        let item = answer.settings.first { $0.name == setting.name }
-        return item?.value ?? setting.defaultValue
+        return answer[setting]
     }
 
     package func duration(of setting: Setting) async throws -> Duration {

@@ -18,7 +18,7 @@ package import World
 package final class NodeStorage: Sendable {
     package let client: StorageClient
     package let endpoint: Endpoint
-    private let disk: StorageNode
+    let disk: StorageNode
     private let upkeep: StorageUpkeep
     private let control: ControlGroup
     private let groups: StorageUpkeep.Groups
@@ -116,11 +116,13 @@ package final class NodeStorage: Sendable {
         guard let lostTime = try? await control.duration(of: .nodeLostTime) else { return }
         await disk.serve(until: began + lostTime * 2 / 3)
         guard let verificationTime = try? await control.duration(of: .scrubTime),
-            let repairRate = try? await control.number(of: .repairRate)
+            let repairRate = try? await control.number(of: .repairRate),
+            let repairRateBusy = try? await control.number(of: .repairRateBusy)
         else { return }
         await upkeep.change { settings in
             settings.verificationTime = verificationTime
             settings.repairRate = Int(clamping: repairRate)
+            settings.repairRateBusy = Int(clamping: repairRateBusy)
         }
     }
 
@@ -207,6 +209,9 @@ package final class NodeStorage: Sendable {
         self.cluster = cluster
     }
 
+    /// A person has sent a request to this node. Upkeep gives way when there are many.
+    package func countRequest() { disk.demand.countRequest() }
+
     /// Begins to read all of its chunks again.
     func verify() async { await upkeep.verify() }
 
@@ -251,12 +256,7 @@ package final class NodeStorage: Sendable {
     /// Plans where chunks are to be, whenever storage nodes come, go or change. At the leader of the
     /// control group. Chunks of a node that is lost for long get another copy elsewhere.
     func plan(_ nodes: [ClusterNodeItem], without lost: Set<UInt64>) async throws {
-        let members = nodes.filter {
-            $0.row.state == .active && $0.row.roles.storage && $0.row.weight > 0
-                && !lost.contains($0.node)
-        }.sorted { $0.node < $1.node }.map {
-            Schema.PlacementMember(node: $0.node, weight: $0.row.weight, zone: $0.row.zone)
-        }
+        let members = nodes.placementMembers.filter { !lost.contains($0.node) }
         guard !members.isEmpty,
             case .placement(let placement) = try await control.ask(.placement(PlacementQuery()))
         else { return }

@@ -55,7 +55,8 @@ package struct Setting: Sendable {
     /// In the order of their names.
     package static let all = [
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
-        auditTime, clusterTitle, linksAllowed, nodeLostTime, repairRate, requestsOfAccount,
+        auditTime, clusterTitle, linksAllowed, nodeLostTime, repairRate, repairRateBusy,
+        requestsOfAccount,
         requestsOfAddress, scrubTime, replicaCount, movesAtOnce, upgradesByHand,
     ]
 
@@ -65,7 +66,7 @@ package struct Setting: Sendable {
     static let loginFailureCount = Setting(
         "account.login-failures", .count(1...1_000, default: 10),
         "Failed log-ins in a row that lock an account.")
-    static let passwordLength = Setting(
+    package static let passwordLength = Setting(
         "account.password-length", .count(8...128, default: 10),
         "Characters that a new password has at least.")
     package static let quota = Setting(
@@ -83,9 +84,9 @@ package struct Setting: Sendable {
     static let auditTime = Setting(
         "audit.kept-time", .duration(hour...36_500 * day, default: 365 * day),
         "How long the audit trail keeps a row.")
-    static let clusterTitle = Setting(
+    package static let clusterTitle = Setting(
         "cluster.title", .text(byteCountMax: 255, default: "Cairn"),
-        "What the web page and the clients call the cluster.")
+        "What the web page calls the cluster.")
     package static let linksAllowed = Setting(
         "links.allowed", .flag(default: true),
         "Whether files may be shared with anyone who has a link.")
@@ -95,12 +96,17 @@ package struct Setting: Sendable {
     package static let repairRate = Setting(
         "repair.bytes-per-second", .byteCount(1 << 20...1 << 40, default: 64 << 20),
         "Bytes that a node reads in a second for the sake of repair.")
-    static let requestsOfAccount = Setting(
-        "requests.per-minute-account", .count(1...1_000_000, default: 1_000),
-        "Requests that an account may make in a minute.")
-    static let requestsOfAddress = Setting(
-        "requests.per-minute-address", .count(1...1_000_000, default: 100),
-        "Requests that an address may make in a minute without an account.")
+    package static let repairRateBusy = Setting(
+        "repair.bytes-per-second-busy", .byteCount(1 << 20...1 << 40, default: 4 << 20),
+        "The same while people keep the nodes busy. Chunks with one copy left don't slow down.")
+    /// No limit by default: one folder of small files is thousands of requests, and behind a proxy all
+    /// visitors have the same address.
+    package static let requestsOfAccount = Setting(
+        "requests.per-minute-account", .count(0...1_000_000, default: 0),
+        "Requests that an account may send to one node in a minute; 0 for no limit.")
+    package static let requestsOfAddress = Setting(
+        "requests.per-minute-address", .count(0...1_000_000, default: 0),
+        "The same for requests without an account, from one address.")
     package static let scrubTime = Setting(
         "scrub.time", .duration(hour...365 * day, default: 30 * day),
         "How long it takes until every chunk was read again.")
@@ -115,4 +121,11 @@ package struct Setting: Sendable {
         "upgrade.by-hand", .flag(default: false),
         "Whether the format version waits for `cairn admin upgrade finish` once all nodes speak a "
             + "later one, instead of rising by itself.")
+}
+
+extension SettingsAnswer {
+    /// The default value, if the cluster doesn't have the setting yet.
+    package subscript(setting: Setting) -> SettingValue {
+        settings.first { $0.name == setting.name }?.value ?? setting.defaultValue
+    }
 }

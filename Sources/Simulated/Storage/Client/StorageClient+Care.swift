@@ -66,6 +66,17 @@ extension StorageClient {
         return state
     }
 
+    /// What is wrong at each of the nodes; without those that don't answer.
+    package func problems(of nodes: Set<UInt64>) async -> [UInt64: [String]] {
+        await gather(nodes) { client, node in
+            if node == client.own { return await client.local?.problems() }
+            let reply = try? await client.ask(
+                node, .problems(ListProblems()), until: client.now + .seconds(2))
+            guard case .problems(let problems) = reply?.body else { return nil }
+            return problems.sentences
+        }
+    }
+
     /// Asks nodes at the same time.
     private func gather<Answer: Sendable>(
         _ nodes: Set<UInt64>,
@@ -81,5 +92,5 @@ extension StorageClient {
 }
 
 extension [Digest] {
-    fileprivate var joinedBytes: [UInt8] { flatMap { id in id.withBytes { [UInt8](copying: $0) } } }
+    var joinedBytes: [UInt8] { reduce(into: []) { $1.append(to: &$0) } }
 }

@@ -90,7 +90,7 @@ extension StorageClient {
         }
         let piece = StoreChunk(
             chunk: chunk.id.fixed, byteCount: UInt32(chunk.byteCount), offset: 0,
-            checksum: chunk.checksum, epoch: epoch)
+            checksum: chunk.checksum, epoch: epoch, forUpkeep: isForUpkeep)
         _ = try await ask(node, .store(piece), sending: chunk, until: deadline)
     }
 

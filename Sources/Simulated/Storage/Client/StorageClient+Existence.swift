@@ -63,8 +63,7 @@ extension StorageClient {
         of ids: [Digest], at node: UInt64, _ epoch: UInt64, _ deadline: Instant
     ) async throws(StorageError) -> [Int?] {
         if node == own, let local { return try await local.byteCounts(of: ids, epoch) }
-        let names = ids.flatMap { id in id.withBytes { [UInt8](copying: $0) } }
-        let stat = StatChunks(chunks: names, epoch: epoch)
+        let stat = StatChunks(chunks: ids.joinedBytes, epoch: epoch)
         guard case .lengths(let lengths) = try await ask(node, .stat(stat), until: deadline).body,
             lengths.byteCounts.count == 4 * ids.count
         else { throw .malformed }

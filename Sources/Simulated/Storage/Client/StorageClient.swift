@@ -21,6 +21,7 @@ package actor StorageClient {
     private var viewWaiters: [CheckedContinuation<Void, Never>] = []
     private var peers: [UInt64: Peer] = [:]
     private var requests: [UInt64: Request] = [:]
+    private var peersBusyUntil = Instant(nanoseconds: 0)
     private var ticketLast: UInt64 = 0
     private var frame = StorageFrame()
     private var timer: (any LaneTimer)?
@@ -94,6 +95,9 @@ package actor StorageClient {
     }
 
     var now: Instant { lane.clock.now() }
+
+    /// Whether people keep this node busy, or a node that has answered lately.
+    var isBusy: Bool { local?.demand.isBusy == true || now < peersBusyUntil }
 
     // MARK: Placement
 
@@ -209,6 +213,7 @@ package actor StorageClient {
     private func received(_ message: RawSpan, from node: UInt64, on link: any MessageLink) {
         let isGood = frame.receive(message) { (reply: StorageReply, bytes) in
             guard let request = requests[reply.ticket], request.node == node else { return }
+            if reply.isBusy == true { peersBusyUntil = now + Demand.busyTime }
             switch reply.reply {
             case .failed(let failure): end(reply.ticket, .failure(StorageError(failure)))
             case .piece(let piece):

@@ -124,8 +124,10 @@ actor ChunkReading {
         try reader.byteCounts(of: ids, at: lane.time)
     }
 
-    func list(after id: Digest?, countMax: Int) throws(ChunkError) -> [(Digest, Int)] {
-        try reader.list(after: id, countMax: countMax)
+    func list(
+        after id: Digest?, through last: Digest?, countMax: Int
+    ) throws(ChunkError) -> [(Digest, Int)] {
+        try reader.list(after: id, through: last, countMax: countMax)
     }
 }
 

@@ -14,11 +14,15 @@ final class StorageCaller: @unchecked Sendable {
     /// Chunks that go out, a piece of each in turn.
     var leaving: [Leaving] = []
     var isPaused = false
+    /// Sends the next piece of a chunk that gives way.
+    var timer: (any LaneTimer)?
 
     struct Leaving {
         let ticket: UInt64
         let chunk: ChunkBuffer
         let range: Range<Int>
+        /// Goes out in small pieces with pauses, since people's requests need the same lane.
+        let givesWay: Bool
         var offset = 0
     }
 
@@ -94,7 +98,9 @@ extension StorageNode {
                     Digest(read.chunk), isForUpkeep: read.forUpkeep)
                 let range = Int(read.offset)..<Int(read.offset) + Int(read.byteCount)
                 guard range.upperBound <= chunk.byteCount else { throw .malformed }
-                caller.leaving.append(.init(ticket: ticket, chunk: chunk, range: range))
+                let givesWay = read.forUpkeep && node.demand.isBusy
+                caller.leaving.append(
+                    .init(ticket: ticket, chunk: chunk, range: range, givesWay: givesWay))
                 node.sendPieces(to: caller)
                 return nil
             }
@@ -102,7 +108,10 @@ extension StorageNode {
             guard let ids = Self.ids(stat.chunks) else { return caller.link.abort() }
             answer(ticket, caller) { (node) throws(StorageError) in
                 let counts = try await node.byteCounts(of: ids, stat.epoch)
-                let bytes = counts.flatMap { Self.littleEndian($0.map { UInt32($0) } ?? .max) }
+                let bytes = (0..<4 * counts.count).map { place in
+                    // Little-endian, and all bits set for a missing chunk.
+                    UInt8(truncatingIfNeeded: (counts[place / 4] ?? -1) >> (place % 4 * 8))
+                }
                 return .lengths(ChunkLengths(byteCounts: bytes))
             }
         case .list(let list):
@@ -138,6 +147,13 @@ extension StorageNode {
                 try await node.delete(zip(ids, numbers).map { ($0, $1) }, delete.epoch)
                 return .done(ChunkDone())
             }
+        case .problems:
+            answer(ticket, caller) { (node) throws(StorageError) in
+                let sentences = await node.problems().prefix(12).map {
+                    String(decoding: $0.utf8.prefix(4_000), as: UTF8.self)
+                }
+                return .problems(NodeProblems(sentences: sentences))
+            }
         case .describe(let describe):
             answer(ticket, caller) { (node) throws(StorageError) in
                 .state(ChunkState(try await node.state(of: Digest(describe.chunk))))
@@ -168,7 +184,8 @@ extension StorageNode {
 
     private func send(_ reply: StorageReplyReply, _ ticket: UInt64, _ caller: StorageCaller) {
         // Refused only if the link is closed, or by a caller that never reads.
-        let outcome = frame.send(StorageReply(ticket: ticket, reply: reply), on: caller.link)
+        let outcome = frame.send(
+            StorageReply(ticket: ticket, isBusy: demand.isBusy, reply: reply), on: caller.link)
         if outcome == .refused { caller.link.abort() }
     }
 
@@ -178,6 +195,7 @@ extension StorageNode {
         _ piece: StoreChunk, _ bytes: RawSpan, _ ticket: UInt64, _ caller: StorageCaller
     ) {
         if piece.offset == 0 {
+            if piece.forUpkeep != true { demand.countRequest() }
             guard 1...ChunkBuffer.byteCountMax ~= Int(piece.byteCount) else {
                 return send(.failed(StorageError.malformed.failure), ticket, caller)
             }
@@ -211,11 +229,13 @@ extension StorageNode {
         while !caller.isPaused, !caller.leaving.isEmpty {
             var leaving = caller.leaving.removeFirst()
             let start = leaving.range.lowerBound + leaving.offset
-            let end = min(start + StorageFrame.pieceByteCount, leaving.range.upperBound)
+            let byteCount = StorageFrame.pieceByteCount / (leaving.givesWay ? 16 : 1)
+            let end = min(start + byteCount, leaving.range.upperBound)
             let isWhole = leaving.range == 0..<leaving.chunk.byteCount
             let piece = ChunkPiece(
                 offset: UInt32(leaving.offset), checksum: isWhole ? leaving.chunk.checksum : nil)
-            let reply = StorageReply(ticket: leaving.ticket, reply: .piece(piece))
+            let reply = StorageReply(
+                ticket: leaving.ticket, isBusy: demand.isBusy, reply: .piece(piece))
             let outcome = leaving.chunk.withBytes {
                 frame.send(reply, $0.extracting(start..<end), on: caller.link)
             }
@@ -223,7 +243,17 @@ extension StorageNode {
             caller.isPaused = outcome == .acceptedPause
             leaving.offset += end - start
             if end < leaving.range.upperBound { caller.leaving.append(leaving) }
+            if leaving.givesWay { return sendPiecesSoon(to: caller) }
         }
+    }
+
+    private func sendPiecesSoon(to caller: StorageCaller) {
+        if caller.timer == nil {
+            caller.timer = lane.makeTimer { [weak self, weak caller] in
+                if let caller { self?.assumeIsolated { $0.sendPieces(to: caller) } }
+            }
+        }
+        caller.timer?.arm(after: .milliseconds(1))
     }
 
     private static func ids(_ bytes: [UInt8]) -> [Digest]? {

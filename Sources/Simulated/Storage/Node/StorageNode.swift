@@ -38,6 +38,7 @@ package actor StorageNode {
     let node: UInt64
     let lane: any Lane
     let pool: BufferPool
+    package nonisolated let demand: Demand
     private let disk: ChunkDisk
     private let readers: [ChunkReading]
     private var readerNext = 0
@@ -54,6 +55,7 @@ package actor StorageNode {
     var callers: [ObjectIdentifier: StorageCaller] = [:]
     var listener: (any Listener)?
     var frame = StorageFrame()
+    private(set) var problems: @Sendable () async -> [String] = { [] }
 
     private struct Waiting {
         let chunk: ChunkBuffer
@@ -73,6 +75,7 @@ package actor StorageNode {
         self.disk = disk
         self.readers = readers
         self.upkeepReader = upkeepReader
+        demand = Demand(by: lane.clock)
         pool = BufferPool(byteCountMax: settings.byteCountMax)
     }
 
@@ -96,6 +99,11 @@ package actor StorageNode {
     /// Ends the links of nodes that the cluster has removed.
     package func closeStrangers(_ isMember: (any MessageLink) -> Bool) {
         for caller in callers.values where !isMember(caller.link) { caller.link.close() }
+    }
+
+    /// Gateways ask for the problems of the whole process, to show them to administrators.
+    package func tellProblems(_ problems: @escaping @Sendable () async -> [String]) {
+        self.problems = problems
     }
 
     package func serve(until end: Instant) { servesUntil = end }
@@ -159,6 +167,7 @@ package actor StorageNode {
     func read(
         _ id: Digest, revives: Bool = true, isForUpkeep: Bool
     ) async throws(StorageError) -> ChunkBuffer {
+        if !isForUpkeep { demand.countRequest() }
         let reader = isForUpkeep ? upkeepReader : reader
         do throws(ChunkError) {
             if let chunk = try await reader.read(id, pool) { return chunk }
@@ -207,17 +216,17 @@ package actor StorageNode {
         let countMax = 1_000
         let found: [(Digest, Int)]
         do throws(ChunkError) {
-            found = try await reader.list(
-                after: id ?? Digest.last(before: partition), countMax: countMax)
+            found = try await upkeepReader.list(
+                after: id ?? Digest.last(before: partition),
+                through: Digest.last(before: partition + 1), countMax: countMax)
         } catch { throw StorageError(error) }
-        let own = found.prefix { $0.0.partition == partition }
-        return (Array(own), own.count == countMax)
+        return (found, found.count == countMax)
     }
 
     /// All chunks, in the order of their names.
     func list(after id: Digest?, countMax: Int) async throws(StorageError) -> [(Digest, Int)] {
         do throws(ChunkError) {
-            return try await reader.list(after: id, countMax: countMax)
+            return try await upkeepReader.list(after: id, through: nil, countMax: countMax)
         } catch { throw StorageError(error) }
     }
 

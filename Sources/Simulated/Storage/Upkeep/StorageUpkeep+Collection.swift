@@ -25,6 +25,8 @@ extension StorageUpkeep {
         }
 
         var condemned: [Condemned] = []
+        /// Their chunks. Searches skip them, because a new condemnation would void the old one.
+        var waiting: Set<Digest> = []
         /// Found without a file by the last search. An upload that is under way names its chunks later, so
         /// only what the next search finds again is condemned.
         var suspected: Set<Digest> = []
@@ -46,10 +48,14 @@ extension StorageUpkeep {
             garbage.found = []
             await condemnGarbage(view)
             garbage.suspected = garbage.found
-            while !isOver, !garbage.condemned.isEmpty {
-                await pause(min(settings.condemnedTime / 4, .seconds(60)))
-                await deleteGarbage()
-            }
+        }
+    }
+
+    /// Runs beside the search, so that new garbage doesn't wait for the deletion of older garbage.
+    func keepDeleting() async {
+        while !isOver {
+            await pause(min(max(settings.condemnedTime / 4, .milliseconds(100)), .seconds(60)))
+            if !garbage.condemned.isEmpty { await deleteGarbage() }
         }
     }
 
@@ -60,15 +66,8 @@ extension StorageUpkeep {
         repeat {
             await pause(step)
             rested += step
-            if await isNearlyFull { return }
+            if await report().isNearlyFull { return }
         } while !isOver && rested < settings.collectionInterval
-    }
-
-    private var isNearlyFull: Bool {
-        get async {
-            let free = await node.byteCountFree
-            return free < (await node.digests.byteCount + free) / 10
-        }
     }
 
     /// (1) and (2).
@@ -86,7 +85,11 @@ extension StorageUpkeep {
     }
 
     private func condemnGarbage(among chunks: [Digest], _ view: PlacementView) async {
-        let own = chunks.filter { view.current.owners(of: $0.partition).first == client.own }
+        guard garbage.waiting.count < Self.suspectedCountMax else { return }
+        let own = chunks.filter {
+            view.current.owners(of: $0.partition).first == client.own
+                && !garbage.waiting.contains($0)
+        }
         for start in stride(from: 0, to: own.count, by: Self.askedCount) {
             let part = Array(own[start..<min(start + Self.askedCount, own.count)])
             guard let areReferenced = await groups.areReferenced(part) else { continue }
@@ -114,7 +117,7 @@ extension StorageUpkeep {
         let due = times.upperBound + UInt64(settings.condemnedTime.nanoseconds)
         garbage.condemned.append(
             Garbage.Condemned(chunks: chunks, numbers: numbers, epoch: view.epoch, due: due))
-        figures.condemnedCount += UInt64(chunks.count)
+        garbage.waiting.formUnion(chunks)
     }
 
     /// (3) to (5).
@@ -123,7 +126,7 @@ extension StorageUpkeep {
         let due = garbage.condemned.filter { $0.due <= times.lowerBound }
         garbage.condemned.removeAll { $0.due <= times.lowerBound }
         for condemned in due {
-            figures.condemnedCount -= UInt64(condemned.chunks.count)
+            defer { garbage.waiting.subtract(condemned.chunks) }
             guard !isOver, view.next == nil, view.epoch == condemned.epoch,
                 let areReferenced = await groups.areReferenced(condemned.chunks)
             else { continue }
@@ -146,7 +149,7 @@ extension StorageUpkeep {
             await pause(settings.purgeInterval)
             for age in [settings.deletedTime, .seconds(86_400), .seconds(3_600), .zero] {
                 while !isOver, await purge(olderThan: age) {}
-                guard await isNearlyFull, figures.deletedCount > 0 else { break }
+                guard await report().isNearlyFull, figures.deletedCount > 0 else { break }
             }
         }
     }

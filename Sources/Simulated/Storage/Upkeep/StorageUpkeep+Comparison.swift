@@ -20,7 +20,6 @@ extension StorageUpkeep {
         while !isOver {
             var isQuiet = false
             if let view = await client.view {
-                await repairDamaged(view)
                 isQuiet = await compare(view)
                 await passOn(view)
             }
@@ -36,7 +35,7 @@ extension StorageUpkeep {
         let partitions = (0..<PlacementTable.partitionCount).filter {
             view.current.owners(of: $0).contains(own)
         }
-        let owners = Set(partitions.flatMap { view.current.owners(of: $0) })
+        let owners = Set(partitions.flatMap { view.current.owners(of: $0) } + [own])
         var digests = await client.digests(of: owners)
         func differ(_ partition: Int) -> Bool {
             let known = view.current.owners(of: partition).compactMap { digests[$0]?[partition] }
@@ -60,17 +59,15 @@ extension StorageUpkeep {
                 belowTargetCount += Int(digests[own]?[partition].count ?? 0)
             }
         }
-        belowTargetCount += await getMissing(in: differing, digests.keys, view)
+        if !differing.isEmpty { backlogs.comparison = await backlog(in: differing, digests) }
+        belowTargetCount += await getMissing(
+            in: mostEndangeredFirst(differing, digests), digests.keys, view)
+        backlogs.comparison = nil
+        guard await isCurrent(view) else { return false }
         figures.partitionCount = UInt32(countedCount)
         figures.belowTargetCount = UInt64(belowTargetCount)
         figures.checked = began
         return belowTargetCount == 0 && differing.isEmpty
-    }
-
-    private struct Missing {
-        let id: Digest
-        let byteCount: Int
-        let copyCount: Int
     }
 
     /// (2). Returns how many chunks are below the target, of those that this node counts.
@@ -78,10 +75,14 @@ extension StorageUpkeep {
         in partitions: [Int], _ answering: some Collection<UInt64>, _ view: PlacementView
     ) async -> Int {
         var belowTargetCount = 0
+        var unreadable: Set<Digest> = []
+        defer { self.unreadable = unreadable }
         // As many as fit into memory.
         for start in stride(from: 0, to: partitions.count, by: 256) {
             var missing: [Missing] = []
-            for partition in partitions[start..<min(start + 256, partitions.count)] {
+            for (place, partition) in partitions[start...].prefix(256).enumerated() {
+                // Thousands of lists in a row would delay people. All pauses together take a minute.
+                if place % 4 == 3, await client.isBusy { await pause(.milliseconds(40)) }
                 let owners = view.current.owners(of: partition)
                 var lists: [UInt64: [Digest: Int]] = [:]
                 for owner in owners where answering.contains(owner) {
@@ -102,20 +103,15 @@ extension StorageUpkeep {
                     missing.append(Missing(id: id, byteCount: byteCount, copyCount: copyCount))
                 }
             }
-            missing.sort { ($0.copyCount, $0.id) < ($1.copyCount, $1.id) }
-            await forEach(missing, byteCount: \.byteCount) { upkeep, chunk in
-                await upkeep.get(chunk, view)
-            }
+            let failed = await fetch(missing, view)
+            guard await isCurrent(view) else { break }
+            unreadable.formUnion(failed)
         }
         return belowTargetCount
     }
 
     private func hasDeleted(_ id: Digest) async -> Bool {
         (try? await node.state(of: id))?.deleted != nil
-    }
-
-    private func get(_ chunk: Missing, _ view: PlacementView) async {
-        if await !fetch(chunk.id, chunk.byteCount, view) { lost.insert(chunk.id) }
     }
 
     // MARK: Damaged copies

@@ -17,39 +17,34 @@ extension StorageUpkeep {
     // MARK: New partitions
 
     func takeOver(_ view: PlacementView) async {
-        guard let next = view.next else { return }
+        guard let next = view.next else { return figures.awaitedCount = 0 }
+        await node.follow(view.epoch)
         if epoch != view.epoch { (epoch, confirmed) = (view.epoch, []) }
         let own = client.own
-        let missing = (0..<PlacementTable.partitionCount).filter { partition in
+        var missing = (0..<PlacementTable.partitionCount).filter { partition in
             !confirmed.contains(partition) && next.owners(of: partition).contains(own)
                 && !view.current.owners(of: partition).contains(own)
         }
         figures.awaitedCount = UInt32(missing.count)
         let former = Set(missing.flatMap { view.current.owners(of: $0) })
         let digests = await client.digests(of: former, since: view.epoch)
+        missing = mostEndangeredFirst(missing, digests)
+        backlogs.placement = await backlog(in: missing, digests)
+        defer { backlogs.placement = nil }
         // The control group hears of some at a time.
         for start in stride(from: 0, to: missing.count, by: 64) {
-            let done = Progress()
-            await forEach(Array(missing[start..<min(start + 64, missing.count)])) {
-                upkeep, partition in
-                if await upkeep.takeOver(partition, digests, view) {
-                    done.partitions.append(partition)
-                }
+            var done: [Int] = []
+            for partition in missing[start..<min(start + 64, missing.count)] where !isOver {
+                if await takeOver(partition, digests, view) { done.append(partition) }
             }
             guard !isOver, await client.view?.epoch == view.epoch else { return }
-            guard !done.partitions.isEmpty else { continue }
+            guard !done.isEmpty else { continue }
             var bits = [UInt8](repeating: 0, count: PlacementTable.partitionCount / 8)
-            for partition in done.partitions { bits[partition / 8] |= 1 << UInt8(partition % 8) }
+            for partition in done { bits[partition / 8] |= 1 << UInt8(partition % 8) }
             guard await groups.confirm(view.epoch, bits) else { return }
-            confirmed.formUnion(done.partitions)
-            figures.awaitedCount -= min(figures.awaitedCount, UInt32(done.partitions.count))
+            confirmed.formUnion(done)
+            figures.awaitedCount -= min(figures.awaitedCount, UInt32(done.count))
         }
-    }
-
-    /// `@unchecked Sendable`: used in the isolation of the upkeep only.
-    private final class Progress: @unchecked Sendable {
-        var partitions: [Int] = []
-        var hasFailed = false
     }
 
     /// (1) and (2). Whether this node now has all chunks of the partition. `digests` are those of former owners.
@@ -64,7 +59,7 @@ extension StorageUpkeep {
         // that this node has from before may be condemned.
         let known = owners.compactMap { digests[$0]?[partition] }
         if known.count >= listCountMissing, known.allSatisfy({ $0.count == 0 }) { return true }
-        var chunks: [Digest: Int] = [:]
+        var lists: [[Digest: Int]] = []
         // All owners are asked, because the disk of one may be new and still incomplete.
         for owner in owners {
             guard
@@ -72,20 +67,17 @@ extension StorageUpkeep {
                     partition, at: owner, view.epoch, until: client.now + Self.answerTime)
             else { continue }
             listCountMissing -= 1
-            chunks.merge(list) { one, _ in one }
+            lists.append(list)
         }
         guard listCountMissing <= 0 else { return false }
+        let chunks = lists.reduce(into: [:]) { $0.merge($1) { one, _ in one } }
         let names = chunks.keys.sorted()
         guard let known = try? await node.byteCounts(of: names, view.epoch) else { return false }
         let missing = names.indices.filter { known[$0] == nil }.map { names[$0] }
-        let (progress, byteCounts) = (Progress(), chunks)
-        // Other partitions are copied at the same time.
-        await forEach(missing, byteCount: { 4 * (byteCounts[$0] ?? 0) }) { upkeep, id in
-            if await !upkeep.fetch(id, byteCounts[id] ?? 0, view) {
-                progress.hasFailed = true
-            }
+        let wanted = missing.map { id in
+            Missing(id: id, byteCount: chunks[id] ?? 0, copyCount: lists.count { $0[id] != nil })
         }
-        return !isOver && !progress.hasFailed
+        return await fetch(wanted, view).isEmpty
     }
 
     // MARK: Owed copies
@@ -106,6 +98,7 @@ extension StorageUpkeep {
                     if error.kind == .noAnswer { return }
                     continue
                 }
+                await pace(copy.byteCount, givesWay: client.isBusy)
             }
             try? await node.paid(chunk, to: other)
         }

@@ -8,7 +8,7 @@ internal import World
 extension StorageUpkeep {
     enum VerificationPace { case usual, begin, fast }
 
-    /// Begins a round that takes no longer than it has to.
+    /// Begins a round at full speed, which slows down only while people keep the nodes busy.
     package func verify() {
         verificationPace = .begin
         isSearchDue = true
@@ -29,6 +29,9 @@ extension StorageUpkeep {
             for (id, byteCount) in page where !isOver && verificationPace != .begin {
                 await verify(id)
                 await pauseWhileUsual(time(for: byteCount))
+                if verificationPace == .fast, await client.isBusy {
+                    await pace(byteCount, givesWay: true)
+                }
             }
             guard !isOver, verificationPace != .begin else { continue }
             if page.isEmpty {

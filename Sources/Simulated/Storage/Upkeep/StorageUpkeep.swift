@@ -20,6 +20,8 @@ package actor StorageUpkeep {
         package var comparisonIntervalShort = Duration.seconds(5)
         /// Bytes a second that are copied at most.
         package var repairRate = 64 << 20
+        /// The same while people keep the nodes busy (`Demand`).
+        package var repairRateBusy = 4 << 20
         /// For all chunks to be read once.
         package var verificationTime = Duration.seconds(30 * 86_400)
         /// Bytes a second that are read at least.
@@ -82,11 +84,16 @@ package actor StorageUpkeep {
     var figures = StorageReport()
     /// Chunks that no owner could read when they were last needed.
     var lost: Set<Digest> = []
+    /// Chunks that the last comparison found at other owners, and could not get.
+    var unreadable: Set<Digest> = []
     /// Chunks of files that no node has, by the last search.
     var missing: Set<Digest> = []
     var isSearchDue = false
+    var backlogs: (comparison: Backlog?, placement: Backlog?)
     var garbage = Garbage()
     var verificationPace = VerificationPace.usual
+    /// The time up to which each budget is used, by whether its work gives way to people.
+    private var budgetsUsedUntil: [Bool: Instant] = [:]
 
     private static let interval = Duration.seconds(1)
     private static let checkpointInterval = Duration.seconds(30)
@@ -97,6 +104,9 @@ package actor StorageUpkeep {
     /// because each takes as long as the disk's sync.
     private static let byteCountAtOnce = 4 << 20
     private static let copyCountAtOnce = 64
+    private static let copyCountAtOnceBusy = 8
+    /// A small chunk disturbs people as much as this many bytes of a large one.
+    private static let byteCountChargedMin = 32 << 10
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe client.lane.asUnownedSerialExecutor()
@@ -123,18 +133,18 @@ package actor StorageUpkeep {
         // They wait for different things.
         let tasks = [
             Task(executorPreference: client.lane) { await self.keepComparing() },
+            repeating(every: Self.interval) { await $0.takeOver($1) },
+            repeating(every: Self.interval) { await $0.payCopies($1) },
+            repeating(every: settings.comparisonIntervalShort) { await $0.repairDamaged($1) },
             Task(executorPreference: client.lane) { await self.keepVerifying() },
             Task(executorPreference: client.lane) { await self.keepCollecting() },
+            Task(executorPreference: client.lane) { await self.keepDeleting() },
             Task(executorPreference: client.lane) { await self.keepPurging() },
             Task(executorPreference: client.lane) { await self.keepSearchingLosses() },
         ]
         var checkpointed = await client.now
         while !isOver {
-            if let view = await client.view {
-                await node.follow(view.epoch)
-                await takeOver(view)
-                await payCopies(view)
-            }
+            if let view = await client.view { await node.follow(view.epoch) }
             let byteCount = await node.byteCountUnsaved
             let time = await client.now - checkpointed
             if time >= Self.checkpointInterval || byteCount >= Self.byteCountUnsavedMax {
@@ -144,6 +154,23 @@ package actor StorageUpkeep {
             await client.sleep(Self.interval)
         }
         for task in tasks { await task.value }
+    }
+
+    private func repeating(
+        every interval: Duration,
+        _ body: @escaping @Sendable (isolated StorageUpkeep, PlacementView) async -> Void
+    ) -> Task<Void, Never> {
+        Task(executorPreference: client.lane) {
+            while await !self.isOver {
+                if let view = await self.client.view { await body(self, view) }
+                await self.pause(interval)
+            }
+        }
+    }
+
+    /// Whether work that was planned with this placement goes on.
+    func isCurrent(_ view: PlacementView) async -> Bool {
+        await client.view?.epoch == view.epoch && !isOver
     }
 
     /// Sleeps in short steps, so that a stop needn't wait.
@@ -162,37 +189,107 @@ package actor StorageUpkeep {
         report.chunkCount = UInt64(digests.count)
         report.byteCount = UInt64(digests.byteCount)
         report.byteCountFree = UInt64(clamping: await node.byteCountFree)
-        report.lost = lost.union(missing).sorted().prefix(100).map { "\($0)" }
+        report.condemnedCount = UInt64(garbage.waiting.count)
+        report.lost = lost.union(unreadable).union(missing).sorted().prefix(100).map { "\($0)" }
+        let now = await client.now
+        for backlog in [backlogs.comparison, backlogs.placement].compactMap(\.self) {
+            let doneCount = figures.repairedCount - backlog.repairedCountBefore
+            let leftCount = backlog.count - min(backlog.count, doneCount)
+            report.missingCount = (report.missingCount ?? 0) + leftCount
+            guard doneCount > 0 else { continue }
+            let seconds =
+                (now - backlog.began) / .seconds(1) * Double(leftCount) / Double(doneCount)
+            report.secondsLeft = (report.secondsLeft ?? 0) + UInt64(seconds.rounded(.up))
+        }
         return report
     }
 
     // MARK: Copies
 
-    /// Some of the items at a time, and no faster than `repairRate`.
-    func forEach<Item: Sendable>(
-        _ items: [Item], byteCount size: (Item) -> Int = { _ in 4 << 20 },
-        _ body: @escaping @Sendable (isolated StorageUpkeep, Item) async -> Void
-    ) async {
-        var rest = items[...]
-        while !isOver, let first = rest.popFirst() {
-            var part = [first]
-            var room = Self.byteCountAtOnce - size(first)
-            while part.count < Self.copyCountAtOnce, let next = rest.first,
-                size(next) <= room
-            {
-                part.append(next)
-                room -= size(next)
-                rest.removeFirst()
-            }
-            let (began, byteCount) = (await client.now, figures.repairedByteCount)
-            let tasks = part.map { item in
-                Task(executorPreference: client.lane) { await body(self, item) }
-            }
-            for task in tasks { await task.value }
-            let copied = Double(figures.repairedByteCount - byteCount)
-            await pause(
-                .seconds(copied / Double(settings.repairRate)) - (await client.now - began))
+    /// Chunks that one round of copying is about to get, to estimate when it ends.
+    struct Backlog {
+        let count: UInt64
+        let began: Instant
+        let repairedCountBefore: UInt64
+    }
+
+    /// In each partition this node lacks about as many chunks as the fullest owner has more.
+    func backlog(
+        in partitions: [Int], _ digests: [UInt64: [PartitionDigests.Partition]]
+    ) async -> Backlog {
+        let own = await node.digests.partitions
+        let count = partitions.reduce(0) { sum, partition in
+            let most = digests.values.map { Int($0[partition].count) }.max() ?? 0
+            return sum + max(0, most - Int(own[partition].count))
         }
+        return Backlog(
+            count: UInt64(count), began: await client.now,
+            repairedCountBefore: figures.repairedCount)
+    }
+
+    /// Begins with the partitions that the fewest nodes hold, since slow copies may take days. A node
+    /// counts if it has at least nine tenths of the chunks of the fullest: uploads are always under way.
+    func mostEndangeredFirst(
+        _ partitions: [Int], _ digests: [UInt64: [PartitionDigests.Partition]]
+    ) -> [Int] {
+        let ranked = partitions.map { (partition) -> (holderCount: Int, partition: Int) in
+            let counts = digests.values.map { Int($0[partition].count) }
+            let most = counts.max() ?? 0
+            return (counts.count { $0 * 10 >= most * 9 }, partition)
+        }
+        return ranked.sorted { $0 < $1 }.map(\.partition)
+    }
+
+    /// A chunk that this node has to get from others.
+    struct Missing {
+        let id: Digest
+        let byteCount: Int
+        /// Copies that are known to exist.
+        let copyCount: Int
+    }
+
+    /// Gets some chunks at a time, beginning with those that have the fewest copies. Returns the chunks
+    /// that it didn't get.
+    func fetch(_ chunks: [Missing], _ view: PlacementView) async -> [Digest] {
+        var rest = chunks.sorted { ($0.copyCount, $0.id) < ($1.copyCount, $1.id) }[...]
+        var failed: [Digest] = []
+        while await isCurrent(view), let first = rest.popFirst() {
+            // The last copy of a chunk is worth more than people's time.
+            let givesWay = await client.isBusy && first.copyCount > 1
+            let countMax = givesWay ? Self.copyCountAtOnceBusy : Self.copyCountAtOnce
+            var part = [first]
+            var room = Self.byteCountAtOnce - first.byteCount
+            while part.count < countMax, let next = rest.first, next.byteCount <= room {
+                part.append(rest.removeFirst())
+                room -= next.byteCount
+            }
+            let tasks = part.map { chunk in
+                Task(executorPreference: client.lane) {
+                    await self.fetch(chunk.id, chunk.byteCount, view)
+                }
+            }
+            for (chunk, task) in zip(part, tasks) {
+                if await task.value {
+                    await pace(chunk.byteCount, givesWay: givesWay)
+                } else {
+                    failed.append(chunk.id)
+                }
+            }
+        }
+        return failed + rest.map(\.id)
+    }
+
+    /// Charges a chunk to a budget that all tasks share, and waits until the budget allows more.
+    func pace(_ byteCount: Int, givesWay: Bool) async {
+        let rate =
+            givesWay ? min(settings.repairRate, settings.repairRateBusy) : settings.repairRate
+        let charged = givesWay ? max(byteCount, Self.byteCountChargedMin) : byteCount
+        let now = await client.now
+        // The work itself and late timers take time, which counts as waiting.
+        let owed = max(budgetsUsedUntil[givesWay, default: now] - now, .milliseconds(-100))
+        let wait = owed + .seconds(Double(charged) / Double(rate))
+        budgetsUsedUntil[givesWay] = now + wait
+        await pause(wait)
     }
 
     /// Gets a good copy from another node. False if there is none now.

@@ -1,0 +1,87 @@
+import Crypto
+import Schema
+@testable import Storage
+import StorageMachines
+import Synchronization
+import Testing
+import VirtualWorld
+import World
+
+/// Four orders of events in which a simpler collector would delete a needed chunk.
+@Suite struct CollectionRacesTests {
+    private let cluster = StorageTests.machines(1...3)
+    private let seen = StorageMachines.Seen()
+    private let contents = StorageTests.contents(1)
+    private var ids: [Digest] { Array(seen.stored.keys) }
+    private var copyCount: Int { cluster.inventory().values.count { !$0.isEmpty } }
+
+    private func upload() {
+        cluster.store(contents, through: 1, seen)
+        cluster.simulator.run(for: .seconds(1))
+    }
+
+    /// Through the client of the third node.
+    private func ask<Answer: Sendable>(
+        _ ask: @escaping @Sendable (StorageClient) async throws -> Answer
+    ) throws -> Answer {
+        let answer = Mutex<Answer?>(nil)
+        cluster.host(3)?.run { host in
+            guard let client = host.client, let found = try? await ask(client) else { return }
+            answer.withLock { $0 = found }
+        }
+        cluster.simulator.run(for: .milliseconds(500))
+        return try #require(answer.withLock { $0 })
+    }
+
+    private func isStored() throws -> Bool {
+        try ask { try await $0.storedByteCounts(of: ids, until: $0.now + .seconds(1)) } != [nil]
+    }
+
+    @Test func `a chunk that two owners have condemned isn't stored, whatever the third says`()
+        throws
+    {
+        upload()
+        #expect(try isStored())
+        for owner in [1, 2] as [UInt64] { _ = try ask { try await $0.condemn(ids, at: owner, 1) } }
+        #expect(try !isStored())
+    }
+
+    @Test func `a late deletion doesn't hit a chunk that was sent and condemned again`() throws {
+        upload()
+        let old = try ask { try await $0.condemn(ids, at: 1, 1) }
+        upload()
+        let new = try ask { try await $0.condemn(ids, at: 1, 1) }
+        try ask { try await $0.delete([(ids[0], old[0])], at: 1, 1) }
+        #expect(copyCount == 3)
+        try ask { try await $0.delete([(ids[0], new[0])], at: 1, 1) }
+        #expect(copyCount == 2)
+    }
+
+    /// The shard refuses a save that comes even later (`checkTooOld`).
+    @Test func `a file that is saved after its chunk was checked and condemned keeps it`() throws {
+        upload()
+        #expect(try isStored())
+        let files = StorageTests.Files([], cluster.simulator)
+        cluster.references = files
+        cluster.run { $0.contains { $0.condemnedCount == 1 } }
+        cluster.simulator.run(for: .seconds(2))
+        files.referenced = Set(ids)
+        cluster.simulator.run(for: .seconds(10))
+        #expect(copyCount == 3)
+        withExtendedLifetime(files) {}
+    }
+
+    /// As after a restored backup, whose files refer to what was deleted since.
+    @Test func `files that come back find the bytes of deleted chunks`() {
+        let files = StorageTests.Files([], cluster.simulator)
+        cluster.references = files
+        cluster.store(StorageTests.contents(5), through: 1, seen)
+        cluster.run { $0.allSatisfy { $0.chunkCount == 0 && $0.deletedCount == 5 } }
+        files.referenced = Set(seen.stored.keys)
+        cluster.check(seen, through: 3)
+        cluster.simulator.run(for: .seconds(60))
+        let all = Set(seen.stored.keys)
+        #expect(seen.readCount == 5 && seen.failures == [])
+        #expect(cluster.inventory() == [1: all, 2: all, 3: all])
+    }
+}
