@@ -76,9 +76,9 @@ extension Model {
             .suffix(Int(limits.auditCountMax)).reversed()
     }
 
-    /// What the drive may tell of: that the quota is nearly used is its own to know.
+    /// Compares the drive's notices. Those about the quota and requests for access aren't modelled.
     package func agrees(with told: [NoticeRow]) -> Bool {
-        let others = told.filter { $0.kind != .quota }
+        let others = told.filter { $0.kind != .quota && $0.kind != .accessRequested }
         let isWhole = told.count < Int(limits.noticeCountMax)
         return told.count <= Int(limits.noticeCountMax)
             && others == Array(notices.suffix(others.count))

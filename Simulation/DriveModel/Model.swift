@@ -231,6 +231,7 @@ package struct Model {
         case .removeComment(let remove): return try self.remove(remove)
         case .putDevice(let put): return try self.put(put)
         case .removeDevice(let remove): return try self.remove(remove)
+        case .requestAccess: return DriveResult()
         case .seeNotices:
             if actor.user != owner { throw Refusal(code: .noDrive) }
             return DriveResult()

@@ -179,7 +179,10 @@ package struct Workload {
                         ? "laptop \(draws.below(3))" : draws.pick(["", ".", "a/b"]),
                     kind: "desktop"))
         case 23: return .removeDevice(RemoveDevice(device: UInt64(draws.below(3))))
-        default: return .seeNotices(SeeNotices(last: UInt64(draws.below(9))))
+        default:
+            let last = UInt64(draws.below(9))
+            return last % 3 == 1
+                ? .requestAccess(RequestAccess(node: node)) : .seeNotices(SeeNotices(last: last))
         }
     }
 

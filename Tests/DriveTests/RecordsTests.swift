@@ -60,6 +60,26 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
+    @Test func `requests for access reach the owner once, and tell the sender nothing`() throws {
+        var shard = try Shard()
+        let files = try (0..<12).map { try shard.file("file \($0)") }
+        func request(_ nodes: [UInt64], as user: UInt64) throws -> [UInt64?] {
+            shard.actor = Actor(user: user)
+            for node in nodes {
+                #expect(try shard.done(.requestAccess(RequestAccess(node: node))) == DriveResult())
+            }
+            shard.actor = Actor(user: Shard.owner)
+            return try shard.notices().notices.map(\.row.node)
+        }
+        #expect(try request([files[0]], as: 0) == [])
+        #expect(try request([0, WellKnown.root, 9_999, files[0], files[0]], as: 20) == [files[0]])
+        #expect(try request(files, as: 20) == Array(files[..<10]))
+        #expect(try request([files[0]], as: 21).count == 11)
+        _ = try shard.done(.seeNotices(SeeNotices(last: 11)))
+        #expect(try request([files[0]], as: 20).count == 12)
+        #expect(try shard.problems() == [])
+    }
+
     @Test func `the owner has notice of shares, comments, conflicts and a full drive`() throws {
         var limits = Limits()
         limits.noticeCountMax = 3

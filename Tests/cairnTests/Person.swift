@@ -37,3 +37,12 @@ struct Person {
         try CloudClient(Login(gateway: url, token: token, name: name, authority: authority))
     }
 }
+
+extension CloudClient {
+    /// The status of the answer, also of a refusal.
+    func status(_ method: String, _ path: String, _ body: String? = nil) throws -> Int {
+        do {
+            return try send(method, path, body.map { .bytes(Array($0.utf8)) } ?? .none).status
+        } catch let error as Refused { return error.status }
+    }
+}

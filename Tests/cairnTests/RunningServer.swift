@@ -99,9 +99,14 @@ final class RunningServer {
     }
 
     /// The answer to a request that closes its connection.
-    func answer(to request: String) throws -> String {
+    func answer(to request: String, token: String? = nil) throws -> String {
+        try begin(request, token: token)()
+    }
+
+    /// Sends a request. The returned function waits for the answer.
+    func begin(_ request: String, token: String? = nil) throws -> () throws -> String {
         let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
-        defer { close(descriptor) }
+        let handle = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
         var address = sockaddr_in()
         address.sin_family = sa_family_t(AF_INET)
         address.sin_port = try port(of: "clients").bigEndian
@@ -112,10 +117,10 @@ final class RunningServer {
             }
         }
         guard code == 0 else { throw NotReady(talk: talk) }
-        let text = "\(request) HTTP/1.1\r\nHost: cairn\r\nConnection: close\r\n\r\n"
+        let login = token.map { "Authorization: Bearer \($0)\r\n" } ?? ""
+        let text = "\(request) HTTP/1.1\r\nHost: cairn\r\n\(login)Connection: close\r\n\r\n"
         _ = unsafe send(descriptor, text, text.utf8.count, Int32(MSG_NOSIGNAL))
-        let handle = FileHandle(fileDescriptor: descriptor)
-        return String(decoding: try handle.readToEnd() ?? Data(), as: UTF8.self)
+        return { String(decoding: try handle.readToEnd() ?? Data(), as: UTF8.self) }
     }
 }
 

@@ -4,37 +4,8 @@ import JSON
 import TestSupport
 import Testing
 
-/// Who may do what through the REST API.
+/// Giving access and taking it away, through the REST API.
 @Suite(.ownThread) struct SharingTests {
-    /// From the least to the most; a visitor with a link may read.
-    private enum Caller: Int, CaseIterable {
-        case anonymous, stranger, visitor, viewer, commenter, editor, owner
-    }
-
-    /// Requests about a file or folder, and who may make them. `F` is the file, `D` its folder.
-    private static let table: [(least: Caller, method: String, path: String, body: String?)] = [
-        (.visitor, "GET", "files/F", nil), (.visitor, "GET", "files/F/download", nil),
-        (.visitor, "GET", "folders/D/contents", nil), (.visitor, "GET", "files/zip?ids=F", nil),
-        (.visitor, "GET", "files/F/activity", nil), (.visitor, "GET", "files/F/comments", nil),
-        (.viewer, "GET", "shares?resource_id=F", nil),
-        (.commenter, "POST", "files/F/comments", #"{"text":"hello"}"#),
-        (.editor, "GET", "files/F/versions", nil),
-        (.editor, "PATCH", "files/F", #"{"description":"text"}"#),
-        (.editor, "POST", "files/F/copy", #"{"parent_folder_id":"D"}"#),
-        (.editor, "POST", "files/F/versions/1/restore", nil),
-        (.editor, "POST", "folders", #"{"name":"new CALLER","parent_folder_id":"D"}"#),
-        (.editor, "POST", "shares/public", #"{"resource_id":"D"}"#),
-        (
-            .editor, "POST", "files/upload/init",
-            #"{"name":"x","size":0,"chunk_hashes":[],"parent_folder_id":"D"}"#
-        ),
-        (
-            .owner, "POST", "shares",
-            #"{"resource_id":"D","share_with":["zoe"],"permission":"none"}"#
-        ),
-        (.editor, "DELETE", "files/F", nil),
-    ]
-
     private static func body(_ text: String) throws -> JSONValue {
         try JSONValue(
             parsing: Array(text.utf8), limits: JSONLimits(byteCountMax: 1 << 20, depthMax: 16))
@@ -47,66 +18,6 @@ import Testing
         let response = try client.send("PUT", "folders/\(folder)/files/\(name)", .bytes([1, 2, 3]))
         let file = try CloudClient.value(of: response)
         return try #require(file["file_id"]?.string)
-    }
-
-    @Test func `every route about a file asks for the right that its table says`() throws {
-        try withFolder { folder in
-            let server = try RunningServer(folder: folder)
-            let owner = try Person("owner", of: server).client()
-            _ = try Person("zoe", of: server)
-            var clients: [Caller: CloudClient] = [.owner: owner]
-            for (caller, name) in [
-                (Caller.stranger, "stranger"), (.viewer, "viewer"), (.commenter, "commenter"),
-                (.editor, "editor"),
-            ] {
-                clients[caller] = try Person(name, of: server).client()
-            }
-            let made = try owner.ask("POST", "folders", object([("name", .string("shared"))]))
-            let shared = try #require(made["file_id"]?.string)
-            for (name, permission) in [
-                ("viewer", "read"), ("commenter", "comment"), ("editor", "write"),
-            ] {
-                _ = try owner.ask(
-                    "POST", "shares",
-                    Self.body(
-                        #"{"resource_id":"\#(shared)","share_with":["\#(name)"],"permission":"\#(permission)"}"#
-                    ))
-            }
-            let link = try owner.ask(
-                "POST", "shares/public", Self.body(#"{"resource_id":"\#(shared)"}"#))
-            let code = try #require(link["short_code"]?.string)
-            let url = "http://127.0.0.1:\(try server.port(of: "clients"))"
-            let nobody = try CloudClient(
-                Login(gateway: url, token: "cairn_none", name: nil, authority: nil))
-
-            for (place, row) in Self.table.enumerated() {
-                for caller in Caller.allCases {
-                    let id = try Self.save("\(place)-\(caller)", in: shared, owner)
-                    func filled(_ text: String) -> String {
-                        text.replacing("\"D\"", with: "\"\(shared)\"")
-                            .replacing("/D/", with: "/\(shared)/").replacing("/F", with: "/\(id)")
-                            .replacing("=F", with: "=\(id)").replacing("CALLER", with: "\(caller)")
-                    }
-                    var path = filled(row.path)
-                    if caller == .visitor {
-                        path += (path.contains("?") ? "&" : "?") + "link=\(code)"
-                    }
-                    let client = clients[caller] ?? nobody
-                    var status = 200
-                    do {
-                        let body = row.body.map {
-                            HTTPConnection.Body.bytes(Array(filled($0).utf8))
-                        }
-                        _ = try client.send(row.method, path, body ?? .none)
-                    } catch let error as CloudClient.Refused { status = error.status }
-                    let isLetIn = ![401, 403, 404].contains(status)
-                    #expect(
-                        isLetIn == (caller.rawValue >= row.least.rawValue),
-                        "\(caller): \(row.method) \(row.path) gave \(status)")
-                }
-            }
-            #expect(server.stop() == 0)
-        }
     }
 
     @Test func `revoked means out, also by one's own link and by a conflicted copy`() throws {
@@ -171,6 +82,79 @@ import Testing
             }
             #expect(try shared()["items"]?.items.count == 0)
             #expect(server.stop() == 0)
+        }
+    }
+
+    @Test func `groups and domains give access for as long as somebody belongs to them`() throws {
+        try withFolder { folder in
+            let server = try RunningServer(folder: folder)
+            let owner = try Person("owner", of: server)
+            let bob = try Person("bob", of: server).client()
+            let id = try Self.save("plan.txt", in: "root", owner.client())
+            func status(after words: String...) throws -> Int {
+                let run = try server.cairn(["admin", "user"] + words)
+                #expect(run.code == 0, "\(run.talk)")
+                return try bob.status("GET", "files/\(id)")
+            }
+            #expect(try status(after: "group", "add", "family") == 404)
+            #expect(try owner.cairn("share", "/plan.txt", "--with", "group:family").code == 0)
+            #expect(try status(after: "group", "join", "family", "bob", "--dry-run") == 404)
+            #expect(try status(after: "group", "join", "family", "bob") == 200)
+            #expect(
+                try server.cairn("admin", "user", "group", "list").output.contains("family  bob"))
+            #expect(try status(after: "group", "leave", "family", "bob") == 404)
+            #expect(try status(after: "group", "join", "family", "bob") == 200)
+            #expect(try status(after: "group", "remove", "family") == 404)
+
+            #expect(try owner.cairn("share", "/plan.txt", "--with", "domain:example.org").code == 1)
+            #expect(try status(after: "domain", "add", "example.org") == 404)
+            #expect(try owner.cairn("share", "/plan.txt", "--with", "domain:example.org").code == 0)
+            #expect(try status(after: "set", "bob", "--email", "bob@example.org") == 200)
+            #expect(try status(after: "domain", "remove", "example.org") == 404)
+        }
+    }
+
+    @Test func `a request for access reaches the owner, and shows nothing to the sender`() throws {
+        try withFolder { folder in
+            let server = try RunningServer(folder: folder)
+            let owner = try Person("owner", of: server).client()
+            let bob = try Person("bob", of: server).client()
+            let id = try Self.save("plan.txt", in: "root", owner)
+            for wanted in [id, id + "99", "abc-17"] {
+                #expect(
+                    try bob.status("POST", "access-requests", #"{"resource_id":"\#(wanted)"}"#)
+                        == 204)
+            }
+            #expect(try owner.ask("GET", "me")["unseen_count"]?.integer == 1)
+            let request = try #require(try owner.ask("GET", "notifications")["items"]?.items.first)
+            #expect(request["file_id"]?.string == id && request["share_with"]?.string == "bob")
+            try owner.ask("POST", "notifications/seen", request)
+            #expect(try owner.ask("GET", "me")["unseen_count"]?.integer == 0)
+        }
+    }
+
+    @Test func `an administrator finds all links page by page, and revokes them`() throws {
+        try withFolder { folder in
+            let server = try RunningServer(folder: folder)
+            let people = try ["anna", "bob", "carla"].map { try Person($0, of: server).client() }
+            #expect(try server.cairn("admin", "user", "set", "anna", "--administrator").code == 0)
+            var codes: [String] = []
+            for (place, person) in [people[1], people[1], people[2]].enumerated() {
+                let id = try Self.save("\(place)", in: "root", person)
+                let link = try person.ask(
+                    "POST", "shares/public", object([("resource_id", .string(id))]))
+                codes.append(try #require(link["short_code"]?.string))
+            }
+            var (links, cursor) = ([] as [JSONValue], "" as String?)
+            while let place = cursor {
+                let page = try people[0].ask("GET", "admin/links?limit=1&cursor=\(place)")
+                links += page["items"]?.items ?? []
+                cursor = page["cursor"]?.string
+            }
+            try #require(links.map { $0["resource_name"]?.string } == ["1", "0", "2"])
+            try people[0].ask("DELETE", "admin/links/\(links[0]["share_id"]?.string ?? "")")
+            #expect(
+                try codes.map { try people[0].status("GET", "links/\($0)") } == [200, 404, 200])
         }
     }
 

@@ -301,6 +301,12 @@ void   cairn__remove_device__init
   static const Cairn__RemoveDevice init_value = CAIRN__REMOVE_DEVICE__INIT;
   *message = init_value;
 }
+void   cairn__request_access__init
+                     (Cairn__RequestAccess         *message)
+{
+  static const Cairn__RequestAccess init_value = CAIRN__REQUEST_ACCESS__INIT;
+  *message = init_value;
+}
 void   cairn__see_notices__init
                      (Cairn__SeeNotices         *message)
 {
@@ -1293,7 +1299,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[29] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[30] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1643,19 +1649,31 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    33,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, request_access),
+    &cairn__request_access__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__drive_operation__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
-  { 0, 29 }
+  { 0, 30 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  29,
+  30,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
   2,  cairn__drive_operation__number_ranges,
@@ -3438,6 +3456,38 @@ const ProtobufCMessageDescriptor cairn__remove_device__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__remove_device__number_ranges,
   (ProtobufCMessageInit) cairn__remove_device__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__request_access__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RequestAccess, node),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__request_access__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__request_access__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__RequestAccess),
+  1,
+  cairn__request_access__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__request_access__number_ranges,
+  (ProtobufCMessageInit) cairn__request_access__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__see_notices__field_descriptors[1] =

@@ -2801,21 +2801,22 @@ const ProtobufCEnumDescriptor cairn__drive_audit_kind__descriptor =
   cairn__drive_audit_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__notice_kind__enum_values_by_number[4] =
+static const ProtobufCEnumValue cairn__notice_kind__enum_values_by_number[5] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
   { NULL, NULL, 3 }, /* CODE_SIZE */
   { NULL, NULL, 4 }, /* CODE_SIZE */
+  { NULL, NULL, 5 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__notice_kind__value_ranges[] = {
-{1, 0},{0, 4}
+{1, 0},{0, 5}
 };
 const ProtobufCEnumDescriptor cairn__notice_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  4,
+  5,
   cairn__notice_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
   1,

@@ -85,7 +85,7 @@ package final class CloudClient: @unchecked Sendable {
             request.url = "\(gateways[0])/api/v1/\(path)"
             let isLast = attempt == Self.attemptCountMax
             let result = Result { () throws(HTTPConnection.Failure) in
-                try connection.send(request, to: sink)
+                try sendWithinLimit(request, to: sink)
             }
             switch result {
             // The gateway has no leader, or is about to stop.
@@ -103,6 +103,21 @@ package final class CloudClient: @unchecked Sendable {
             if attempt % gateways.count == 0 { usleep(500_000) }
         }
         preconditionFailure("the last attempt ends the loop")
+    }
+
+    /// Waits while the account is over its limit of requests. Any limit allows one request a minute.
+    private func sendWithinLimit(
+        _ request: HTTPConnection.Request, to sink: (([UInt8]) -> Bool)?
+    ) throws(HTTPConnection.Failure) -> HTTPConnection.Response {
+        var response = try connection.send(request, to: sink)
+        for _ in 0..<120 where request.body.canBeSentAgain {
+            guard response.status == 429,
+                (try? Self.value(of: response))?["error"]?["code"]?.string == "too_many_requests"
+            else { break }
+            usleep(1_000_000)
+            response = try connection.send(request, to: sink)
+        }
+        return response
     }
 
     func nextGateway() { gateways.append(gateways.removeFirst()) }

@@ -334,6 +334,7 @@ extension Transaction {
         case .removeComment(let remove): try self.remove(remove)
         case .putDevice(let put): try putDevice(put)
         case .removeDevice(let remove): try self.remove(remove)
+        case .requestAccess(let request): try requestAccess(request)
         case .seeNotices(let see): try seeNotices(see)
         }
     }

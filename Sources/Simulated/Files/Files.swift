@@ -102,7 +102,7 @@ package struct Files: Sendable {
     private func makeDrive(
         _ drive: UInt64, of person: Person, after error: DriveError
     ) async throws -> Bool {
-        guard error.code == .noDrive, drive == person.drive else { return false }
+        guard error.code == .noDrive, drive == person.drive, drive != 0 else { return false }
         let create = CreateDrive(
             drive: drive, owner: person.account, byteCountMax: person.byteCountMax)
         let answer = try await groups.command(drive: drive, .createDrive(create), until: deadline)

@@ -65,6 +65,7 @@ typedef struct Cairn__PutComment Cairn__PutComment;
 typedef struct Cairn__RemoveComment Cairn__RemoveComment;
 typedef struct Cairn__PutDevice Cairn__PutDevice;
 typedef struct Cairn__RemoveDevice Cairn__RemoveDevice;
+typedef struct Cairn__RequestAccess Cairn__RequestAccess;
 typedef struct Cairn__SeeNotices Cairn__SeeNotices;
 typedef struct Cairn__DriveAnswer Cairn__DriveAnswer;
 typedef struct Cairn__DriveResult Cairn__DriveResult;
@@ -532,7 +533,8 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_REMOVE_DEVICE = 26,
   CAIRN__DRIVE_OPERATION__ACTION_SEE_NOTICES = 30,
   CAIRN__DRIVE_OPERATION__ACTION_RECEIVE_CHUNK = 31,
-  CAIRN__DRIVE_OPERATION__ACTION_SET_BLUR_HASH = 32
+  CAIRN__DRIVE_OPERATION__ACTION_SET_BLUR_HASH = 32,
+  CAIRN__DRIVE_OPERATION__ACTION_REQUEST_ACCESS = 33
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__DRIVE_OPERATION__ACTION__CASE)
 } Cairn__DriveOperation__ActionCase;
 
@@ -574,6 +576,7 @@ struct  Cairn__DriveOperation
     Cairn__SeeNotices *see_notices;
     Cairn__ReceiveChunk *receive_chunk;
     Cairn__SetBlurHash *set_blur_hash;
+    Cairn__RequestAccess *request_access;
   };
 };
 #define CAIRN__DRIVE_OPERATION__INIT \
@@ -1206,6 +1209,19 @@ struct  Cairn__RemoveDevice
 
 
 /*
+ * Tells the owner that the actor wants access. The answer never shows whether the node exists.
+ */
+struct  Cairn__RequestAccess
+{
+  ProtobufCMessage base;
+  uint64_t node;
+};
+#define CAIRN__REQUEST_ACCESS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__request_access__descriptor) \
+    , 0 }
+
+
+/*
  * The owner has seen them, up to that one.
  */
 struct  Cairn__SeeNotices
@@ -1462,6 +1478,9 @@ void   cairn__put_device__init
 /* Cairn__RemoveDevice methods */
 void   cairn__remove_device__init
                      (Cairn__RemoveDevice         *message);
+/* Cairn__RequestAccess methods */
+void   cairn__request_access__init
+                     (Cairn__RequestAccess         *message);
 /* Cairn__SeeNotices methods */
 void   cairn__see_notices__init
                      (Cairn__SeeNotices         *message);
@@ -1623,6 +1642,9 @@ typedef void (*Cairn__PutDevice_Closure)
 typedef void (*Cairn__RemoveDevice_Closure)
                  (const Cairn__RemoveDevice *message,
                   void *closure_data);
+typedef void (*Cairn__RequestAccess_Closure)
+                 (const Cairn__RequestAccess *message,
+                  void *closure_data);
 typedef void (*Cairn__SeeNotices_Closure)
                  (const Cairn__SeeNotices *message,
                   void *closure_data);
@@ -1693,6 +1715,7 @@ extern const ProtobufCMessageDescriptor cairn__put_comment__descriptor;
 extern const ProtobufCMessageDescriptor cairn__remove_comment__descriptor;
 extern const ProtobufCMessageDescriptor cairn__put_device__descriptor;
 extern const ProtobufCMessageDescriptor cairn__remove_device__descriptor;
+extern const ProtobufCMessageDescriptor cairn__request_access__descriptor;
 extern const ProtobufCMessageDescriptor cairn__see_notices__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_result__descriptor;

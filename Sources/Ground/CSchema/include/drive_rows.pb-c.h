@@ -159,7 +159,11 @@ typedef enum _Cairn__NoticeKind {
   /*
    * Nine tenths of it are used.
    */
-  CAIRN__NOTICE_KIND__NOTICE_KIND_QUOTA = 4
+  CAIRN__NOTICE_KIND__NOTICE_KIND_QUOTA = 4,
+  /*
+   * `user` asks for access to `node`.
+   */
+  CAIRN__NOTICE_KIND__NOTICE_KIND_ACCESS_REQUESTED = 5
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__NOTICE_KIND)
 } Cairn__NoticeKind;
 

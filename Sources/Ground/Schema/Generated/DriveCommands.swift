@@ -743,6 +743,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case seeNotices(SeeNotices)
     case receiveChunk(ReceiveChunk)
     case setBlurHash(SetBlurHash)
+    case requestAccess(RequestAccess)
 }
 
 package struct DriveOperation: Message {
@@ -820,6 +821,8 @@ package struct DriveOperation: Message {
             action = unsafe try .receiveChunk(ReceiveChunk(Native(c.pointee.receive_chunk)))
         case 32:
             action = unsafe try .setBlurHash(SetBlurHash(Native(c.pointee.set_blur_hash)))
+        case 33:
+            action = unsafe try .requestAccess(RequestAccess(Native(c.pointee.request_access)))
         default: throw .missing(field: "DriveOperation.action")
         }
     }
@@ -925,6 +928,10 @@ package struct DriveOperation: Message {
             unsafe c.pointee.action_case = .init(rawValue: 32)
             unsafe c.pointee.set_blur_hash = try value.fill(arena).bound(
                 to: Cairn__SetBlurHash.self)
+        case .requestAccess(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 33)
+            unsafe c.pointee.request_access = try value.fill(arena).bound(
+                to: Cairn__RequestAccess.self)
         }
         return unsafe Native(c)
     }
@@ -2097,6 +2104,28 @@ package struct RemoveDevice: Message {
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__remove_device__init, for: "RemoveDevice")
         unsafe c.pointee.device = device
+        return unsafe Native(c)
+    }
+}
+
+/// Tells the owner that the actor wants access. The answer never shows whether the node exists.
+package struct RequestAccess: Message {
+    package var node: UInt64
+
+    package init(node: UInt64) {
+        self.node = node
+    }
+
+    package static let layout = unsafe Layout(cairn__request_access__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__RequestAccess.self)
+        node = unsafe c.pointee.node
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__request_access__init, for: "RequestAccess")
+        unsafe c.pointee.node = node
         return unsafe Native(c)
     }
 }

@@ -80,6 +80,8 @@ package enum NoticeKind: UInt32, CaseIterable, Sendable {
     case conflict = 3
     /// Nine tenths of it are used.
     case quota = 4
+    /// `user` asks for access to `node`.
+    case accessRequested = 5
 }
 
 /// A drive as a whole.

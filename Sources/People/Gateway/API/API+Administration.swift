@@ -1,48 +1,64 @@
 internal import Accounts
 internal import Cluster
 internal import Control
+internal import Drive
 internal import Files
 internal import HTTP
 internal import JSON
 internal import Schema
 internal import World
 
-// For administrators: how the cluster is, and who has an account.
+// For administrators: how the cluster is, its accounts, groups and domains, and all links.
 extension API {
-    private func requireAdministrator(_ call: Call) throws(HTTPError) {
-        guard call.person.isAdministrator else {
-            throw HTTPError(
-                status: 403, code: "forbidden",
-                message: "only administrators of the cluster may do that")
-        }
-    }
-
     func showCluster(_ call: Call) async throws -> Response {
-        try requireAdministrator(call)
-        return .json(try await clusterStatus())
+        .json(try await clusterStatus())
     }
 
     func listAccounts(_ call: Call) async throws -> Response {
-        try requireAdministrator(call)
-        let items = try await directory.accounts(matching: call.query("q") ?? "", countMax: 1_000)
-        return .json(object([("items", array(items.map(described)))]))
+        let page = try await directory.accounts(
+            matching: call.query("q") ?? "", after: call.count("cursor") ?? 0,
+            countMax: Int(call.limit(100)), withDisabled: true)
+        var items: [JSONValue] = []
+        for item in page.accounts {
+            if let found = try await logins.account(AccountQuery(account: item.account)) {
+                items.append(try await described(found))
+            }
+        }
+        return .page(items, cursor: page.cursor.map { "\($0)" })
     }
 
-    private func described(_ item: AccountItem) -> JSONValue {
-        object([
+    /// Nil if the account hasn't used its drive yet.
+    private func askAsOwner(
+        _ question: DriveQueryQuestion, in drive: UInt64
+    ) async throws -> DriveQueryAnswerAnswer? {
+        do {
+            return try await files.ask(question, in: drive, Person(ownerOf: drive))
+        } catch let error as DriveError where error.code == .noDrive { return nil }
+    }
+
+    private func described(_ found: AccountAnswer) async throws -> JSONValue {
+        let item = found.account
+        var byteCountUsed: UInt64 = 0
+        if case .driveStat(let stat) = try await askAsOwner(
+            .driveStat(DriveStatQuery()), in: found.drive)
+        {
+            byteCountUsed = stat.drive.byteCountUsed
+        }
+        return object([
             ("user_id", .string("\(item.account)")), ("name", .string(item.row.name)),
             ("display_name", .string(item.row.shownName)),
             ("email", item.row.email.map { .string($0) } ?? .null),
             ("status", .string("\(item.row.status)")),
             ("is_administrator", .boolean(item.row.isAdministrator)),
             ("quota", item.row.byteCountMax.map { number($0) } ?? .null),
+            ("quota_in_force", number(found.byteCountMax)), ("used", number(byteCountUsed)),
+            ("group_ids", array(found.groups.map { JSONValue(.string("\($0.group)")) })),
             ("created_at", .string(time(item.row.created))),
         ])
     }
 
     /// Answers with a link for the first log-in, and the password in it.
     func addAccount(_ call: Call) async throws -> Response {
-        try requireAdministrator(call)
         let fields = try await call.body()
         let name = try fields.required("name")
         let (password, verifier) = try await logins.drawPassword()
@@ -73,7 +89,6 @@ extension API {
     }
 
     func changeAccount(_ call: Call) async throws -> Response {
-        try requireAdministrator(call)
         let fields = try await call.body()
         guard let account = UInt64(call.names[2]),
             let found = try await logins.account(AccountQuery(account: account))
@@ -91,8 +106,11 @@ extension API {
                 account: account, revision: found.account.row.revision, status: status)
             _ = try await logins.command(.setAccountStatus(set), by: call.session)
         }
-        if let quota = try fields.integer("quota") {
-            let update = UpdateAccount(account: account, byteCountMax: UInt64(max(0, quota)))
+        if fields.has("quota") || fields.has("email") {
+            let quota = try fields.integer("quota").map { UInt64(max(0, $0)) }
+            let update = UpdateAccount(
+                account: account, email: try fields.text("email"), byteCountMax: quota,
+                hasDefaultQuota: fields.has("quota") && quota == nil ? true : nil)
             _ = try await logins.command(.updateAccount(update), by: call.session)
         }
         if try fields.flag("reset_password") == true {
@@ -103,4 +121,98 @@ extension API {
         }
         return .json(object(members))
     }
+
+    // MARK: Groups and domains
+
+    func listGroups(_ call: Call) async throws -> Response {
+        .page(
+            try await directory.allGroups().map { item in
+                object([
+                    ("group_id", .string("\(item.group)")), ("name", .string(item.row.name)),
+                    ("member_count", number(item.row.memberCount)),
+                ])
+            })
+    }
+
+    func addGroup(_ call: Call) async throws -> Response {
+        let create = CreateGroup(name: try await call.body().required("name"), notes: "")
+        let made = try await logins.command(.createGroup(create), by: call.session)
+        return .json(object([("group_id", .string("\(made.number ?? 0)"))]), status: 201)
+    }
+
+    func removeGroup(_ call: Call) async throws -> Response {
+        try await carryOut(.removeGroup(RemoveGroup(group: call.group)), call)
+    }
+
+    func addMember(_ call: Call) async throws -> Response {
+        try await carryOut(
+            .addMembers(AddMembers(group: call.group, accounts: [call.member])), call)
+    }
+
+    func removeMember(_ call: Call) async throws -> Response {
+        try await carryOut(
+            .removeMembers(RemoveMembers(group: call.group, accounts: [call.member])), call)
+    }
+
+    func listDomains(_ call: Call) async throws -> Response {
+        .page(try await directory.allDomains().map { object([("name", .string($0.name))]) })
+    }
+
+    func addDomain(_ call: Call) async throws -> Response {
+        try await carryOut(.putDomain(PutDomain(name: call.names[2], notes: "")), call)
+    }
+
+    func removeDomain(_ call: Call) async throws -> Response {
+        try await carryOut(.removeDomain(RemoveDomain(name: call.names[2])), call)
+    }
+
+    private func carryOut(_ command: ControlCommandBody, _ call: Call) async throws -> Response {
+        _ = try await logins.command(command, by: call.session)
+        return .noContent
+    }
+
+    // MARK: Links
+
+    /// Goes through the drives of all accounts. The cursor has the last finished account, and perhaps
+    /// the place in the drive of the next.
+    func listLinks(_ call: Call) async throws -> Response {
+        let cursor = try (call.query("cursor") ?? "").split(separator: "-").map { part in
+            guard let number = UInt64(part) else { throw DriveError(code: .cursorInvalid) }
+            return number
+        }
+        let countMax = try call.limit(100)
+        var (finished, before) = (cursor.first ?? 0, cursor.dropFirst().first)
+        let page = try await directory.accounts(after: finished, countMax: 100, withDisabled: true)
+        var items: [JSONValue] = []
+        for account in page.accounts.map(\.account) {
+            guard items.count < countMax else { return .page(items, cursor: "\(finished)") }
+            let drive = OwnDrives.drive(ofAccount: account)
+            let query = SharesQuery(before: before.take(), countMax: countMax)
+            if case .shares(let shared) = try await askAsOwner(.shares(query), in: drive) {
+                for node in shared.nodes {
+                    let access = AccessAnswer(owner: account, links: node.links, isCut: false)
+                    items += await shares(in: access, drive, [node.item.entry.node: node.item.name])
+                }
+                if let rest = shared.before { return .page(items, cursor: "\(finished)-\(rest)") }
+            }
+            finished = account
+        }
+        return .page(items, cursor: page.cursor.map { "\($0)" })
+    }
+
+    func removeLink(_ call: Call) async throws -> Response {
+        let id = try ShareID(call.names[2], call)
+        guard case .link(let token) = id.target else { throw DriveError(code: .noLink) }
+        var owner = Person(ownerOf: id.node.drive)
+        // For the drive's audit trail.
+        owner.actor.address = "administrator \(call.person.account)"
+        _ = try await files.change(.removeLink(RemoveLink(token: token)), in: id.node.drive, owner)
+        return .noContent
+    }
+}
+
+/// From `admin/groups/{group_id}/members/{user_id}`. No group and no account has the number 0.
+extension Call {
+    fileprivate var group: UInt64 { UInt64(names[2]) ?? 0 }
+    fileprivate var member: AccountNumber { AccountNumber(account: UInt64(names[4]) ?? 0) }
 }

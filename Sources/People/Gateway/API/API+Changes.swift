@@ -1,3 +1,4 @@
+internal import Accounts
 internal import Cluster
 internal import Crypto
 internal import Drive
@@ -6,6 +7,7 @@ internal import HTTP
 internal import JSON
 internal import Platform
 internal import Schema
+internal import Synchronization
 internal import World
 
 // What has changed, for clients that keep a copy and for people who want to know.
@@ -30,15 +32,21 @@ extension API {
             return .json(try await changes(after: nil, drive, call))
         }
         let seconds = try call.count("timeout").map { min(max($0, 1), 480) } ?? 60
-        if try await latest(of: drive, call) > cursor {
+        if try await latest(of: drive, call.person) > cursor {
             return .json(try await changes(after: cursor, drive, call))
         }
         // Clients that were cut off together don't come back together.
         let time = Duration.seconds(Double(seconds) * Double.random(in: 0.8...1))
+        let listenerCount = watch.listenerCount(of: drive)
         await DriveEvent.next(of: drive, watch, for: time) {
-            (try? await latest(of: drive, call)) ?? cursor > cursor
+            (try? await latest(of: drive, call.person)) ?? cursor > cursor
         }
-        return .json(try await changes(after: cursor, drive, call))
+        // The session may have ended meanwhile, or the account may have left a group.
+        try requireService()
+        let renewed = Call(call.request, try await logins.session(of: call.request), call.names)
+        // A change wakes all clients of the drive together. A hundred of them may come back each second.
+        let backoff = Int.random(in: 0...min(listenerCount / 100, 60))
+        return .json(try await changes(after: cursor, drive, renewed, backoff: backoff))
     }
 
     private func cursor(_ call: Call) throws -> UInt64? {
@@ -50,37 +58,38 @@ extension API {
     }
 
     /// The number of a drive's last change.
-    func latest(of drive: UInt64, _ call: Call) async throws -> UInt64 {
-        let query = ActivityQuery(countMax: 1)
-        guard
-            case .activity(let page) = try await files.ask(.activity(query), in: drive, call.person)
+    private func latest(of drive: UInt64, _ person: Person) async throws -> UInt64 {
+        try await feed(.end, of: drive, person).sequenceLast
+    }
+
+    private func feed(_ query: ChangesQuery, of drive: UInt64, _ person: Person) async throws
+        -> ChangesAnswer
+    {
+        guard case .changes(let page) = try await files.ask(.changes(query), in: drive, person)
         else { throw DriveError(code: .malformed) }
-        return page.changes.first?.sequence ?? 0
+        return page
     }
 
     /// Without a cursor, none, and where they go on from now.
     private func changes(
-        after cursor: UInt64?, _ drive: UInt64, _ call: Call
+        after cursor: UInt64?, _ drive: UInt64, _ call: Call, backoff: Int = 0
     ) async throws -> JSONValue {
         var items: [JSONValue] = []
         var (end, hasMore) = (0 as UInt64, false)
         if let cursor {
             let query = ChangesQuery(after: cursor, countMax: try call.limit(500))
-            guard
-                case .changes(let page) = try await files.ask(
-                    .changes(query), in: drive, call.person)
-            else { throw DriveError(code: .malformed) }
+            let page = try await feed(query, of: drive, call.person)
             (end, hasMore) = (page.sequenceSeen, page.sequenceSeen < page.sequenceLast)
             let own = try call.query("device_id").flatMap { UInt64($0, radix: 16) }
             for change in page.changes where own == nil || change.change.device != own {
                 items.append(described(change, drive))
             }
         } else {
-            end = try await latest(of: drive, call)
+            end = try await latest(of: drive, call.person)
         }
         return object([
             ("changes", array(items)), ("cursor", .string("\(end)")),
-            ("has_more", .boolean(hasMore)),
+            ("has_more", .boolean(hasMore)), ("backoff", number(backoff)),
         ])
     }
 
@@ -117,11 +126,7 @@ extension API {
                     ("user_name", .string(await directory.name(of: row.user))),
                 ]))
         }
-        return .json(
-            object([
-                ("items", array(items)), ("has_more", .boolean(page.before != nil)),
-                ("cursor", page.before.map { .string("\($0)") } ?? .null),
-            ]))
+        return .page(items, cursor: page.before.map { "\($0)" })
     }
 
     // MARK: Devices
@@ -166,11 +171,24 @@ extension API {
 
     func openEvents(_ call: Call) async throws -> Response {
         let drive = try drive(call)
-        _ = try await latest(of: drive, call)  // who may see nothing of it is refused
+        let seen = Mutex(try await latest(of: drive, call.person))
         let host = call.request.header("Host") ?? ""
+        let (token, address) = (try Logins.token(of: call.request), call.request.remote.host)
+        let socket = EventSocket(drive, watch) {
+            try requireService()
+            let person = try await logins.session(of: token, from: address).person
+            guard person.drive != drive else { return true }
+            // Others than the owner hear only of changes that they may see.
+            while true {
+                let query = ChangesQuery(after: seen.withLock { $0 }, countMax: 1)
+                let page = try await feed(query, of: drive, person)
+                let isVisible = !page.changes.isEmpty
+                seen.withLock { $0 = isVisible ? page.sequenceLast : page.sequenceSeen }
+                if isVisible || page.sequenceSeen == page.sequenceLast { return isVisible }
+            }
+        }
         return try .webSocket(
-            for: call.request, origin: { $0.hasSuffix("://" + host) },
-            handler: EventSocket(drive, watch))
+            for: call.request, origin: { $0.hasSuffix("://" + host) }, handler: socket)
     }
 }
 
@@ -198,6 +216,7 @@ private enum DriveEvent {
 }
 
 /// Sends a message whenever the drive has changed: what has changed is asked for with `sync/changes`.
+/// `mayTell` is asked before each message. The socket closes if it throws, as after a revocation.
 ///
 /// `@unchecked Sendable`: used on the socket's loop only.
 private final class EventSocket: WebSocketHandler, @unchecked Sendable {
@@ -205,10 +224,16 @@ private final class EventSocket: WebSocketHandler, @unchecked Sendable {
     private let watch: DriveWatch
     private var listening: DriveWatch.Listening?
     private weak var socket: WebSocket?
-    /// Many changes at once are one message.
-    private var isSending = false
+    private let mayTell: @Sendable () async throws -> Bool
+    private var sending: Task<Void, Never>?
+    /// Changes during a check lead to one more message.
+    private var hasNews = false
 
-    init(_ drive: UInt64, _ watch: DriveWatch) {
+    init(
+        _ drive: UInt64, _ watch: DriveWatch,
+        mayTell: @escaping @Sendable () async throws -> Bool
+    ) {
+        self.mayTell = mayTell
         self.drive = drive
         self.watch = watch
     }
@@ -222,10 +247,25 @@ private final class EventSocket: WebSocketHandler, @unchecked Sendable {
     /// On the lane that applies commands.
     private func changed(_ loop: EventLoop) {
         loop.run { [self] in
-            guard let socket, !isSending else { return }
-            isSending = true
-            if socket.send("{\"type\":\"change\"}") == .refused { socket.abort() }
-            loop.run { [self] in isSending = false }
+            hasNews = true
+            sendNews(on: loop)
+        }
+    }
+
+    private func sendNews(on loop: EventLoop) {
+        guard hasNews, sending == nil, listening != nil else { return }
+        hasNews = false
+        sending = Task(executorPreference: loop) { [self] in
+            let isTold = try? await mayTell()
+            loop.run { [self] in
+                guard let socket, listening != nil else { return }
+                guard let isTold else { return socket.close(.goingAway, reason: "connect again") }
+                if isTold, socket.send("{\"type\":\"change\"}") == .refused {
+                    return socket.abort()
+                }
+                sending = nil
+                sendNews(on: loop)
+            }
         }
     }
 
@@ -235,6 +275,7 @@ private final class EventSocket: WebSocketHandler, @unchecked Sendable {
 
     func webSocketClosed(_ socket: WebSocket, _ code: WebSocketCloseCode, reason: String) {
         listening = nil
+        sending?.cancel()
     }
 }
 

@@ -27,11 +27,7 @@ extension API {
                 ]))
         }
         let cursor = page.hasMore ? page.comments.last.map { "\($0.number)" } : nil
-        return .json(
-            object([
-                ("items", array(items)), ("has_more", .boolean(page.hasMore)),
-                ("cursor", cursor.map { .string($0) } ?? .null),
-            ]))
+        return .page(items, cursor: cursor)
     }
 
     func putComment(_ call: Call) async throws -> Response {

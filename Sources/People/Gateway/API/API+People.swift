@@ -1,4 +1,5 @@
 internal import Accounts
+internal import Control
 internal import Files
 internal import HTTP
 internal import JSON
@@ -58,6 +59,10 @@ extension API {
         members.append(JSONMember("display_name", JSONValue(.string(account.shownName))))
         members.append(
             JSONMember("has_second_factor", JSONValue(.boolean(account.hasSecondFactor))))
+        let unseenCount = (found.drive.noticeNext ?? 1) - 1 - (found.drive.noticeSeen ?? 0)
+        members.append(JSONMember("unseen_count", JSONValue(number(unseenCount))))
+        let title = try await logins.settings()[.clusterTitle].text ?? ""
+        members.append(JSONMember("cluster_title", JSONValue(.string(title))))
         members.append(JSONMember("quota", quota))
         members.append(JSONMember("file_count", JSONValue(number(found.drive.nodeCount))))
         return .json(JSONValue(.object(members)))

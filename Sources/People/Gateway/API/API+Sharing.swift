@@ -1,3 +1,4 @@
+internal import Cluster
 internal import Coding
 internal import Control
 internal import Crypto
@@ -52,7 +53,7 @@ extension API {
         return names
     }
 
-    private func shares(
+    func shares(
         in access: AccessAnswer, _ drive: UInt64, _ names: [UInt64: String]
     ) async -> [JSONValue] {
         var shares: [JSONValue] = []
@@ -267,8 +268,7 @@ extension API {
             reader.actor.link = link.actor
             if row.isUploadOnly == true {
                 // Sees nothing but what the folder is called.
-                let owner = OwnDrives.account(ofDrive: code.drive)
-                reader = Person(account: owner, name: "", drive: code.drive, byteCountMax: 0)
+                reader = Person(ownerOf: code.drive)
             }
             let item = try await files.stat(row.node, in: code.drive, reader).item
             members += [
@@ -308,11 +308,7 @@ extension API {
             ]
             items.append(JSONValue(.object(item(node.item, drive) + members)))
         }
-        return .json(
-            object([
-                ("items", array(items)), ("has_more", .boolean(page.before != nil)),
-                ("cursor", page.before.map { .string("\($0)") } ?? .null),
-            ]))
+        return .page(items, cursor: page.before.map { "\($0)" })
     }
 
     // MARK: With me
@@ -341,8 +337,7 @@ extension API {
                 cursor = page.cursor
             } while cursor != nil && items.count < 1_000
         }
-        return .json(
-            object([("items", array(items)), ("has_more", .boolean(false)), ("cursor", .null)]))
+        return .page(items)
     }
 
     private func described(_ item: SharedItem, _ id: NodeID) async -> JSONValue {
@@ -358,15 +353,26 @@ extension API {
     }
 
     func listPeople(_ call: Call) async throws -> Response {
-        let found = try await directory.accounts(
-            matching: call.query("q") ?? "", countMax: 20)
+        let text = try call.query("q")?.lowercased() ?? ""
+        let found = try await directory.accounts(matching: text, countMax: 20).accounts
+        let groups = try await directory.allGroups().map { "group:\($0.row.name)" }
+        let domains = try await directory.allDomains().map { "domain:\($0.name)" }
+        let others = (groups + domains).filter { text.isEmpty || $0.contains(text) }.prefix(20)
         let items = found.map { item in
             object([
                 ("user_id", .string("\(item.account)")), ("name", .string(item.row.name)),
                 ("display_name", .string(item.row.shownName)),
             ])
         }
-        return .json(object([("items", array(items))]))
+        let names = others.map { JSONValue(.string($0)) }
+        return .json(object([("items", array(items)), ("groups", array(names))]))
+    }
+}
+
+extension Person {
+    /// For the gateway's own questions to a drive. It never creates the drive, whose quota isn't known.
+    init(ownerOf drive: UInt64) {
+        self.init(account: OwnDrives.account(ofDrive: drive), name: "", drive: 0, byteCountMax: 0)
     }
 }
 

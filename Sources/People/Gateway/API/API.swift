@@ -22,14 +22,19 @@ package struct API: Sendable {
     let watch: DriveWatch
     let thumbnails: Thumbnails
     let clusterStatus: @Sendable () async throws -> JSONValue
+    private let isDrained: @Sendable () -> Bool
+    private let limits: RequestLimits
 
     var directory: Directory { logins.directory }
 
     package init(
         _ files: Files, _ logins: Logins, _ watch: DriveWatch, _ thumbnails: Thumbnails,
         gateways: @escaping @Sendable () async -> [String],
-        clusterStatus: @escaping @Sendable () async throws -> JSONValue
+        clusterStatus: @escaping @Sendable () async throws -> JSONValue,
+        isDrained: @escaping @Sendable () -> Bool
     ) {
+        self.isDrained = isDrained
+        limits = RequestLimits(logins)
         self.clusterStatus = clusterStatus
         self.watch = watch
         self.thumbnails = thumbnails
@@ -75,7 +80,8 @@ package struct API: Sendable {
                 message: "there is no \(request.target.path); "
                     + "\(Self.prefix)openapi.json lists what there is")
         }
-        let session = try await session(of: request, for: route)
+        try requireService()
+        let session = try await admit(request, to: route)
         if session?.person.isReadOnly == true, method != "GET", route.path != "logout" {
             throw FilesError.readOnly
         }
@@ -86,7 +92,35 @@ package struct API: Sendable {
                     "everybody has a second factor here; set up yours first, in the settings of the "
                     + "web page")
         }
+        if route.names.first == "admin", session?.person.isAdministrator != true {
+            throw HTTPError(
+                status: 403, code: "forbidden",
+                message: "only administrators of the cluster may do that")
+        }
         return try await route.run(self)(Call(request, session, names))
+    }
+
+    /// A drained node is in no group, so every request would wait until its deadline.
+    func requireService() throws(HTTPError) {
+        guard isDrained() else { return }
+        throw HTTPError(
+            status: 503, code: "node_drained",
+            message: "this server is out of service; use another server of the cluster")
+    }
+
+    /// Finds out who sends the request, and counts it. Wrong tokens and links count for the address.
+    private func admit(_ request: Request, to route: Route) async throws -> Logins.Session? {
+        let address = RequestLimits.Caller.address(request.remote.host)
+        let session: Logins.Session?
+        do { session = try await self.session(of: request, for: route) } catch let error
+            as HTTPError
+        {
+            try await limits.admit(address)
+            throw error
+        }
+        let account = session?.person.account ?? 0
+        try await limits.admit(account == 0 ? address : .account(account))
+        return session
     }
 
     private func session(of request: Request, for route: Route) async throws -> Logins.Session? {
@@ -302,6 +336,15 @@ extension Response {
                 HeaderField("Cache-Control", "no-store"),
             ] + headers,
             body: .bytes(Array((value.text + "\n").utf8)))
+    }
+
+    /// One page of a list. The last page has no cursor.
+    static func page(_ items: [JSONValue], cursor: String? = nil) -> Response {
+        .json(
+            object([
+                ("items", array(items)), ("has_more", .boolean(cursor != nil)),
+                ("cursor", cursor.map { .string($0) } ?? .null),
+            ]))
     }
 
     static var noContent: Response { Response(status: 204) }

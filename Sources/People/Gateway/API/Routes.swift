@@ -22,7 +22,9 @@ extension API {
         ]))
 
     /// Routes of one path stand together.
-    static let routes: [Route] = [
+    static let routes = personalRoutes + notificationRoutes + administrationRoutes
+
+    private static let personalRoutes: [Route] = [
         Route(
             "POST", "login", "Log in. A temporary password has to be replaced.",
             takes: .json(
@@ -257,7 +259,7 @@ extension API {
             query: [Field("limit", .integer(1...1_000), "Shares of a page, about."), cursor],
             gives: .json(.named("Found")), API.listSharedByMe),
         Route(
-            "GET", "users", "People to share with.",
+            "GET", "users", "People, groups and domains to share with.",
             query: [Field("q", .text, "A part of a name.")],
             gives: .json(.fields([.required("items", .list(.fields([])))])), API.listPeople),
         Route(
@@ -322,37 +324,9 @@ extension API {
             "GET", "devices", "Devices of this account.",
             gives: .json(.fields([.required("items", .list(.fields([])))])), API.listDevices),
         Route("DELETE", "devices/{device_id}", "Forget a device.", API.removeDevice),
-        Route(
-            "GET", "admin/status", "How the cluster is; for administrators.",
-            gives: .json(.fields([.required("is_well", .flag)])), API.showCluster),
-        Route(
-            "GET", "admin/users", "All accounts.", query: [Field("q", .text)],
-            gives: .json(.fields([.required("items", .list(.fields([])))])), API.listAccounts),
-        Route(
-            "POST", "admin/users",
-            "Make an account. The link for its first log-in is shown once.",
-            takes: .json(
-                .fields([
-                    .required("name", .text), Field("display_name", .text), Field("email", .text),
-                    Field("is_administrator", .flag), Field("quota", .count),
-                ])),
-            gives: .json(.fields(firstLogin.map { .required($0.name, $0.shape, $0.meaning) })),
-            statuses: [201], API.addAccount),
-        Route(
-            "PATCH", "admin/users/{user_id}", "Disable it, change its quota or reset its password.",
-            takes: .json(
-                .fields([
-                    Field("status", .oneOf(["active", "disabled"])), Field("quota", .count),
-                    Field("reset_password", .flag),
-                ])), gives: .json(.fields(firstLogin)), API.changeAccount),
         Route("GET", "openapi.json", "This document.", gives: .json(.fields([])), API.showDocument),
     ]
 
-    private static let firstLogin = [
-        Field("login_link", .text, "Opens the page where its owner chooses a password."),
-        Field("password", .text, "The same without a browser; has to be replaced."),
-        Field("expires_at", .date, "Of both."),
-    ]
     private static let contentQuery = [
         Field("modified_at", .date),
         Field("sha256", .text, "Of the content, in hex digits; checked."),
@@ -375,6 +349,7 @@ extension API {
         .fields([
             .required("changes", .list(.fields([]))), .required("cursor", .text),
             .required("has_more", .flag),
+            Field("backoff", .count, "Seconds to pause before waiting again."),
         ]))
     private static let commentBody = Route.Body.json(
         .fields([.required("text", .text), Field("reply_to", .text)]))
@@ -453,7 +428,8 @@ extension API {
                 .required("user_id", .text), .required("name", .text),
                 .required("is_administrator", .flag),
                 Field("display_name", .text, "What others see."),
-                Field("has_second_factor", .flag),
+                Field("has_second_factor", .flag), Field("cluster_title", .text),
+                Field("unseen_count", .count, "Of notifications."),
                 Field(
                     "quota",
                     .fields([

@@ -6,7 +6,7 @@ internal import Synchronization
 internal import World
 
 /// Accounts and groups by the names that people use. Names that are shown may be a minute old.
-final class Directory: Sendable {
+final class Directory: ControlAsking {
     private struct Known {
         let name: String
         let at: Instant
@@ -26,7 +26,7 @@ final class Directory: Sendable {
         self.clock = clock
     }
 
-    private func ask(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
+    func ask(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
         try await groups.query(control: question, by: 0, until: clock.now() + .seconds(10))
     }
 
@@ -62,23 +62,28 @@ final class Directory: Sendable {
 
     // MARK: Finding
 
-    /// Active accounts whose names contain the text.
-    func accounts(matching text: String, countMax: Int) async throws -> [AccountItem] {
+    /// Accounts whose names contain the text. The cursor is the `after` of the next page, if there is one.
+    func accounts(
+        matching text: String = "", after: UInt64 = 0, countMax: Int, withDisabled: Bool = false
+    ) async throws -> (accounts: [AccountItem], cursor: UInt64?) {
         let text = text.lowercased()
         var found: [AccountItem] = []
-        var last: UInt64 = 0
+        var last = after
         for _ in 0..<Self.searchedPageCountMax {
             let query = AccountsQuery(after: last, countMax: 1_000)
             guard case .accounts(let page) = try await ask(.accounts(query)) else { break }
             found += page.accounts.filter { item in
-                item.row.status == .active
+                (item.row.status == .active || withDisabled && item.row.status == .disabled)
                     && [item.row.name, item.row.displayName, item.row.email ?? ""]
                         .contains { text.isEmpty || $0.lowercased().contains(text) }
             }
-            guard page.hasMore, found.count < countMax, let end = page.accounts.last else { break }
+            if found.count > countMax {
+                return (Array(found[..<countMax]), found[countMax - 1].account)
+            }
+            guard page.hasMore, let end = page.accounts.last else { return (found, nil) }
             last = end.account
         }
-        return Array(found.prefix(countMax))
+        return (found, last)
     }
 
     /// Whom a share names: an account by its name or address, `group:NAME` or `domain:NAME`; and the drive
@@ -87,6 +92,9 @@ final class Directory: Sendable {
         let parts = text.split(separator: ":", maxSplits: 1)
         if parts.count == 2, parts[0] == "domain" {
             let domain = parts[1].lowercased()
+            guard try await allDomains().contains(where: { $0.name == domain }) else {
+                throw Self.unknown("no administrator has added the domain \(domain)")
+            }
             return (Principal(kind: .domain, domain: domain), OwnDrives.drive(ofDomain: domain))
         }
         if parts.count == 2, parts[0] == "group" {

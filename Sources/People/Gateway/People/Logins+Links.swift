@@ -75,12 +75,7 @@ extension Logins {
 
     /// A setting of the cluster.
     var allowsLinks: Bool {
-        get async throws {
-            let answer = try await groups.query(
-                control: .settings(SettingsQuery()), by: 0, until: deadline)
-            guard case .settings(let found) = answer else { return true }
-            return found.settings.first { $0.name == Setting.linksAllowed.name }?.value.flag ?? true
-        }
+        get async throws { try await settings()[.linksAllowed].flag ?? true }
     }
 
     /// What the visitor shows from now on.

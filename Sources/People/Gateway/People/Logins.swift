@@ -20,7 +20,7 @@ package final class Logins: Sendable {
     let groups: LocalClient
     let checker: PasswordChecker
     let directory: Directory
-    private let clock: any Clock
+    let clock: any Clock
     private let throttle = Mutex<[String: Failures]>([:])
 
     private struct Failures {
@@ -68,21 +68,26 @@ package final class Logins: Sendable {
         }
     }
 
-    /// (1). From `Authorization`, or from the cookie that browsers keep.
     package func session(of request: Request) async throws -> Session {
-        let token: String
-        if let header = request.header("Authorization") {
-            guard let found = Self.token(in: header) else { throw Self.unauthorized }
-            token = found
-        } else {
-            token = try SessionCookie.token(of: request)
+        try await session(of: Self.token(of: request), from: request.remote.host)
+    }
+
+    /// From `Authorization`, or from the cookie that browsers keep.
+    static func token(of request: Request) throws -> PersonalToken {
+        guard let header = request.header("Authorization") else {
+            return PersonalToken(text: try SessionCookie.token(of: request))
         }
-        let found = try await account(AccountQuery(token: PersonalToken(text: token).hash))
+        guard let text = token(in: header) else { throw unauthorized }
+        return PersonalToken(text: text)
+    }
+
+    /// (1).
+    func session(of token: PersonalToken, from address: String) async throws -> Session {
+        let found = try await account(AccountQuery(token: token.hash))
         guard let found, let item = found.token, found.account.row.status == .active,
             item.row.expires.map({ $0 > now }) ?? true
         else { throw Self.unauthorized }
-        let person = Person(
-            found, isReadOnly: item.row.isReadOnly, address: request.remote.host)
+        let person = Person(found, isReadOnly: item.row.isReadOnly, address: address)
         var session = Session(person: person, token: item.token, kind: item.row.kind)
         session.needsSecondFactor = found.needsSecondFactor == true && session.kind == .session
         return session
@@ -122,6 +127,13 @@ package final class Logins: Sendable {
         }
     }
 
+    func settings() async throws -> SettingsAnswer {
+        let answer = try await groups.query(
+            control: .settings(SettingsQuery()), by: 0, until: deadline)
+        guard case .settings(let found) = answer else { throw ControlError(code: .malformed) }
+        return found
+    }
+
     // MARK: Logging in
 
     package struct Login: Sendable {
@@ -136,7 +148,7 @@ package final class Logins: Sendable {
         _ name: String, _ password: String, code: String?, newPassword: String?,
         shownName: String?, as program: String, from address: String
     ) async throws -> Login {
-        if let newPassword { try Self.checkLength(of: newPassword) }
+        if let newPassword { try await checkLength(of: newPassword) }
         var account = try await check(
             name, password, code: code, isReplaced: newPassword != nil, from: address)
         guard let newPassword else {
@@ -162,7 +174,7 @@ package final class Logins: Sendable {
     package func changePassword(
         of session: Session, _ password: String, to newPassword: String, from address: String
     ) async throws {
-        try Self.checkLength(of: newPassword)
+        try await checkLength(of: newPassword)
         let account = try await check(
             session.person.name, password, asksForCode: false, isReplaced: true, from: address)
         try await setPassword(newPassword, of: account, keeping: session.token, address)
@@ -243,8 +255,8 @@ package final class Logins: Sendable {
             person: Person(found, isReadOnly: false, address: address))
     }
 
-    private static func checkLength(of password: String) throws(HTTPError) {
-        let least = 10
+    private func checkLength(of password: String) async throws {
+        let least = try await settings()[.passwordLength].number ?? 0
         guard password.count >= least, password.utf8.count <= 1_000 else {
             throw HTTPError(
                 status: 400, code: "password_too_short",

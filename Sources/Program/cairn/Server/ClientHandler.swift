@@ -38,6 +38,7 @@ actor ClientHandler: RequestHandler {
         let path = String(request.target.path)
         if path.hasPrefix(API.prefix) {
             requests.child("api").add()
+            node.storage.countRequest()
             return nil
         }
         if WebPage.has(path[...]) {

@@ -85,7 +85,8 @@ final class ClientService: Sendable {
         return API(
             files, logins, node.replicas.watch, thumbnails,
             gateways: { await node.gateways() },
-            clusterStatus: { await node.clusterStatus })
+            clusterStatus: { await node.clusterStatus },
+            isDrained: { node.readiness.obstacle == Readiness.drained })
     }
 
     private static func serverSettings(

@@ -1,5 +1,5 @@
 internal import KeyValue
-internal import Schema
+package import Schema
 
 // The change feed.
 //
@@ -80,6 +80,8 @@ extension Transaction {
 
     func changes(_ query: ChangesQuery) throws(Failure) -> ChangesAnswer {
         try requireFeed()
+        let last = drive.changeNext - 1
+        if query == .end { return ChangesAnswer(sequenceSeen: last, sequenceLast: last) }
         guard query.after < drive.changeNext, query.after + 1 >= drive.changeFirst else {
             throw refusal(.resync, value: query.after, limit: drive.changeFirst)
         }
@@ -98,8 +100,7 @@ extension Transaction {
             }
             sequence += 1
         }
-        return ChangesAnswer(
-            changes: changes, sequenceSeen: sequence - 1, sequenceLast: drive.changeNext - 1)
+        return ChangesAnswer(changes: changes, sequenceSeen: sequence - 1, sequenceLast: last)
     }
 
     /// Others hear of what is shared; where nothing is, of nothing.
@@ -157,4 +158,9 @@ extension Transaction {
         case .link: false
         }
     }
+}
+
+extension ChangesQuery {
+    /// Asks only where the feed ends.
+    package static let end = ChangesQuery(after: .max, countMax: 0)
 }

@@ -6,6 +6,8 @@ internal import Schema
 //
 // 1. Sequences are counted from 1, without gaps, from `noticeFirst` to before `noticeNext`.
 // 2. The last `Limits.noticeCountMax` are kept, whether they were seen or not.
+// 3. Any account may request access. Repeated requests and floods are dropped without an error, since
+//    an error would show that a node exists.
 extension Transaction {
     func notify(_ notice: NoticeRow) throws(Failure) {
         let sequence = drive.noticeNext ?? 1
@@ -24,6 +26,30 @@ extension Transaction {
         try notify(NoticeRow(kind: .quota, time: time))
     }
 
+    /// Unseen requests of one account, among the last `searchedNoticeCount` notices.
+    private static let requestCountMax = 10
+    private static let searchedNoticeCount: UInt64 = 100
+
+    /// (3).
+    func requestAccess(_ request: RequestAccess) throws(Failure) -> DriveResult {
+        guard actor.user != 0, !isOwner else { return DriveResult() }
+        let last = (drive.noticeNext ?? 1) - 1
+        let start = max(drive.noticeSeen ?? 0, last - min(last, Self.searchedNoticeCount))
+        let unseen = try notices(after: start, countMax: Int(Self.searchedNoticeCount)).filter {
+            $0.row.kind == .accessRequested && $0.row.user == actor.user
+        }
+        guard unseen.count < Self.requestCountMax,
+            !unseen.contains(where: { $0.row.node == request.node }),
+            request.node >= WellKnown.firstNumber, let node = try node(request.node),
+            try walk(from: request.node).isInTree
+        else { return DriveResult() }
+        try notify(
+            NoticeRow(
+                kind: .accessRequested, time: time, user: actor.user, node: request.node,
+                name: node.name))
+        return DriveResult()
+    }
+
     func seeNotices(_ see: SeeNotices) throws(Failure) -> DriveResult {
         guard isOwner else { throw refusal(.noDrive) }
         let last = (drive.noticeNext ?? 1) - 1
@@ -35,16 +61,22 @@ extension Transaction {
     func notices(_ query: NoticesQuery) throws(Failure) -> NoticesAnswer {
         guard isOwner else { throw refusal(.noDrive) }
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
+        return NoticesAnswer(
+            notices: try notices(after: query.after, countMax: countMax),
+            seen: drive.noticeSeen ?? 0, last: (drive.noticeNext ?? 1) - 1)
+    }
+
+    private func notices(after known: UInt64, countMax: Int) throws(Failure) -> [Notice] {
         let next = drive.noticeNext ?? 1
-        var answer = NoticesAnswer(seen: drive.noticeSeen ?? 0, last: next - 1)
-        guard query.after < next else { return answer }
-        var sequence = max(query.after + 1, drive.noticeFirst ?? 1)
-        while sequence < next, answer.notices.count < countMax {
+        guard known < next else { return [] }
+        var notices: [Notice] = []
+        var sequence = max(known + 1, drive.noticeFirst ?? 1)
+        while sequence < next, notices.count < countMax {
             let key = keys.notice(sequence)
             guard let row = try row(NoticeRow.self, at: key) else { throw damaged("a notice", key) }
-            answer.notices.append(Notice(sequence: sequence, row: row))
+            notices.append(Notice(sequence: sequence, row: row))
             sequence += 1
         }
-        return answer
+        return notices
     }
 }

@@ -20,7 +20,9 @@ package struct HTTPError: Error, Equatable, Sendable, CustomStringConvertible {
     package var response: Response {
         var response = Response(status: status, body: .bytes(body))
         response.headers.append(HeaderField("Content-Type", "application/json"))
-        if status == 503 { response.headers.append(HeaderField("Retry-After", "1")) }
+        if status == 503 || status == 429 {
+            response.headers.append(HeaderField("Retry-After", "1"))
+        }
         return response
     }
 

@@ -1,0 +1,91 @@
+internal import Drive
+internal import Files
+internal import HTTP
+internal import JSON
+internal import Schema
+
+// The notices of a person's own drive: shares, comments, conflicts, the quota, and requests for access.
+extension API {
+    static let notificationRoutes = [
+        Route(
+            "GET", "notifications",
+            "What others have done for you or ask of you, the latest first.",
+            query: [Field("limit", .integer(1...1_000))],
+            gives: .json(.fields([.required("items", .list(notification))])), API.listNotifications),
+        Route(
+            "POST", "notifications/seen", "Mark this notification and all earlier ones as seen.",
+            takes: .json(.fields([.required("notification_id", .text)])), API.seeNotifications),
+        Route(
+            "POST", "access-requests",
+            "Ask the owner for access. The answer is the same whether or not the file exists.",
+            takes: .json(.fields([.required("resource_id", .text)])), API.requestAccess),
+    ]
+
+    private static let notification = Shape.fields([
+        .required("notification_id", .text),
+        .required(
+            "type", .oneOf(["shared", "commented", "conflict", "quota", "access_requested"])),
+        .required("time", .date), .required("is_seen", .flag), Field("user_name", .text),
+        Field("share_with", .text, "Of a request for access: the name to share with."),
+        Field("file_id", .text), Field("name", .text),
+    ])
+
+    private func listNotifications(_ call: Call) async throws -> Response {
+        let countMax = try call.limit(100)
+        let last = try await notices(NoticesQuery(after: .max, countMax: 1), call).last
+        let query = NoticesQuery(after: last - min(last, UInt64(countMax)), countMax: countMax)
+        let page = try await notices(query, call)
+        var items: [JSONValue] = []
+        for notice in page.notices.reversed() {
+            items.append(try await described(notice, isSeen: notice.sequence <= page.seen, call))
+        }
+        return .json(object([("items", array(items))]))
+    }
+
+    private func notices(_ query: NoticesQuery, _ call: Call) async throws -> NoticesAnswer {
+        let answer = try await files.ask(.notices(query), in: call.person.drive, call.person)
+        guard case .notices(let page) = answer else { throw DriveError(code: .malformed) }
+        return page
+    }
+
+    private func described(_ notice: Notice, isSeen: Bool, _ call: Call) async throws -> JSONValue {
+        let row = notice.row
+        var members: [(String, JSONValue.Content)] = [
+            ("notification_id", .string("\(notice.sequence)")),
+            ("type", .string(row.kind == .accessRequested ? "access_requested" : "\(row.kind)")),
+            ("time", .string(time(row.time))), ("is_seen", .boolean(isSeen)),
+        ]
+        if let node = row.node {
+            let id = NodeID(drive: row.drive ?? call.person.drive, number: node)
+            members += [("file_id", .string(id.text)), ("name", .string(row.name ?? ""))]
+        }
+        guard let user = row.user else { return object(members) }
+        members.append(("user_name", .string(await directory.name(of: user))))
+        if row.kind == .accessRequested,
+            let sender = try await logins.account(AccountQuery(account: user))?.account.row,
+            sender.status == .active
+        {
+            members.append(("share_with", .string(sender.name)))
+        }
+        return object(members)
+    }
+
+    private func seeNotifications(_ call: Call) async throws -> Response {
+        guard let last = UInt64(try await call.body().required("notification_id")) else {
+            throw HTTPError(
+                status: 400, code: "bad_field", message: "`notification_id` is one from the list")
+        }
+        _ = try await files.change(
+            .seeNotices(SeeNotices(last: last)), in: call.person.drive, call.person)
+        return .noContent
+    }
+
+    private func requestAccess(_ call: Call) async throws -> Response {
+        let id = try call.node(await call.body().required("resource_id"))
+        do {
+            _ = try await files.change(
+                .requestAccess(RequestAccess(node: id.number)), in: id.drive, call.person)
+        } catch let error as DriveError where error.code == .noDrive {}
+        return .noContent
+    }
+}

@@ -1,0 +1,254 @@
+import Client
+import Crypto
+import JSON
+import TestSupport
+import Testing
+
+/// Every route of the OpenAPI document, asked by every kind of caller.
+@Suite(.ownThread) struct RightsTests {
+    /// The owner has a folder, and has shared it with the three roles and by a link that may read.
+    private enum Caller: CaseIterable {
+        case anonymous, visitor, stranger, administrator, viewer, commenter, editor, owner
+    }
+
+    private static let anybody = Set(Caller.allCases)
+    private static let accounts = anybody.subtracting([.anonymous, .visitor])
+    private static let readers = viewers.union([.visitor])
+    private static let viewers = commenters.union([.viewer])
+    private static let commenters = editors.union([.commenter])
+    private static let editors: Set<Caller> = [.editor, .owner]
+
+    /// The callers that are let in, and their requests: method, path and body. `Fixture` fills in the
+    /// names in braces with things of the owner.
+    private static let table: [(callers: Set<Caller>, requests: String)] = [
+        (
+            anybody,
+            """
+            GET openapi.json
+            POST login {}
+            POST login/link {}
+            GET links/{code}
+            POST links/{code}/open {"password":""}
+            """
+        ),
+        (
+            readers,
+            """
+            GET files/{file_id}
+            GET files/{file_id}/download
+            GET files/{file_id}/thumbnail
+            GET files/{file_id}/activity
+            GET files/{file_id}/comments
+            GET files/zip?ids={file_id}
+            GET folders/{folder_id}/contents
+            """
+        ),
+        (
+            viewers,
+            """
+            GET shares?resource_id={file_id}
+            GET shares/{share_id}
+            GET search?q=text&folder_id={folder_id}
+            """
+        ),
+        (commenters, #"POST files/{file_id}/comments {"text":"hello"}"#),
+        (
+            editors,
+            """
+            PATCH files/{file_id} {"description":"text"}
+            PUT files/{file_id}/content text
+            DELETE files/{file_id}
+            GET files/{file_id}/versions
+            POST files/{file_id}/versions/{version_id}/restore
+            POST files/{file_id}/copy {"parent_folder_id":"{folder_id}"}
+            POST folders {"name":"{name}","parent_folder_id":"{folder_id}"}
+            PUT folders/{folder_id}/files/{name} text
+            POST files/upload {"name":"{name}","size":0,"parent_folder_id":"{folder_id}"}
+            POST files/upload/init {"name":"{name}","size":0,"parent_folder_id":"{folder_id}"}
+            POST files/batch {"name":"{name}","size":0,"parent_folder_id":"{folder_id}"}
+            POST shares {"resource_id":"{file_id}","share_with":["zoe"]}
+            POST shares/public {"resource_id":"{folder_id}"}
+            """
+        ),
+        (
+            [.owner],
+            """
+            GET files?path=/shared
+            POST files/{file_id}/restore
+            PATCH files/{file_id}/comments/{comment_id} {"text":"other"}
+            DELETE files/{file_id}/comments/{comment_id}
+            PUT files/upload/{upload_id}/chunks/{hash} text
+            POST files/upload/complete {"upload_id":"{upload_id}"}
+            POST shares {"resource_id":"{folder_id}","share_with":["zoe"],"permission":"none"}
+            PATCH shares/{share_id} {"permission":"write"}
+            DELETE shares/{share_id}
+            DELETE devices/{device_id}
+            DELETE me/tokens/{token_id}
+            """
+        ),
+        (
+            [.administrator],
+            """
+            GET admin/status
+            GET admin/users
+            POST admin/users {"name":"{name}"}
+            PATCH admin/users/{user_id} {}
+            GET admin/groups
+            POST admin/groups {"name":"{name}"}
+            PUT admin/groups/{group_id}/members/{user_id}
+            DELETE admin/groups/{group_id}/members/{user_id}
+            DELETE admin/groups/{group_id}
+            GET admin/domains
+            PUT admin/domains/{name}
+            DELETE admin/domains/{name}
+            GET admin/links
+            DELETE admin/links/{share_id}
+            """
+        ),
+        // These are about the caller's own account. The log-out has to come last.
+        (
+            accounts,
+            """
+            GET me
+            PUT me/password {}
+            POST me/second-factor
+            PUT me/second-factor {}
+            POST me/second-factor/remove {}
+            GET me/tokens
+            POST me/tokens {"name":"program"}
+            GET gateways
+            GET users
+            POST files/check-hash {"checksum":"{hash}"}
+            GET trash
+            DELETE trash
+            GET shared-with-me
+            GET shared-by-me
+            GET recent
+            GET starred
+            GET activity
+            GET sync/changes
+            GET sync/changes/wait
+            GET events
+            GET devices
+            POST devices/register {"device_name":"phone"}
+            GET notifications
+            POST notifications/seen {"notification_id":"1"}
+            POST access-requests {"resource_id":"{file_id}"}
+            POST logout
+            """
+        ),
+    ]
+
+    @Test func `every route lets in the callers that the table names, and no others`() throws {
+        try withFolder { folder in
+            let server = try RunningServer(folder: folder)
+            let fixture = try Fixture(server)
+            guard
+                case .object(let paths) = try fixture.owner.ask("GET", "openapi.json")["paths"]?
+                    .content
+            else { return #expect(Bool(false), "the document has no paths") }
+            var routes: Set<String> = []
+            for path in paths {
+                guard case .object(let methods) = path.value.content else { continue }
+                let name = path.name.dropFirst("/api/v1/".count)
+                routes.formUnion(methods.map { "\($0.name.uppercased()) \(name)" })
+            }
+            var walked: Set<String> = []
+            for (callers, requests) in Self.table {
+                for request in requests.split(separator: "\n").map(String.init) {
+                    walked.insert(
+                        request.split { $0 == " " || $0 == "?" }[...1].joined(separator: " "))
+                    let admitted = try Caller.allCases.filter { try fixture.admits($0, request) }
+                    #expect(Set(admitted) == callers, "\(request)")
+                }
+            }
+            #expect(walked.symmetricDifference(routes) == [])
+            #expect(server.stop() == 0)
+        }
+    }
+
+    private final class Fixture {
+        let owner: CloudClient
+        private let nobody: CloudClient
+        private var clients: [Caller: CloudClient] = [:]
+        private var values = ["version_id": "1", "user_id": "1", "group_id": "1"]
+        private var requestCount = 0
+
+        init(_ server: RunningServer) throws {
+            let url = try Person("zoe", of: server).url
+            nobody = try CloudClient(Login(gateway: url, token: "", name: nil, authority: nil))
+            for caller in accounts {
+                clients[caller] = try Person("\(caller)", of: server).client()
+            }
+            owner = try #require(clients[.owner] as CloudClient?)
+            _ = try server.cairn("admin", "user", "set", "administrator", "--administrator")
+            values["hash"] = unsafe SHA256.digest(of: Array("text\n".utf8).span.bytes).hex
+            values["folder_id"] = try make("file_id", #"POST folders {"name":"shared"}"#)
+            values["code"] = try make(
+                "short_code", #"POST shares/public {"resource_id":"{folder_id}"}"#)
+            for role in ["viewer", "commenter", "editor"] {
+                let whom = #""share_with":["\#(role)"],"permission":"\#(role)""#
+                try send(#"POST shares {"resource_id":"{folder_id}",\#(whom)}"#, as: .owner)
+            }
+        }
+
+        func admits(_ caller: Caller, _ request: String) throws -> Bool {
+            try prepare(request)
+            do {
+                // A batch has an answer for each file.
+                let answer = String(decoding: try send(request, as: caller).body, as: UTF8.self)
+                return !(request.contains("files/batch") && answer.contains(#""error""#))
+            } catch let error as CloudClient.Refused {
+                #expect(error.status < 500, "\(request): \(error)")
+                if error.code == "no_thumbnail" { return true }
+                return ![401, 403, 404].contains(error.status) && error.code != "no_account_token"
+            }
+        }
+
+        /// Makes what the request names, since an earlier caller may have removed it.
+        private func prepare(_ request: String) throws {
+            requestCount += 1
+            values["name"] = "n\(requestCount).example"
+            if request.contains("{file_id}") || request.contains("{share_id}") {
+                values["file_id"] = try make(
+                    "file_id", "PUT folders/{folder_id}/files/f{name} text")
+            }
+            let upload = #""name":"{name}","size":5,"chunk_hashes":["{hash}"]"#
+            for (name, making) in [
+                ("comment_id", #"POST files/{file_id}/comments {"text":"hello"}"#),
+                ("share_id", #"POST shares/public {"resource_id":"{file_id}"}"#),
+                ("device_id", #"POST devices/register {"device_name":"phone"}"#),
+                (
+                    "upload_id",
+                    #"POST files/upload/init {\#(upload),"parent_folder_id":"{folder_id}"}"#
+                ),
+            ] where request.contains("{\(name)}") {
+                values[name] = try make(name, making)
+            }
+            if request.contains("{token_id}") {
+                try send(#"POST me/tokens {"name":"program"}"#, as: .owner)
+                values["token_id"] = try owner.ask("GET", "me/tokens")["items"]?.items.last?[
+                    "token_id"]?.string
+            }
+            if request.hasSuffix("{file_id}/restore") {
+                try send("DELETE files/{file_id}", as: .owner)
+            }
+        }
+
+        private func make(_ field: String, _ request: String) throws -> String {
+            let answer = try CloudClient.value(of: send(request, as: .owner))
+            return try #require(answer[field]?.string)
+        }
+
+        @discardableResult
+        private func send(_ request: String, as caller: Caller) throws -> HTTPConnection.Response {
+            let filled = values.reduce(request) { $0.replacing("{\($1.key)}", with: $1.value) }
+            let words = filled.split(separator: " ", maxSplits: 2).map(String.init)
+            var headers = ["Content-Type: application/json"]
+            if caller == .visitor { headers.append("Cairn-Link: \(values["code"] ?? "")") }
+            return try (clients[caller] ?? nobody).send(
+                words[0], words[1], words.count > 2 ? .bytes(Array("\(words[2])\n".utf8)) : .none,
+                headers)
+        }
+    }
+}
