@@ -22,9 +22,9 @@ PORT = int(os.environ["LOCAL_PORT"])
 TLS = ssl._create_unverified_context()
 
 
-def cluster(*words):
+def cluster(*words, **variables):
     """Runs `cluster/local`, and gives what it prints."""
-    run = subprocess.run([f"{ROOT}/cluster/local", *words], capture_output=True, text=True)
+    run = subprocess.run([f"{ROOT}/cluster/local", *words], capture_output=True, text=True, env=os.environ | variables)
     assert run.returncode == 0, run.stderr
     return run.stdout
 

@@ -62,6 +62,7 @@ SCREENS = {
     "starred": ("/drive/starred", None, ".message, [data-index]", ("GET", "starred")),
     "shared": ("/drive/shared", None, ".message, [data-index]", ("GET", "shared-with-me")),
     "shared by me": ("/drive/shares", None, ".message, [data-index]", ("GET", "shared-by-me")),
+    "notifications": ("/drive/notifications", None, ".panel p", None),
     "servers and people": ("/drive/admin", None, ".table button", None),
 }
 

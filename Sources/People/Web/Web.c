@@ -36,6 +36,9 @@ static const unsigned char choosing_js[] = {
 static const unsigned char commands_js[] = {
 #embed "commands.js"
 };
+static const unsigned char connection_js[] = {
+#embed "connection.js"
+};
 static const unsigned char details_js[] = {
 #embed "details.js"
 };
@@ -101,6 +104,9 @@ static const unsigned char menus_js[] = {
 };
 static const unsigned char notices_js[] = {
 #embed "notices.js"
+};
+static const unsigned char notifications_js[] = {
+#embed "notifications.js"
 };
 static const unsigned char panels_js[] = {
 #embed "panels.js"
@@ -193,6 +199,7 @@ static const struct web_file files[] = {
     {"changes.js", changes_js, sizeof changes_js},
     {"choosing.js", choosing_js, sizeof choosing_js},
     {"commands.js", commands_js, sizeof commands_js},
+    {"connection.js", connection_js, sizeof connection_js},
     {"details.js", details_js, sizeof details_js},
     {"dialogs.js", dialogs_js, sizeof dialogs_js},
     {"dom.js", dom_js, sizeof dom_js},
@@ -215,6 +222,7 @@ static const struct web_file files[] = {
     {"markdown.js", markdown_js, sizeof markdown_js},
     {"menus.js", menus_js, sizeof menus_js},
     {"notices.js", notices_js, sizeof notices_js},
+    {"notifications.js", notifications_js, sizeof notifications_js},
     {"panels.js", panels_js, sizeof panels_js},
     {"photo-time.js", photo_time_js, sizeof photo_time_js},
     {"photos.js", photos_js, sizeof photos_js},

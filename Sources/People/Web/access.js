@@ -18,8 +18,7 @@ function namesText(names) {
 }
 
 export function nameOfShare(share) {
-    if (share.kind === "group") return `everybody in ${share.name}`;
-    return share.kind === "domain" ? `everybody at ${share.name}` : share.name;
+    return share.kind === "group" ? `everybody in ${share.name}` : share.name;
 }
 
 // "Bob can edit, Carla and Dan can look; anyone with the link can look until 3 May."

@@ -8,6 +8,11 @@ export class Problem extends Error {
         this.code = code;
     }
 
+    // Whether this server answers no request at all for now.
+    get isOutage() {
+        return this.status === 0 || this.code === "node_drained";
+    }
+
     // Whether the same request may work later.
     get isTemporary() {
         return this.status === 0 || this.status === 429 ||
@@ -19,7 +24,7 @@ const problemTexts = {
     name_taken: "The name is taken; choose another.",
     name_empty: "A name needs at least one letter.",
     name_too_long: "The name is too long; shorten it.",
-    name_malformed: "A name to log in with has letters, digits, dots and dashes, and no spaces.",
+    name_malformed: "Such a name has letters, digits, dots and dashes, and no spaces.",
     name_slash: "A name can't have a slash in it.",
     name_reserved: "This name has a special meaning; choose another.",
     no_node: "It isn't there any more, or not for you to see.",
@@ -28,6 +33,7 @@ const problemTexts = {
     quota_exceeded: "Your space is used up. Empty the trash, or ask for more.",
     storage_full: "The disks of the servers are full. Tell who runs them.",
     unreachable: "The server doesn't answer. Check your connection.",
+    node_drained: "This server is out of service. Use another one, or try again later.",
     changed: "Somebody else has changed it meanwhile. Look at it again.",
     other_drive: "It belongs to somebody else's files, so it can't move here. Copy it instead.",
     unauthorized: "Your session has ended. Log in again.",

@@ -15,6 +15,7 @@ import { announce } from "./notices.js";
 import { editName } from "./renaming.js";
 import { Selection } from "./selection.js";
 import { ask } from "./session.js";
+import { accessRequest } from "./sharing.js";
 import { state, update, watch } from "./state.js";
 import { view } from "./viewing.js";
 import { YearSlider } from "./years.js";
@@ -258,6 +259,10 @@ function showMessage() {
     setAttributes(grid.element, { "aria-busy": !listing.isLoaded && !listing.problem });
     message.className = "message";
     if (listing.problem && !listing.isLoaded) {
+        // The address of a file also names its folder, which the person may not want.
+        const id = new URLSearchParams(location.search).get("view") ?? place.id;
+        const action = accessRequest(id, listing.problem) ??
+            { title: "Try again", run: () => listing.refresh() };
         message.replaceChildren(
             icon("warning"),
             h("h2", {}, "This can't be shown"),
@@ -268,7 +273,7 @@ function showMessage() {
                     ? problemText(listing.problem)
                     : "You haven't opened it here before. It appears when the server answers again.",
             ),
-            h("button.primary", { type: "button", onclick: () => listing.refresh() }, "Try again"),
+            h("button.primary", { type: "button", onclick: action.run }, action.title),
         );
     } else if (!listing.isLoaded) {
         message.classList.add("waiting"); // appears after a moment only

@@ -23,7 +23,11 @@ export async function openLink(code) {
         link = await request("GET", `links/${code}`);
     } catch (problem) {
         show(
-            h("h1", {}, "This link doesn't work"),
+            h(
+                "h1",
+                {},
+                problem.isTemporary ? "This link can't be opened now" : "This link doesn't work",
+            ),
             h(
                 "p",
                 {},

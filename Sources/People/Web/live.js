@@ -1,7 +1,9 @@
 // Shows what others change, as it happens. A server without events is asked again when the page is looked at.
+import { checkVersion } from "./connection.js";
 import { hasRoute } from "./routes.js";
 import { isOwn, refreshFolders, removeEverywhere } from "./folders.js";
 import { ask } from "./session.js";
+import { refreshSpace } from "./sidebar.js";
 import { state, watch } from "./state.js";
 
 const retrySecondsMax = 30;
@@ -9,6 +11,7 @@ let liveSocket = null;
 let liveDrive = null; // the part of an id that names the drive; "" is the own one
 let changesCursor = null;
 let retrySeconds = 1;
+let personTimer = 0;
 
 // Listens for changes in the drive of what is shown.
 export async function followPlace() {
@@ -26,6 +29,7 @@ function connect(drive) {
     liveSocket = socket;
     changesCursor = null;
     socket.addEventListener("open", () => {
+        if (retrySeconds > 1) checkVersion(); // the server may have been upgraded meanwhile
         retrySeconds = 1;
         catchUp(drive);
     });
@@ -46,6 +50,11 @@ let isBehind = false;
 
 // One question at a time. News that arrive meanwhile lead to one more.
 async function catchUp(drive) {
+    // Many changes lead to one question for the used space and for notifications.
+    personTimer ||= setTimeout(() => {
+        personTimer = 0;
+        refreshSpace().catch(() => {});
+    }, 1000);
     isBehind = true;
     if (isCatchingUp) return;
     isCatchingUp = true;
@@ -77,6 +86,8 @@ async function takeChanges(drive) {
 }
 
 export function refreshWhenSeen() {
+    // Notifications come to the own drive, while the socket may follow another one.
+    setInterval(() => liveDrive && !document.hidden && refreshSpace().catch(() => {}), 10_000);
     watch(["isConnected"], () => {
         if (!state.isConnected) return;
         state.listing?.refresh();

@@ -166,7 +166,6 @@ function newPasswordFields(name) {
             type: "password",
             autocomplete: "new-password",
             required: true,
-            minlength: "10",
         }),
         field("Once more", {
             name: "repeated",

@@ -5,6 +5,7 @@ import { request } from "./api.js";
 import { cairnMark, h, iconButton } from "./dom.js";
 import { canWriteHere } from "./file-commands.js";
 import { listenToKeys, run } from "./commands.js";
+import { connectionNote, notifyNotLoaded, watchConnection } from "./connection.js";
 import { detailsPane, setUpDetails } from "./details.js";
 import { listenToDrops } from "./dropping.js";
 import { crumbs, filesView, leaveFiles, setUpFiles, showFiles } from "./files.js";
@@ -12,7 +13,7 @@ import { refreshFolders } from "./folders.js";
 import { gatherFiles } from "./gathering.js";
 import { openLink, showLetterbox, showSharedFile } from "./guest.js";
 import { followPlace, refreshWhenSeen } from "./live.js";
-import { noticeArea, notify, notifyProblem } from "./notices.js";
+import { noticeArea } from "./notices.js";
 import { isPanel, panelView, setUpPanels, showPanel } from "./panels.js";
 import { addressOf, hasLoginLink, placeOf } from "./places.js";
 import { refreshRoutes } from "./routes.js";
@@ -20,12 +21,11 @@ import { searchFilters, searchForm, setUpSearch, showSearch } from "./searching.
 import { setUpSharing } from "./sharing.js";
 import { ask } from "./session.js";
 import { applyTheme, refreshSpace, showAccount, showPlaces, sidebar } from "./sidebar.js";
-import { remember, remembered, state, update, watch } from "./state.js";
+import { remember, state, update, watch } from "./state.js";
 import { drawer, showInterrupted, showTransfers } from "./transfers.js";
 import { isFinished, offerInterrupted, startUpload, watchUploads } from "./uploads.js";
 import { closeViewer, viewFromAddress } from "./viewing.js";
 
-const offlineNote = h("p.offline", { role: "alert", hidden: true });
 const mainView = h(
     "main",
     {},
@@ -39,7 +39,7 @@ const mainView = h(
         crumbs,
         searchForm,
     ),
-    offlineNote,
+    connectionNote,
     searchFilters,
     filesView,
     panelView,
@@ -110,34 +110,13 @@ function setUp() {
         showTransfers(upload);
         if (isFinished(upload)) refreshSpace();
     }, refreshFolders);
-    watch(["isConnected"], showConnection);
+    watchConnection();
     watch(["person"], () => {
         if (!state.person) return void askForPerson();
         lastPersonID = state.person.user_id;
         showAccount();
     });
     document.body.append(sidebar, mainView, detailsPane, drawer, noticeArea);
-}
-
-// Other servers have the same files, so one of them may be open while this one is away.
-function showConnection() {
-    offlineNote.hidden = state.isConnected;
-    if (state.isConnected) return;
-    const others = navigator.onLine
-        ? remembered("gateways", []).filter((address) => address !== location.origin)
-        : [];
-    offlineNote.replaceChildren(
-        "The server doesn't answer. You can look at what you have opened before. Changes have to wait.",
-        others.length > 0 ? " Your files are also at " : "",
-        ...others.slice(0, 2).flatMap((
-            address,
-            place,
-        ) => [
-            place > 0 ? " and " : "",
-            h("a", { href: address + location.pathname }, new URL(address).host),
-        ]),
-        others.length > 0 ? "." : "",
-    );
 }
 
 async function start() {
@@ -153,6 +132,8 @@ async function start() {
         update({ person: await firstPerson });
     } catch (problem) {
         if (problem.status === 401) return; // the log-in goes on from there
+        // The page has opened without its account, and begins again when the server answers.
+        watch(["isConnected"], () => state.isConnected && !lastPersonID && location.reload());
     }
     await firstList;
     await settle();
@@ -171,7 +152,7 @@ function openWithoutConnection() {
 // What can wait until the first list is there.
 async function settle() {
     openWithoutConnection();
-    viewFromAddress().catch((problem) => notifyProblem("The file can't be shown.", problem));
+    viewFromAddress();
     if (state.person) offerInterrupted(showInterrupted);
     if (await refreshRoutes().catch(() => false)) {
         showPlaces();
@@ -200,7 +181,7 @@ async function askForPerson() {
     try {
         await import("./login.js");
     } catch {
-        return notify("The log-in could not be loaded. Load the page again.", null, true);
+        return notifyNotLoaded("The log-in can't be shown.");
     }
     await new Promise((finish) => {
         const login = h("cairn-login");

@@ -1,20 +1,28 @@
-// Places that aren't lists of files: the settings, and the servers.
+// Places that aren't lists of files: notifications, the settings, and the servers.
 import { defineCommands } from "./commands.js";
+import { notifyNotLoaded } from "./connection.js";
 import { h, setAttributes } from "./dom.js";
 import { notify, notifyProblem } from "./notices.js";
 import { placeKinds } from "./places.js";
 import { ask } from "./session.js";
-import { applyTheme } from "./sidebar.js";
+import { applyTheme, refreshSpace } from "./sidebar.js";
 import { remember, remembered, state } from "./state.js";
+import { view } from "./viewing.js";
 
 export const panelView = h("div.panel-view", { hidden: true, role: "region", tabindex: "-1" });
-const loaders = { settings: () => import("./settings.js"), admin: () => import("./admin.js") };
+const loaders = {
+    settings: () => import("./settings.js"),
+    admin: () => import("./admin.js"),
+    notifications: () => import("./notifications.js"),
+};
+let goToPlace = null;
 
 export function isPanel(place) {
     return place.kind in loaders;
 }
 
 export function setUpPanels(go) {
+    goToPlace = go;
     defineCommands({
         settings: {
             title: "Settings",
@@ -26,6 +34,16 @@ export function setUpPanels(go) {
     });
 }
 
+async function openByID(id) {
+    try {
+        const item = await ask("GET", `files/${id}`);
+        if (item.type === "folder") goToPlace({ kind: "folder", id });
+        else view(item);
+    } catch (problem) {
+        notifyProblem("It can't be opened.", problem);
+    }
+}
+
 export async function showPanel(place) {
     const { title } = placeKinds[place.kind];
     document.title = `${title} – Cairn`;
@@ -34,11 +52,7 @@ export async function showPanel(place) {
     try {
         await loaders[place.kind]();
     } catch {
-        return notify(
-            "This part of the page could not be loaded. Load the page again.",
-            null,
-            true,
-        );
+        return notifyNotLoaded("This can't be shown.");
     }
     if (state.place !== place) return;
     const panel = document.createElement(`cairn-${place.kind}`);
@@ -46,6 +60,8 @@ export async function showPanel(place) {
         ask,
         notify,
         notifyProblem,
+        openItem: openByID,
+        refreshPerson: refreshSpace,
         person: state.person,
         theme: remembered("theme", "system"),
         setTheme: (name) => {

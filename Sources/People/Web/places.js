@@ -85,6 +85,7 @@ export const placeKinds = {
         timeTitle: "Changed",
         empty: ["Nothing found", "Try fewer letters, or another word of the name."],
     },
+    notifications: { title: "Notifications", icon: "bell", route: "GET notifications" },
     settings: { title: "Settings", icon: "settings" },
     admin: { title: "Servers and people", icon: "server", route: "GET admin/status" },
 };

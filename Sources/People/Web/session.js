@@ -13,7 +13,7 @@ export async function ask(method, path, body) {
         return answer;
     } catch (problem) {
         if (problem.code === "unauthorized" && !state.access) update({ person: null });
-        if (problem.status === 0) loseConnection();
+        if (problem.isOutage) loseConnection(problem);
         throw problem;
     }
 }
@@ -32,12 +32,12 @@ async function read(path) {
         return answer;
     } catch (problem) {
         if (!problem.isTemporary) throw problem;
-        if (problem.status === 0) {
-            loseConnection();
+        if (problem.isOutage) {
+            loseConnection(problem);
             const kept = await keptAnswer(path);
             if (kept) return kept;
         }
-        if (count === 1 || !navigator.onLine) throw problem;
+        if (count === 1 || !navigator.onLine || problem.code === "node_drained") throw problem;
         return requestAgain("GET", path, {}, count - 1);
     }
 }
@@ -46,8 +46,8 @@ let isProbing = false;
 
 addEventListener("offline", () => loseConnection());
 
-async function loseConnection() {
-    update({ isConnected: false });
+async function loseConnection(cause) {
+    update({ isConnected: false, isDrained: cause?.code === "node_drained" });
     if (isProbing) return;
     isProbing = true;
     while (!state.isConnected) {
@@ -56,7 +56,7 @@ async function loseConnection() {
             await request("GET", "me", { access: state.access });
             update({ isConnected: true });
         } catch (problem) {
-            if (problem.status !== 0) update({ isConnected: true });
+            update({ isConnected: !problem.isOutage, isDrained: problem.code === "node_drained" });
         }
     }
     isProbing = false;

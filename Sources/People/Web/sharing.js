@@ -176,6 +176,20 @@ function openLinkForm(item, onmade) {
 
 // MARK: People
 
+// What somebody can do about a file or folder that isn't shown: { title, run }, or null.
+export function accessRequest(id, problem) {
+    if (!id || problem.status !== 404 || state.guest) return null;
+    const run = () =>
+        ask("POST", "access-requests", { resource_id: id }).then(
+            () =>
+                notify(
+                    "If it exists, its owner has your request. You get a notification when it is shared.",
+                ),
+            (failure) => notifyProblem("The request wasn't sent.", failure),
+        );
+    return { title: "Ask for access", run };
+}
+
 export function openSharing(item) {
     const summary = h("p.access", { role: "status" });
     const list = h("ul.shares", {});
@@ -219,17 +233,19 @@ function peopleForm(item, onshared) {
     const name = h("input", {
         name: "name",
         list: "people",
-        placeholder: "Name of a person",
-        "aria-label": "Name of a person",
+        placeholder: "Name of a person or group",
+        "aria-label": "Name of a person or group",
         autocomplete: "off",
         autocapitalize: "none",
     });
     name.addEventListener("input", async () => {
         if (name.value.length < 1 || !hasRoute("GET users")) return;
-        const { items } = await ask("GET", `users?q=${encodeURIComponent(name.value)}`).catch(
-            () => ({ items: [] }),
-        );
-        suggestions.replaceChildren(...items.map((person) => h("option", { value: person.name })));
+        const { items, groups = [] } = await ask("GET", `users?q=${encodeURIComponent(name.value)}`)
+            .catch(
+                () => ({ items: [] }),
+            );
+        const names = [...items.map((person) => person.name), ...groups];
+        suggestions.replaceChildren(...names.map((value) => h("option", { value })));
     });
     return form(
         [h(

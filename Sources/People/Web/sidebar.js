@@ -10,6 +10,8 @@ import { hasRoute } from "./routes.js";
 import { ask } from "./session.js";
 import { remembered, state, update } from "./state.js";
 
+const clusterTitle = h("span", {}, "Cairn");
+const unseenCount = h("span.badge", { hidden: true });
 const placeLinks = h("ul", {});
 const space = h("div.space-used", { hidden: true });
 const accountName = h("span", {});
@@ -25,7 +27,7 @@ const accountButton = h(
 export const sidebar = h(
     "nav.sidebar",
     { popover: "auto", "aria-label": "Places" },
-    h("a.brand", { href: "/drive" }, cairnMark(), "Cairn"),
+    h("a.brand", { href: "/drive" }, cairnMark(), clusterTitle),
     placeLinks,
     h("div.sidebar-end", {}, space, accountButton),
 );
@@ -33,7 +35,16 @@ sidebar.addEventListener("click", (event) => {
     if (event.target.closest("a") && sidebar.matches(":popover-open")) sidebar.hidePopover();
 });
 
-const listedKinds = ["folder", "photos", "recent", "starred", "shared", "shares", "trash"];
+const listedKinds = [
+    "folder",
+    "photos",
+    "recent",
+    "starred",
+    "shared",
+    "shares",
+    "notifications",
+    "trash",
+];
 
 let placesKey = "";
 
@@ -62,6 +73,7 @@ export function showPlaces() {
                     },
                     icon(placeKinds[kind].icon),
                     placeKinds[kind].title,
+                    kind === "notifications" && unseenCount,
                 ),
             );
         }),
@@ -71,6 +83,9 @@ export function showPlaces() {
 export function showAccount() {
     const { person } = state;
     const name = person.display_name ?? person.name;
+    clusterTitle.textContent = person.cluster_title || "Cairn";
+    unseenCount.hidden = !person.unseen_count;
+    unseenCount.textContent = `${person.unseen_count} new`;
     accountName.textContent = name;
     accountInitial.textContent = [...name][0].toUpperCase();
     const { quota } = person;
@@ -84,7 +99,7 @@ export function showAccount() {
     );
 }
 
-// After uploads and deletions.
+// The used space and the number of new notifications.
 export async function refreshSpace() {
     if (state.person) update({ person: await ask("GET", "me") });
 }

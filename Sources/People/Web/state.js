@@ -8,6 +8,10 @@ export const state = {
     place: null,
     // Answers only arrive while this is true.
     isConnected: true,
+    // Without a connection: the server runs, but an operator has taken it out of service.
+    isDrained: false,
+    // The server has another version of the page, and no longer the parts that this one loads later.
+    isOutdated: false,
     // "list", "tiles" or "timeline"
     view: "list",
     isShowingDetails: false,

@@ -1,4 +1,5 @@
 // Uploads as the page sees them: the worker sends, this module keeps what it reports.
+import { notifyNotLoaded } from "./connection.js";
 import { state } from "./state.js";
 import { forgetUpload, interruptedUploads, keepUpload, openHandles } from "./upload-memory.js";
 
@@ -25,8 +26,19 @@ function tellWorker(message) {
         const address = "./uploads-worker.js";
         worker = new Worker(policy?.createScriptURL(address) ?? address, { type: "module" });
         worker.addEventListener("message", ({ data }) => receiveProgress(data));
+        worker.addEventListener("error", cancelWithoutWorker);
     }
     worker.postMessage(message);
+}
+
+// The worker's script could not be loaded, so nothing was sent. Errors of a running script have a message.
+function cancelWithoutWorker({ message }) {
+    if (message) return;
+    worker = null;
+    for (const { id, progress } of [...uploads.values()].filter((one) => !isFinished(one))) {
+        receiveProgress({ id, progress: { ...progress, state: "cancelled" }, changed: [] });
+    }
+    notifyNotLoaded("Nothing was uploaded.");
 }
 
 function receiveProgress({ id, progress, changed }) {

@@ -4,9 +4,11 @@ import { isPossible } from "./commands.js";
 import { canWriteHere, download } from "./file-commands.js";
 import { changeEverywhere } from "./folders.js";
 import { requestAgain } from "./api.js";
+import { notifyNotLoaded } from "./connection.js";
 import { announce, notifyProblem } from "./notices.js";
 import { addressOf } from "./places.js";
 import { ask, downloadAddress, thumbnailAddress } from "./session.js";
+import { accessRequest } from "./sharing.js";
 import { state } from "./state.js";
 
 let shownViewer = null;
@@ -21,7 +23,7 @@ export async function view(item, onclose = () => {}) {
     try {
         await import("./viewer.js");
     } catch {
-        return notifyProblem("The viewer could not be loaded.", { message: "Load the page again" });
+        return notifyNotLoaded("The file can't be shown.");
     }
     const files = state.listing?.items.filter((other) => other?.type === "file") ?? [];
     const start = files.findIndex((other) => other.file_id === item.file_id);
@@ -78,5 +80,9 @@ export function closeViewer() {
 // For an address that names a file.
 export async function viewFromAddress() {
     const id = new URLSearchParams(location.search).get("view");
-    if (id) view(await ask("GET", `files/${id}`));
+    try {
+        if (id) view(await ask("GET", `files/${id}`));
+    } catch (problem) {
+        notifyProblem("The file can't be shown.", problem, accessRequest(id, problem));
+    }
 }
