@@ -65,6 +65,8 @@ extension Story {
     }
 
     private func remove(_ number: Int) async throws {
+        // The load never pauses, and the time below is for chunks that move at full speed.
+        try await trial.tool(["admin", "settings", "set", "repair.bytes-per-second-busy", "64MiB"])
         node(number).isLeaving = true
         try await trial.tool(["admin", "node", "remove", "\(number)"], within: .seconds(120))
         trial.set(node(number), Trial.notMember)

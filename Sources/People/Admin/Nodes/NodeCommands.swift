@@ -395,14 +395,31 @@ struct NodeCommands {
         }
     }
 
+    /// A node stays *draining* until the new owners have its chunks, which may take days.
     private func waitUntilDrained(_ node: UInt64) async throws {
-        // Each group has to catch up nobody, so seconds are plenty.
+        var copiedCount: UInt64?
+        while try await !isDrainedWithinMinute(node) {
+            let storage = try await ClusterLook.take(cluster).storage
+            guard let progress = storage.progressText, storage.copiedCount != copiedCount else {
+                // The last chunk may have been copied a moment ago.
+                if try await isDrainedWithinMinute(node) { return }
+                throw AdminCommands.Refused(
+                    description:
+                        "node \(node) is still draining, and makes no progress; `cairn admin "
+                        + "status` shows what holds it up; the same command goes on with it")
+            }
+            copiedCount = storage.copiedCount
+            Terminal.say(progress + "\n")
+        }
+    }
+
+    private func isDrainedWithinMinute(_ node: UInt64) async throws -> Bool {
         for _ in 0..<300 {
             let state = try await cluster.node("\(node)").row.state
             if state == .drained || state == .removed {
                 // The map of `cairn kv` is in no table, so ask who is in it.
                 let look = try await ClusterLook.take(cluster)
-                if look.groups.allSatisfy({ !$0.voters.contains(node) }) { return }
+                if look.groups.allSatisfy({ !$0.voters.contains(node) }) { return true }
                 try await Task.sleep(for: .milliseconds(200))
                 continue
             }
@@ -413,9 +430,7 @@ struct NodeCommands {
             }
             try await Task.sleep(for: .milliseconds(200))
         }
-        throw AdminCommands.Refused(
-            description: "node \(node) is draining still after a minute; `cairn admin status` "
-                + "shows what holds it up; the same command goes on with it")
+        return false
     }
 
     /// Other nodes get its chunks, which may take hours. A node that went before would take copies with it,

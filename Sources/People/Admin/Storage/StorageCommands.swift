@@ -105,7 +105,7 @@ struct StorageCommands {
                 return summary
             }
             let text = summary.progressText ?? "waiting for the nodes to count their copies"
-            if text != told { Terminal.say(text) }
+            if text != told { Terminal.say(text + "\n") }
             told = text
             try await Task.sleep(for: .seconds(2))
         }

@@ -25,6 +25,7 @@ struct StorageSummary {
     }
 
     private var missingCount: UInt64 { reports.compactMap(\.missingCount).reduce(0, +) }
+    var copiedCount: UInt64 { reports.reduce(0) { $0 + $1.repairedCount } }
     /// Nodes copy side by side, so the slowest counts.
     private var secondsLeft: UInt64? { reports.compactMap(\.secondsLeft).max() }
 
