@@ -285,6 +285,25 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
+    @Test(arguments: [ListOrder.name, .time], [false, true])
+    func `a page begins behind the skipped entries`(order: ListOrder, isDescending: Bool) throws {
+        var shard = try Shard()
+        for name in ["a", "b", "c", "d", "e"] { _ = try shard.file(name) }
+        let all = try shard.items(
+            in: WellKnown.root, by: order, isDescending: isDescending, countMax: 5)
+        for count in [0, 1, 3, 4, 5, UInt32.max] {
+            let query = ListQuery(
+                folder: WellKnown.root, order: order, isDescending: isDescending, countMax: 2,
+                skippedCount: count)
+            guard case .list(let page) = try shard.ask(.list(query)) else {
+                Issue.record("no list")
+                return
+            }
+            #expect(page.items.map(\.name) == all.dropFirst(Int(count)).prefix(2).map(\.name))
+            #expect((page.cursor != nil) == (count < 3))
+        }
+    }
+
     @Test func `a page goes on where the last one ended, whatever came and went`() throws {
         var shard = try Shard()
         for name in ["a", "b", "d", "e"] { _ = try shard.file(name) }

@@ -73,9 +73,6 @@ class Person:
         assert answer.status < 300, (method, path, answer.status, content[:500])
         return json.loads(content) if "json" in (answer.getheader("Content-Type") or "") else content
 
-    def has_route(self, method, path):
-        return method.lower() in self.ask("GET", "openapi.json")["paths"].get(f"/api/v1/{path}", {})
-
     def make_folder(self, name, parent="root"):
         return self.ask("POST", "folders", {"name": name, "parent_folder_id": parent})["file_id"]
 

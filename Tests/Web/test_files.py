@@ -1,6 +1,7 @@
 """What people do with files, by keyboard and mouse."""
 
 import io
+import re
 import subprocess
 import uuid
 
@@ -179,9 +180,20 @@ def test_a_folder_of_ten_thousand_shows_its_end_with_sixty_rows(open_page, anna,
     assert "entry 00000.txt" in page.locator(f"#{active}").text_content()
 
 
+def test_a_change_far_down_in_a_large_folder_appears(open_page, anna, folder):
+    anna.put_many(folder, {f"entry {number:04}.txt": b"x" for number in range(2_500)})
+    last = anna.put(folder, "last.txt", b"x")
+    page = open_page(f"/drive/folder/{folder}")
+    expect(row(page, "entry 0000.txt")).to_be_visible()
+    page.keyboard.press("End")
+    expect(row(page, "last.txt")).to_be_visible()
+    anna.ask("PATCH", f"files/{last}", {"name": "renamed.txt"})
+    expect(row(page, "renamed.txt")).to_be_visible()
+    page.keyboard.press("Control+a")
+    expect(page.locator(".selected-count")).to_have_text(re.compile("2,?501 selected"))
+
+
 def test_changes_of_others_appear_by_themselves(open_page, anna, folder):
-    if not anna.has_route("GET", "events"):
-        pytest.skip("the servers have no events yet")
     page = open_page(f"/drive/folder/{folder}")
     expect(page.get_by_text("Nothing here yet")).to_be_visible()
     anna.put(folder, "new.txt", b"new")

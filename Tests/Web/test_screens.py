@@ -36,43 +36,41 @@ def open_file(name):
     return lambda page: row(page, name).dblclick()
 
 
-# name → (the address, what is done there, what is to be seen then, the route it needs)
+# name → (the address, what is done there, what is to be seen then)
 SCREENS = {
-    "list": ("/drive/folder/{}", press("ArrowDown", "ArrowDown"), ".selected-count", None),
-    "scrolled list": ("/drive/folder/{}", press("ArrowDown", "PageDown", "PageDown"), ".selected-count", None),
-    "tiles": ("/drive/folder/{}", lambda page: page.get_by_role("button", name="Show as tiles").click(), ".tile", None),
-    "timeline": ("/drive/folder/{}", lambda page: page.get_by_role("button", name="Show by month").click(), ".month", None),
-    "details": ("/drive/folder/{}", lambda page: (row(page, "text.md").click(), page.keyboard.press("Alt+Enter")), ".facts", None),
-    "menu": ("/drive/folder/{}", lambda page: row(page, "text.md").click(button="right"), ".menu", None),
-    "new folder": ("/drive/folder/{}", press("Alt+n"), "dialog .field", None),
-    "rename": ("/drive/folder/{}", press("ArrowDown", "F2"), ".name-input", None),
-    "move": ("/drive/folder/{}", press("ArrowDown", "Alt+m"), ".option", None),
-    "keys": ("/drive/folder/{}", press("?"), ".keys", None),
-    "Markdown": ("/drive/folder/{}", open_file("text.md"), ".markdown", None),
-    "code": ("/drive/folder/{}", open_file("code.swift"), "pre.text", None),
-    "image": ("/drive/folder/{}", open_file("picture.gif"), ".viewer img", None),
-    "other file": ("/drive/folder/{}", open_file("data.bin"), ".viewer-none", None),
-    "photos": ("/drive/photos", None, ".photo", ("GET", "search")),
-    "no connection": ("/drive/folder/{}", lambda page: page.context.set_offline(True), ".offline", None),
-    "trash": ("/drive/trash", None, ".message, .row", None),
-    "settings": ("/drive/settings", None, ".panel-list li", None),
-    "sharing": ("/drive/folder/{}", lambda page: (page.get_by_role("searchbox").wait_for(), press("ArrowDown", "Alt+a")(page)), ".sharing .access .icon", ("GET", "shares")),
-    "search": ("/drive/folder/{}", lambda page: (page.get_by_role("searchbox").wait_for(), page.keyboard.press("/"), page.keyboard.type("text")), ".filters", ("GET", "search")),
-    "recent": ("/drive/recent", None, ".message, [data-index]", ("GET", "recent")),
-    "starred": ("/drive/starred", None, ".message, [data-index]", ("GET", "starred")),
-    "shared": ("/drive/shared", None, ".message, [data-index]", ("GET", "shared-with-me")),
-    "shared by me": ("/drive/shares", None, ".message, [data-index]", ("GET", "shared-by-me")),
-    "notifications": ("/drive/notifications", None, ".panel p", None),
-    "servers and people": ("/drive/admin", None, ".table button", None),
+    "list": ("/drive/folder/{}", press("ArrowDown", "ArrowDown"), ".selected-count"),
+    "scrolled list": ("/drive/folder/{}", press("ArrowDown", "PageDown", "PageDown"), ".selected-count"),
+    "tiles": ("/drive/folder/{}", lambda page: page.get_by_role("button", name="Show as tiles").click(), ".tile"),
+    "timeline": ("/drive/folder/{}", lambda page: page.get_by_role("button", name="Show by month").click(), ".month"),
+    "details": ("/drive/folder/{}", lambda page: (row(page, "text.md").click(), page.keyboard.press("Alt+Enter")), ".facts"),
+    "menu": ("/drive/folder/{}", lambda page: row(page, "text.md").click(button="right"), ".menu"),
+    "new folder": ("/drive/folder/{}", press("Alt+n"), "dialog .field"),
+    "rename": ("/drive/folder/{}", press("ArrowDown", "F2"), ".name-input"),
+    "move": ("/drive/folder/{}", press("ArrowDown", "Alt+m"), ".option"),
+    "keys": ("/drive/folder/{}", press("?"), ".keys"),
+    "Markdown": ("/drive/folder/{}", open_file("text.md"), ".markdown"),
+    "code": ("/drive/folder/{}", open_file("code.swift"), "pre.text"),
+    "image": ("/drive/folder/{}", open_file("picture.gif"), ".viewer img"),
+    "other file": ("/drive/folder/{}", open_file("data.bin"), ".viewer-none"),
+    "photos": ("/drive/photos", None, ".photo"),
+    "no connection": ("/drive/folder/{}", lambda page: page.context.set_offline(True), ".offline"),
+    "trash": ("/drive/trash", None, ".message, .row"),
+    "settings": ("/drive/settings", None, ".panel-list li"),
+    "sharing": ("/drive/folder/{}", lambda page: (page.get_by_role("searchbox").wait_for(), press("ArrowDown", "Alt+a")(page)), ".sharing .access .icon"),
+    "search": ("/drive/folder/{}", lambda page: (page.get_by_role("searchbox").wait_for(), page.keyboard.press("/"), page.keyboard.type("text")), ".filters"),
+    "recent": ("/drive/recent", None, ".message, [data-index]"),
+    "starred": ("/drive/starred", None, ".message, [data-index]"),
+    "shared": ("/drive/shared", None, ".message, [data-index]"),
+    "shared by me": ("/drive/shares", None, ".message, [data-index]"),
+    "notifications": ("/drive/notifications", None, ".panel p"),
+    "servers and people": ("/drive/admin", None, ".table button"),
 }
 
 
 @pytest.mark.parametrize("colours", ["light", "dark"])
 @pytest.mark.parametrize("screen", SCREENS)
-def test_axe_finds_nothing(open_page, anna, drive, screen, colours):
-    path, act, sign, route = SCREENS[screen]
-    if route and not anna.has_route(*route):
-        pytest.skip(f"the servers have no {' '.join(route)} yet")
+def test_axe_finds_nothing(open_page, drive, screen, colours):
+    path, act, sign = SCREENS[screen]
     # Small, because axe looks at every row.
     page = open_page(path.format(drive), color_scheme=colours, viewport={"width": 1000, "height": 480})
     if act:

@@ -67,6 +67,13 @@ Deno.test("a large folder loads the pages that are looked at", async () => {
     expectSame([listing.count, listing.items[2499].name], [3499, "f2500"]);
 });
 
+Deno.test("dragging the scrollbar loads the pages at its start and its end", async () => {
+    const listing = await listed(Array.from({ length: 9000 }, (_, number) => file(`f${number}`)));
+    const rows = [2000, 3000, 4000, 8000];
+    await Promise.all(rows.map((row) => listing.loadSight(row, row + 20)));
+    expectSame(rows.filter((row) => listing.items[row]), [2000, 8000]);
+});
+
 Deno.test("the selection and the cursor stay with their items when rows move", async () => {
     const listing = await listed([file("b"), file("c"), file("d")]);
     const selection = new Selection(listing);

@@ -1854,7 +1854,7 @@ const ProtobufCMessageDescriptor cairn__item__descriptor =
   (ProtobufCMessageInit) cairn__item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__list_query__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__list_query__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1928,18 +1928,30 @@ static const ProtobufCFieldDescriptor cairn__list_query__field_descriptors[6] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__ListQuery, has_skipped_count),
+    offsetof(Cairn__ListQuery, skipped_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__list_query__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__list_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ListQuery),
-  6,
+  7,
   cairn__list_query__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__list_query__number_ranges,

@@ -238,7 +238,7 @@ export class Grid {
         }
         this.#rememberTop(top);
         this.showSelection();
-        if (last >= first) listing.need(layout.startOf(first), layout.startOf(last + 1) - 1);
+        if (last >= first) listing.loadSight(layout.startOf(first), layout.startOf(last + 1) - 1);
         this.onscroll();
     }
 

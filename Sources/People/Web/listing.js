@@ -30,6 +30,8 @@ export class Listing {
     #cursors = new Map(); // where a page begins
     #refreshCount = 0;
     #pageSize;
+    #sight = null; // the rows to load next: [first, last]
+    #isLoadingSight = false;
     #text = ""; // the answer that is shown; nothing has to be drawn for the same one
 
     // `load` takes a query and gives an answer of the server; without `order`, the server's stays.
@@ -62,7 +64,8 @@ export class Listing {
         if (refresh !== this.#refreshCount) return;
         const items = answer.items ?? answer.results;
         const text = JSON.stringify(answer);
-        if (text === this.#text && !this.problem) return;
+        // A large folder may have changed behind its first page.
+        if (text === this.#text && !this.problem && !(this.order && answer.has_more)) return;
         this.#text = text;
         this.problem = null;
         this.#isComplete = !answer.has_more;
@@ -85,10 +88,22 @@ export class Listing {
             (by ? `&sort=${by}&order=${isDescending ? "desc" : "asc"}` : "");
     }
 
-    // Loads what is missing of these rows, and gives a promise for it.
-    need(first, last) {
-        if (this.#isComplete || !this.isLoaded) return null;
-        const promises = [];
+    // Loads the rows in sight. Rows that are scrolled past during a request are never requested.
+    async loadSight(first, last) {
+        this.#sight = [first, last];
+        if (this.#isLoadingSight) return;
+        this.#isLoadingSight = true;
+        while (this.#sight) {
+            const rows = this.#sight;
+            this.#sight = null;
+            await this.need(...rows);
+        }
+        this.#isLoadingSight = false;
+    }
+
+    // Loads what is missing of these rows. Pages load in turn, so that each has the cursor of the last.
+    async need(first, last) {
+        if (this.#isComplete || !this.isLoaded) return;
         // One page more at the end of a list that grows (3).
         const end = this.order ? Math.min(last, this.count - 1) : last + 50;
         for (
@@ -97,24 +112,26 @@ export class Listing {
             page += 1
         ) {
             if (!this.#pages.has(page)) this.#pages.set(page, this.#loadPage(page));
-            promises.push(this.#pages.get(page));
+            await this.#pages.get(page);
         }
-        return Promise.all(promises);
     }
 
     async #loadPage(page) {
-        const pages = this.#pages;
+        const [pages, order] = [this.#pages, this.order];
         const cursor = this.#cursors.get(page);
         if (cursor === null || (!cursor && !this.order)) return;
         // Pages behind unknown ones are counted by the server, which takes longer.
         const place = cursor ? `&cursor=${encodeURIComponent(cursor)}` : `&page=${page + 1}`;
         try {
             const answer = await this.load(this.#query() + place);
-            // A refresh that has found nothing new leaves them as they are.
-            if (pages !== this.#pages) return;
-            this.#cursors.set(page + 1, answer.cursor);
+            if (this.#isComplete || order !== this.order) return;
+            // An answer from before a refresh only fills holes, until the page is loaded again.
+            const isCurrent = pages === this.#pages;
+            if (isCurrent) this.#cursors.set(page + 1, answer.cursor);
             (answer.items ?? answer.results).forEach((item, place) => {
-                this.items[page * this.#pageSize + place] = item;
+                const index = page * this.#pageSize + place;
+                if (isCurrent) this.items[index] = item;
+                else if (index < this.count) this.items[index] ??= item;
             });
             this.onchange();
         } catch {

@@ -80,7 +80,8 @@ async function takeChanges(drive) {
     const { changes } = answer;
     const gone = changes.filter(({ type }) => type === "trashed" || type === "deleted");
     if (state.place.kind !== "trash") removeEverywhere(gone);
-    const isShown = changes.some(({ file_id }) => state.listing?.indexOf(file_id) >= 0);
+    const changed = new Set(changes.map((change) => change.file_id));
+    const isShown = state.listing?.items.some((item) => changed.has(item.file_id));
     if (isShown || state.place.kind !== "folder") state.listing?.refresh();
     else refreshFolders(new Set(changes.map((change) => change.parent_folder_id).filter(Boolean)));
 }

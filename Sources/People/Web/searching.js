@@ -4,7 +4,7 @@ import { defineCommands } from "./commands.js";
 import { hasRoute } from "./routes.js";
 import { state } from "./state.js";
 
-const typingMilliseconds = 40;
+const searchGapMilliseconds = 60; // the shortest time between two searches while typing
 const dayMilliseconds = 86_400_000;
 
 const searchInput = h("input", {
@@ -47,8 +47,10 @@ const folderChoice = h("option", { value: "folder" });
 // `go(place, isReplaced)` shows the results.
 export function setUpSearch(go) {
     let timer = 0;
+    let searched = 0;
     const search = () => {
         clearTimeout(timer);
+        searched = performance.now();
         const text = searchInput.value.trim();
         if (!text) return leave();
         if (state.place.kind !== "search") {
@@ -80,7 +82,7 @@ export function setUpSearch(go) {
     );
     searchInput.addEventListener("input", () => {
         clearTimeout(timer);
-        timer = setTimeout(search, typingMilliseconds);
+        timer = setTimeout(search, searched + searchGapMilliseconds - performance.now());
     });
     searchForm.addEventListener("submit", (event) => {
         event.preventDefault();

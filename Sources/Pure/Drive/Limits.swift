@@ -142,6 +142,8 @@ package struct Limits: Sendable {
     package var changedRowCountMax = 20_000
     /// Items of one page; who asks for more gets these.
     package var pageCountMax = 1_000
+    /// Entries that one query skips before its page. This bounds how long other queries wait.
+    package static let skippedCountMax: UInt32 = 10_000
     /// Changes that a feed keeps; who is further behind gets `resync`.
     package var changeCountMax: UInt64 = 100_000
     /// Audit rows that a drive keeps, and as many of downloads by links; and nanoseconds after

@@ -565,10 +565,16 @@ struct  Cairn__ListQuery
    */
   protobuf_c_boolean has_wants_changes;
   protobuf_c_boolean wants_changes;
+  /*
+   * Entries between the cursor and the page, including those that the actor may not see. Counts
+   * above `Limits.skippedCountMax` are lowered to it.
+   */
+  protobuf_c_boolean has_skipped_count;
+  uint32_t skipped_count;
 };
 #define CAIRN__LIST_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__list_query__descriptor) \
-    , 0, CAIRN__LIST_ORDER__LIST_ORDER_NAME, 0, 0, 0, {0,NULL}, 0, 0 }
+    , 0, CAIRN__LIST_ORDER__LIST_ORDER_NAME, 0, 0, 0, {0,NULL}, 0, 0, 0, 0 }
 
 
 struct  Cairn__ListAnswer

@@ -940,10 +940,13 @@ package struct ListQuery: Message {
     package var cursor: [UInt8]?
     /// Folders in the answer have `change_last` as it is now.
     package var wantsChanges: Bool?
+    /// Entries between the cursor and the page, including those that the actor may not see. Counts
+    /// above `Limits.skippedCountMax` are lowered to it.
+    package var skippedCount: UInt32?
 
     package init(
         folder: UInt64, order: ListOrder, isDescending: Bool, countMax: UInt32,
-        cursor: [UInt8]? = nil, wantsChanges: Bool? = nil
+        cursor: [UInt8]? = nil, wantsChanges: Bool? = nil, skippedCount: UInt32? = nil
     ) {
         self.folder = folder
         self.order = order
@@ -951,6 +954,7 @@ package struct ListQuery: Message {
         self.countMax = countMax
         self.cursor = cursor
         self.wantsChanges = wantsChanges
+        self.skippedCount = skippedCount
     }
 
     package static let layout = unsafe Layout(cairn__list_query__init)
@@ -965,6 +969,7 @@ package struct ListQuery: Message {
             unsafe try c.pointee.has_cursor != 0
             ? readBytes(c.pointee.cursor, max: 1024, "ListQuery.cursor") : nil
         wantsChanges = unsafe c.pointee.has_wants_changes != 0 ? c.pointee.wants_changes != 0 : nil
+        skippedCount = unsafe c.pointee.has_skipped_count != 0 ? c.pointee.skipped_count : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -980,6 +985,10 @@ package struct ListQuery: Message {
         if let wantsChanges {
             unsafe c.pointee.has_wants_changes = 1
             unsafe c.pointee.wants_changes = wantsChanges ? 1 : 0
+        }
+        if let skippedCount {
+            unsafe c.pointee.has_skipped_count = 1
+            unsafe c.pointee.skipped_count = skippedCount
         }
         return unsafe Native(c)
     }

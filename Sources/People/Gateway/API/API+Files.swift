@@ -85,15 +85,8 @@ extension API {
             }
             query.cursor = bytes
         }
-        var answer = try await files.list(query, in: folder.drive, call.person)
-        for _ in 1..<(try page(call)) {
-            guard let cursor = answer.cursor else {
-                answer.items = []
-                break
-            }
-            query.cursor = cursor
-            answer = try await files.list(query, in: folder.drive, call.person)
-        }
+        let offset = (try page(call) - 1) * Int(countMax)
+        let answer = try await list(query, skipping: offset, in: folder.drive, call)
         let own = call.person.account
         var names: [UInt64: String] = [own: call.person.name]
         for user in Set(answer.items.map(\.entry.user)) where user != own {
@@ -112,12 +105,31 @@ extension API {
             ]))
     }
 
+    /// Skips in steps of bounded length, each of which returns the cursor for the next.
+    private func list(
+        _ query: ListQuery, skipping offset: Int, in drive: UInt64, _ call: Call
+    ) async throws -> ListAnswer {
+        var (query, rest) = (query, offset)
+        while rest > Limits.skippedCountMax {
+            var step = query
+            (step.skippedCount, step.countMax) = (Limits.skippedCountMax - 1, 1)
+            let answer = try await files.list(step, in: drive, call.person)
+            guard let cursor = answer.cursor, offset < answer.childCount else {
+                return ListAnswer(childCount: answer.childCount)
+            }
+            query.cursor = cursor
+            rest -= Int(Limits.skippedCountMax)
+        }
+        if rest > 0 { query.skippedCount = UInt32(rest) }
+        return try await files.list(query, in: drive, call.person)
+    }
+
     private func page(_ call: Call) throws -> Int {
         guard let text = try call.query("page") else { return 1 }
-        guard let page = Int(text), (1...1_000).contains(page) else {
+        guard let page = Int(text), (1...10_000).contains(page) else {
             throw HTTPError(
                 status: 400, code: "bad_query",
-                message: "`page` is 1 to 1000; go further with `cursor`")
+                message: "`page` is 1 to 10000; go further with `cursor`")
         }
         return page
     }

@@ -5,7 +5,7 @@ extension API {
         Field("limit", .integer(1...1_000), "Items of a page; 100 if absent."),
         Field("sort", .oneOf(["name", "size", "time", "type"])),
         Field("order", .oneOf(["asc", "desc"])), Field("cursor", .text, "Of the last page."),
-        Field("page", .integer(1...1_000), "Instead of a cursor, counted from 1; slower."),
+        Field("page", .integer(1...10_000), "Instead of a cursor, counted from 1; slower."),
     ]
     private static let cursor = Field("cursor", .text, "Of the last page.")
     private static let uploadFields: [Field] = [

@@ -161,8 +161,13 @@ extension Transaction {
             isByName
             ? keys.entries(of: query.folder) : keys.order(query.order, of: query.folder)
         var page = Page()
+        var skippedCount = 0
         try scan(prefix, after: start, descending: query.isDescending) {
             (rest, value) throws(Failure) in
+            guard skippedCount == query.offset else {
+                skippedCount += 1
+                return true
+            }
             guard page.children.count < countMax else {
                 page.hasMore = true
                 return false
@@ -193,8 +198,8 @@ extension Transaction {
         }
         if let start { sorted.removeAll { !isBefore(start, $0.key) } }
         sorted.sort { isBefore($0.key, $1.key) }
-        let page = sorted.prefix(countMax)
-        return Page(children: page.map(\.child), hasMore: page.count < sorted.count)
+        let rest = sorted.dropFirst(query.offset)
+        return Page(children: rest.prefix(countMax).map(\.child), hasMore: rest.count > countMax)
     }
 
     /// In the trash, names don't stand in the key.
@@ -212,6 +217,10 @@ extension Transaction {
         item.trashed = node.trashed
         return item
     }
+}
+
+extension ListQuery {
+    fileprivate var offset: Int { Int(min(skippedCount ?? 0, Limits.skippedCountMax)) }
 }
 
 extension ListOrder {

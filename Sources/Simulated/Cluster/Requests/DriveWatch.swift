@@ -2,9 +2,9 @@ internal import KeyValue
 internal import Schema
 internal import Synchronization
 
-/// Tells whoever listens that a drive has changed. The state machines of this node's shards report each
-/// change, so nobody has to ask for it, and an idle listener costs other requests nothing. Changes in
-/// other shards come from their leaders (`ClusterTasks+News`).
+/// Notifies listeners that a drive has changed. The state machines of this node's shards report each
+/// change, so idle listeners cause no requests. Changes in other shards come from their leaders
+/// (`ClusterTasks+News`).
 package final class DriveWatch: Sendable {
     private struct State {
         var listeners: [UInt64: [UInt64: @Sendable () -> Void]] = [:]
