@@ -78,6 +78,19 @@ def test_a_change_at_another_node_is_shown(browser, session_of, anna, folder):
     report("a change made elsewhere", times, 200)
 
 
+def wait_for_idle_processors():
+    """After a large import, all three nodes compact their databases on the browser's processors."""
+    def idle_seconds():
+        with open("/proc/uptime") as file:
+            return float(file.read().split()[1])
+
+    for _ in range(ENTRY_COUNT // 4000):
+        before = idle_seconds()
+        time.sleep(2)
+        if idle_seconds() - before > 1.7 * os.cpu_count():
+            return
+
+
 def name_of(number):
     return f"report {number:07} {('draft', 'final', 'notes')[number % 3]}.txt"
 
@@ -94,6 +107,7 @@ def archive():
 
     with ThreadPoolExecutor(2) as threads:
         list(threads.map(store, range(0, ENTRY_COUNT, 1000)))
+    wait_for_idle_processors()
     return person, folder
 
 
