@@ -1,10 +1,10 @@
 package import Raft
 internal import Schema
 
-/// What the members of a group say about the digests of their states at agreed indexes. Where most
-/// of the voters agree and this one says something else, this one is wrong, whoever leads.
+/// Compares the state digests that a group's members report at agreed indexes. This replica is
+/// wrong if a majority of the voters agree on a different digest, whichever member leads.
 package struct DigestComparison {
-    /// The latest few indexes; a member that is further behind is compared at later ones.
+    /// Only the latest few indexes are kept. A member that lags further is compared at later ones.
     private static let indexCountMax = 8
 
     private var reports: [LogIndex: [NodeID: StateDigest]] = [:]
@@ -37,7 +37,7 @@ extension ReplicaHost {
         take(digest, at: index, of: group, from: identity.node)
     }
 
-    /// A replica that differs must not answer anything more, and gets its state from another.
+    /// A replica that differs must stop answering, and gets its state from another member.
     func take(_ digest: StateDigest, at index: LogIndex, of group: UInt64, from node: NodeID) {
         guard let voters = groups[group]?.core.membership.configuration.incoming.voters else {
             return

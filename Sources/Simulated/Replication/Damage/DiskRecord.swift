@@ -1,14 +1,15 @@
 internal import Raft
 internal import Schema
 
-/// What a node's disk is like, now and of late. Peers are told, and leave it alone unless it is well.
+/// The current and recent health of a node's disk. It is reported to peers, which avoid the node
+/// unless the disk is well.
 package enum DiskState: Equatable, Sendable, CustomStringConvertible {
     case well
-    /// It stalls, or did lately.
+    /// The disk stalls, or did so recently.
     case slow
-    /// There is no room on it now.
+    /// The disk has no room now.
     case full
-    /// What was read from it lately was not what had been written.
+    /// A recent read returned different data than was written.
     case damaged
 
     package var description: String {
@@ -25,17 +26,17 @@ package enum DiskState: Equatable, Sendable, CustomStringConvertible {
     }
 }
 
-/// What a node remembers of the trouble that its disk gave.
+/// Tracks the recent faults of a node's disk.
 ///
-/// A disk that stalls is mostly one that will stall again, and between two stalls it looks well. So
-/// it is on probation after the end of each trouble, and counts as bad until that is over. New
-/// trouble on probation, or soon after it, doubles the next one. A restart forgets.
+/// A disk that stalls will usually stall again, and looks healthy in between. So after each fault
+/// the disk is on probation, and counts as bad until that ends. A new fault during or soon after
+/// the probation doubles the next one. A restart clears the record.
 package struct DiskRecord: Sendable {
-    /// Ticks: of a first one, and of the longest.
+    /// The lengths of the first and of the longest probation.
     private let probationTicks: ClosedRange<Int>
     private var state = DiskState.well
     private var isTroubled = false
-    /// The length of the last probation, and its end: pushed on for as long as the trouble lasts.
+    /// The length and the end of the last probation. The end moves while the fault lasts.
     private var lengthTicks = 0
     private var endTick = 0
 
@@ -43,7 +44,7 @@ package struct DiskRecord: Sendable {
         self.probationTicks = probationTicks
     }
 
-    /// To be told with every tick: the trouble that there is at this moment, if any.
+    /// Call this on every tick with the current fault, if any.
     package mutating func note(_ trouble: DiskState?, at tick: Int) {
         defer { isTroubled = trouble != nil }
         guard let trouble else { return }
@@ -82,15 +83,15 @@ extension DiskState {
 }
 
 extension ReplicaHost {
-    /// False where an entry more could not be stored: then this node leads no group if another can.
+    /// False if another entry couldn't be stored. The node then leads no group that another can.
     var takesWrites: Bool { !isLogFull && !isStoreFull && !isFlushFull }
 
-    /// The journal has had one thing to do for too long.
+    /// The journal has been busy with one batch for too long.
     var isDiskStalled: Bool {
         isLogBusy && tick - handedToLogTick >= settings.raft.diskStallTicks
     }
 
-    /// With every tick.
+    /// Updates and reports the disk's state. Called on every tick.
     func lookAtDisk() -> DiskHealth {
         disk.note(isDiskStalled ? .slow : nil, at: tick)
         let record = disk.state(at: tick)

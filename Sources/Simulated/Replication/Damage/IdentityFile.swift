@@ -24,7 +24,8 @@ struct IdentityFile {
         ]
     }
 
-    /// Refuses a folder that belongs to somebody else. True if the folder doesn't say whose it is.
+    /// Throws if the folder belongs to another node or store. Returns true if the file is missing
+    /// or damaged.
     func isMissing(in files: any FileSystem) throws -> Bool {
         switch try Self.file.read(from: files) {
         case .nothing, .damaged: return true
@@ -40,7 +41,7 @@ struct IdentityFile {
         }
     }
 
-    /// Nil where it is missing, damaged, or of another version.
+    /// Nil if the file is missing, damaged, or of another version.
     static func owner(
         of files: any FileSystem
     ) throws(FileError) -> (incarnation: Incarnation, store: StoreID)? {

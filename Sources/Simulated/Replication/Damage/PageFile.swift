@@ -2,14 +2,15 @@ internal import Coding
 internal import KeyValue
 internal import World
 
-/// A small file of numbers that is written whole, in one page, and is whole or damaged when it is read.
+/// A small file of numbers that is written as a single page. A read returns all numbers or reports
+/// damage.
 ///
 ///      0       8         12  16                      n       n + 4
 ///      +-------+---------+---+-----------------------+---------+-------+
 ///      | magic | version | 0 | numbers, 8 bytes each | CRC-32C | zeros |
 ///      +-------+---------+---+-----------------------+---------+-------+
 ///
-/// Little-endian. The checksum covers all that stands before it, and lies at the same place in every
+/// Little-endian. The checksum covers all bytes before it, and has the same position in every
 /// version.
 struct PageFile {
     enum Found {

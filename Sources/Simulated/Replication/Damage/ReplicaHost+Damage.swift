@@ -15,14 +15,14 @@ internal import Raft
 /// for a snapshot. So the state is wiped only if the log is complete from the beginning, which (0)
 /// finds out. Otherwise see `keep`.
 ///
-/// After a crash before (1) the damage is found again. After a crash behind (1), the start does the
-/// work of (2) and (3). Reports of the old core's work arrive before those of (1) and (2), find no
-/// core, and are ignored.
+/// After a crash before (1) the damage is found again. After a crash that follows (1), the start
+/// does the work of (2) and (3). Reports of the old core's work arrive before those of (1) and (2),
+/// find no core, and are ignored.
 extension ReplicaHost {
-    /// Of a replica whose core is no more, and that waits for the journal.
+    /// A replica whose core was dropped, and that waits for the journal.
     struct Retirement {
         let isWiped: Bool
-        /// The state's lane does nothing more for it.
+        /// The applier skips all further jobs of the replica.
         var isGivenUp: Bool
     }
 
@@ -42,7 +42,7 @@ extension ReplicaHost {
         fencedCount += 1
         if damage.isOfDisk { disk.note(.damaged, at: tick) }
         tell(.fenced(group: group, damage))
-        fenced.insert(group)  // first: whoever is told, and asks again at once, is to wait
+        fenced.insert(group)  // first, so that a caller who retries at once is told to wait
         letGo(group)
         retiring[group] = Retirement(isWiped: damage.isOfState, isGivenUp: isGivenUp)
         hand(
@@ -51,9 +51,9 @@ extension ReplicaHost {
                 isNeeded: isNeeded))
     }
 
-    /// The last copy of a damaged state, which can't all be had again from the log. What can be read is
-    /// served on; or the replica is out of service, if commands have met the damage, and nothing of it
-    /// is touched.
+    /// Keeps the last copy of a damaged state, which the log can't fully rebuild. Readable data is
+    /// still served. If a command has hit the damage, the replica goes out of service, and its data
+    /// stays untouched.
     private func keep(_ group: UInt64, _ damage: Damage, _ isGivenUp: Bool) {
         if isGivenUp { fenced.insert(group) }
         if damagedCopies.insert(group).inserted || isGivenUp {
@@ -63,9 +63,9 @@ extension ReplicaHost {
         if isGivenUp { letGo(group) }
     }
 
-    /// Nothing is done about damage that was found: also where it is not known yet whether others have a
-    /// copy. It will be found again; of a state that commands can't go on with, `fenceGivenUp` sees to
-    /// that.
+    /// Notes damage without repairing it, also while it is unknown whether another copy exists. The
+    /// damage will be found again. `fenceGivenUp` handles states that can't apply commands any
+    /// more.
     private func spare(_ group: UInt64) {
         disk.note(.damaged, at: tick)
         if checking == group { checking = nil }
@@ -80,19 +80,19 @@ extension ReplicaHost {
         }
     }
 
-    /// The log that a last copy would be built from is not whole.
+    /// Handles a last copy that can't be rebuilt, because its log is incomplete.
     func keepsDamaged(_ group: UInt64, from index: LogIndex) {
         guard let retirement = retiring.removeValue(forKey: group) else { return }
         damagedCopies.insert(group)
         tell(
             .onlyCopyDamaged(
                 group: group, .logUnreadable(from: index), isGivenUp: retirement.isGivenUp))
-        // Else it stays fenced, and nothing of it is touched.
+        // A replica that is given up stays fenced, and its data stays untouched.
         if !retirement.isGivenUp { enqueue(.retire(group, isWiped: false)) }
     }
 
-    /// Entries that were written long ago can't be read any more. Where they are applied, only a
-    /// member that is far behind would have been sent them, and gets a snapshot instead.
+    /// Handles old entries that have become unreadable. If they are applied, only a member that is
+    /// far behind would need them, and it gets a snapshot instead.
     func hasRotted(_ group: UInt64, from index: LogIndex) {
         guard let core = groups[group]?.core else { return }
         disk.note(.damaged, at: tick)
@@ -100,7 +100,7 @@ extension ReplicaHost {
         if index > core.applied { fence(group, .logUnreadable(from: index)) }
     }
 
-    /// Drops a core, and all that waits for it.
+    /// Drops a core, and abandons its pending requests and work.
     func letGo(_ group: UInt64) {
         guard let slot = groups.removeValue(forKey: group) else { return }
         groupsChanged()
@@ -128,11 +128,12 @@ extension ReplicaHost {
         for waiter in waiters { waiter.client.answered(waiter.ticket, .unknown) }
     }
 
-    /// Both lanes are done with it: (3).
+    /// Starts the new core once both lanes have finished with the replica (3).
     func reopen(_ group: UInt64, _ restart: Restart) {
         guard fenced.remove(group) != nil else { return }
         var restart = restart
-        // Their groups may be quiet and their links are open, so nothing else would wake them.
+        // The peers' replicas may be quiet and their links are open, so nothing else would wake
+        // them.
         restart.acquaintances = peers.keys.sorted()
         do throws(Violation) { try takeUp(group, restart) } catch {
             return fail(.brokenInvariant, "group \(group): \(error)")

@@ -2,36 +2,37 @@ package import Raft
 internal import Schema
 internal import World
 
-/// Detects disks that go back in time: restored from a copy, replaced by an old one, or without
-/// writes that they had reported as durable.
+/// Detects a disk that was rolled back: restored from a copy, replaced by an old disk, or missing
+/// writes that it had reported as durable.
 ///
 /// A node can't detect that itself, because its files are consistent. So each round tells the peers
 /// the last durable batch of its journal, and they remember the latest one. When the node returns,
 /// each peer reports that batch in the handshake, before anything else. If the journal ends
 /// earlier, the node has lost acknowledged writes. It compares with the end at the start, and with
 /// the present end too, since a virtual machine may be reset together with its memory. The node
-/// then proceeds as with a damaged journal: its replicas get new incarnations, which don't count
-/// until their leaders have caught them up and reinstated them. The journal continues after the
-/// remembered batch, so this happens once.
+/// then proceeds as with a damaged journal, and its replicas get new incarnations. These don't
+/// count until their leaders have caught them up and reinstated them. The journal continues after
+/// the remembered batch, so this happens once.
 ///
-/// Peers store what they remember every minute (`MarksFile`), for the case that all nodes were
-/// down. An old mark never causes a false alarm, because a journal only grows.
+/// Peers save these marks every minute (`MarksFile`), in case all nodes go down. An old mark never
+/// causes a false alarm, because a journal only grows.
 ///
-/// A torn tail is no rollback, because only durable batches are reported.
+/// A torn tail doesn't count as a rollback, because only durable batches are reported.
 extension ReplicaHost {
-    /// How far the journal of a peer was when it was last heard of.
+    /// The last known position of a peer's journal.
     func remembered(of node: NodeID) -> StoreMark? { peers[node]?.mark }
 
     /// The last batch of a peer's journal that this node has heard of, 0 for none.
     package func sequenceHeard(from node: NodeID) -> UInt64 { peers[node]?.mark?.sequence ?? 0 }
 
-    /// Whose life it is that a peer's link belongs to from now on.
+    /// Records the store and the process at the other end of a peer's new link.
     func meet(_ node: NodeID, _ found: StoreMark?) {
         peers[node]?.life = found.map { ($0.incarnation, $0.life) }
     }
 
-    /// From a round. Not from the handshake: what is remembered of an earlier life is kept until the
-    /// peer was told, and it sends no round before.
+    /// Records the sequence number from a peer's round. The handshake doesn't update the mark: the
+    /// mark of an earlier process must stay until the peer has received it. The peer sends no round
+    /// before that.
     func hear(_ sequence: UInt64?, from node: NodeID) {
         guard let sequence, let life = peers[node]?.life else { return }
         if let mark = peers[node]?.mark, mark.life == life.life, mark.sequence > sequence { return }
@@ -39,11 +40,11 @@ extension ReplicaHost {
             incarnation: life.incarnation, life: life.life, sequence: sequence)
     }
 
-    /// What a peer remembers of this node.
+    /// Checks a peer's mark of this node's journal for a rollback.
     func take(_ remembered: StoreMark?, from node: NodeID) {
         guard let remembered, let found, remembered.incarnation == found.incarnation else { return }
         let own = remembered.life == found.life ? max(sequence, found.sequence) : found.sequence
-        // A journal never gets to the second: nobody has heard that.
+        // No journal reaches 2^47 batches, so such a mark is invalid.
         guard remembered.sequence > own, remembered.sequence < 1 << 47 else { return }
         self.found?.sequence = remembered.sequence
         disownedThrough = remembered.sequence
@@ -54,7 +55,7 @@ extension ReplicaHost {
 
     // MARK: For when all nodes have been down
 
-    /// With each tick.
+    /// Saves the marks when they are due and have changed. Called on every tick.
     func keepMarks() {
         guard tick >= markTick, !isKeepingMarks else { return }
         markTick = tick + settings.markTicks
@@ -62,7 +63,7 @@ extension ReplicaHost {
         guard marks != marksKept else { return }
         isKeepingMarks = true
         snapshotLane.run { [files = world.files, host = self] in
-            // Where there is no room, the next time.
+            // A failed write, as on a full disk, is retried next time.
             let isKept = (try? MarksFile.write(marks, to: files)) != nil
             host.enter { host in
                 host.isKeepingMarks = false
@@ -75,7 +76,7 @@ extension ReplicaHost {
     package func sequenceKept(from node: NodeID) -> UInt64 { marksKept[node]?.sequence ?? 0 }
 }
 
-/// What a node remembers of its peers' journals.
+/// Stores the last known positions of the peers' journals.
 enum MarksFile {
     private static let nodeCountMax = 64
     private static let file = PageFile(
@@ -89,7 +90,8 @@ enum MarksFile {
         try file.write(words, to: files)
     }
 
-    /// Nothing where it is missing, damaged or of another version: it is a help and no more.
+    /// Returns no marks if the file is missing, damaged or of another version. The marks are only
+    /// an extra safeguard.
     static func read(from files: any FileSystem) throws(FileError) -> [NodeID: StoreMark] {
         guard case .words(let words) = try file.read(from: files) else { return [:] }
         var marks: [NodeID: StoreMark] = [:]

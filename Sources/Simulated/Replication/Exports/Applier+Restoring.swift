@@ -4,13 +4,13 @@ package import Raft
 package import Schema
 internal import World
 
-/// What of a backup can't be made a state again.
+/// The reason why a backup can't be restored.
 package enum RestoreError: Error, CustomStringConvertible {
     case damagedBlock(group: UInt64)
     case damagedState(group: UInt64)
     case damagedLog(group: UInt64, index: UInt64)
     case noRoom
-    /// Those of that moment are not those of the backup.
+    /// The shards that existed at the restored moment differ from the shards in the backup.
     case otherShards(missing: [UInt64], unknown: [UInt64])
     case refused(String)
 
@@ -41,12 +41,12 @@ package struct Restoring: Sendable {
         self.applied = applied
     }
 
-    /// Counts a block, whoever keeps it.
+    /// Adds a block to the digest without storing it.
     package mutating func count(_ body: [UInt8]) throws(RestoreError) {
         try forEachPair(of: body) { _, _ in }
     }
 
-    /// Whether all blocks were counted, and are what they were.
+    /// Whether all blocks were counted, and are undamaged.
     package var isWhole: Bool { digest == StateDigest(applied.digest) }
 
     fileprivate mutating func forEachPair(
@@ -65,13 +65,12 @@ package struct Restoring: Sendable {
     }
 }
 
-/// Makes states out of a backup, in a store that nobody else uses:
+/// Restores states from a backup, into a store that nothing else uses:
 ///
-///     begin → add each block → finish → replay the log → do what is to be done → found
+///     begin → add each block → finish → replay the log → perform operations → found
 ///
-/// Everything is applied at the index and the time that it had, because ids are made of them. The
-/// group that is founded on it goes on behind that index: as a replica does whose log begins with a
-/// snapshot.
+/// Each entry is applied with its original index and time, because IDs are derived from them. The
+/// newly founded group continues after that index, like a replica whose log begins with a snapshot.
 extension Applier {
     package func beginRestoring(_ restoring: Restoring) throws {
         var batch = WriteBatch()
@@ -128,7 +127,7 @@ extension Applier {
         return !isLater
     }
 
-    /// Has the state machine do an operation behind all that was replayed, at the same time.
+    /// Applies an operation after the replayed entries, without advancing the group's time.
     package func perform(_ group: UInt64, _ operation: [UInt8]) throws -> [UInt8] {
         guard let found = groups[group] else {
             preconditionFailure("a group is restored before anything is done to it")
@@ -151,9 +150,9 @@ extension Applier {
         throw RestoreError.damagedState(group: group)
     }
 
-    /// The group's log begins behind what was restored, with these members. In the first term of its
-    /// epoch, which rows of other groups name (`Transaction+Outbox`): the terms before belong to
-    /// another cluster.
+    /// Starts the group's log after the restored state, with the given members. The log begins in
+    /// the first term of the same epoch, because rows of other groups name the epoch
+    /// (`Transaction+Outbox`). The earlier terms belong to another cluster.
     package func found(_ group: UInt64, _ membership: Membership) throws {
         guard let before = groups[group]?.base else {
             preconditionFailure("a group is restored before it is founded")
@@ -172,7 +171,7 @@ extension Applier {
 
     package func time(of group: UInt64) -> UInt64? { groups[group]?.time }
 
-    /// Of what was restored so far.
+    /// Answers a query from the state that is restored so far.
     package func ask(_ group: UInt64, _ query: [UInt8]) throws(StoreError) -> [UInt8] {
         try answer(query, of: group)
     }

@@ -10,14 +10,14 @@ internal import Schema
 /// the state therefore transfers only what has changed.
 struct ExportPages {
     private let source: StateSource
-    /// A block takes no fewer bytes, unless the state ends, and hardly more than eight times as many.
+    /// The minimum size of a block, except for the last one. The maximum is about eight times that.
     private let blockByteCount: Int
 
     private static let blockCountMax = 256
     private static let bodyByteCountMax = 1 << 20
-    /// What is read at a time, sent or not.
+    /// The limit for the bytes read per page, whether they are sent or not.
     private static let readByteCountMax = 8 << 20
-    /// One key in so many ends a block that is large enough.
+    /// On average, one in this many keys ends a block that has reached its minimum size.
     private static let keyCount: UInt32 = 64
 
     init(_ source: StateSource, blockByteCount: Int) {

@@ -9,11 +9,11 @@ struct Export {
     /// Nil until it is captured.
     var source: StateSource?
     var whenOpen: (@Sendable (Result<ExportedState, NotDone>) -> Void)?
-    /// When it is let go, unless somebody reads on.
+    /// When the export expires. Each read extends the deadline.
     var deadlineTick: Int
 }
 
-/// Entries that somebody copies out.
+/// A request to export log entries.
 struct LogExport: Sendable {
     let group: UInt64
     let read: LogRead
@@ -41,8 +41,8 @@ extension ReplicaHost {
     /// Twice the largest number of groups, because an interrupted backup leaves its exports for a
     /// while. They are cheap: all of them share the overwritten data.
     private static let exportCountMax = 8192
-    /// Ticks without a question: five minutes, at the usual length of a tick. A backup of thousands of
-    /// groups reads them in turn.
+    /// Ticks without a read until an export expires: five minutes with the default tick. It is long
+    /// because a backup reads thousands of groups in turn.
     private static let exportTicks = 6000
     private static let logByteCountMax = 1 << 20
 
@@ -103,7 +103,8 @@ extension ReplicaHost {
         }
     }
 
-    /// To its end; the last page may be asked for again.
+    /// Shortens the deadline of a fully read export. It stays briefly, because the last page may be
+    /// requested again.
     private func isRead(_ number: UInt64) {
         exports[number]?.deadlineTick = tick + Self.exportTicks / 50
     }
@@ -116,7 +117,7 @@ extension ReplicaHost {
             return whenDone(.failure(.noGroup(group)))
         }
         guard !core.isWitness else { return whenDone(.failure(.witness(group))) }
-        // What was applied is committed, and durable here.
+        // Applied entries are committed, and durable here.
         let last = min(last, core.applied)
         guard first <= last, first > .zero else {
             return whenDone(.success(ExportedLog(entries: [], isReleased: false)))

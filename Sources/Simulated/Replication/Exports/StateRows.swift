@@ -1,4 +1,4 @@
-/// Finds rows of a state machine in the blocks of a backup: those whose keys begin with a prefix.
+/// Finds a state machine's rows with a given key prefix in the blocks of a backup.
 package struct StateRows {
     private let prefix: [UInt8]
 
@@ -6,13 +6,13 @@ package struct StateRows {
         self.prefix = [GroupKeys.Space.machine.rawValue] + prefix
     }
 
-    /// Whether a block can have such rows. It is known by its last key, and that of the block before.
+    /// Whether a block can contain such rows, judging by its last key and the previous block's.
     package func areExpected(after keyBefore: [UInt8], through keyLast: [UInt8]) -> Bool {
         !keyLast.lexicographicallyPrecedes(prefix)
             && (keyBefore.starts(with: prefix) || keyBefore.lexicographicallyPrecedes(prefix))
     }
 
-    /// Shows what follows the prefix in their keys.
+    /// Calls `show` with the rest of each key that has the prefix.
     package func forEach(
         in body: [UInt8], of group: UInt64, _ show: (ArraySlice<UInt8>) -> Void
     ) throws(RestoreError) {

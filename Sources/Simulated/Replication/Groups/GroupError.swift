@@ -8,7 +8,7 @@ package enum GroupError: Error, Equatable, Sendable, CustomStringConvertible {
     case exists(UInt64)
     /// The number belonged to a group that this node was a member of.
     case used(UInt64)
-    /// The group is being made or removed here.
+    /// The group is being created or removed here.
     case changing(UInt64)
     case tooManyGroups(countMax: Int)
     case noRoom(reason: String)
@@ -27,7 +27,7 @@ package enum GroupError: Error, Equatable, Sendable, CustomStringConvertible {
 
     /// Another member leads, or none does.
     case transferFailed(to: NodeID)
-    /// It may have been done, or may yet be.
+    /// The change may have taken effect, or still may.
     case unknown
 
     package var description: String {

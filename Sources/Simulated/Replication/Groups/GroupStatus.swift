@@ -1,24 +1,25 @@
 package import Raft
 
-/// What one member knows of its group.
+/// One member's view of its group.
 package struct GroupStatus: Sendable {
     package let group: UInt64
     package let role: Role
     package let term: Term
     package let leader: NodeID?
     package let membership: Membership
-    /// What a plan has to name.
+    /// The index of the current membership. A `MembershipPlan` must name it.
     package let membershipIndex: LogIndex
     package let commit: LogIndex
     package let applied: LogIndex
     package let last: LogIndex
     package let isQuiescent: Bool
-    /// Neither votes nor refuses, because it can't speak for its log.
+    /// The member neither grants nor refuses votes, because it can't vouch for its log.
     package let abstains: Bool
-    /// A voter, with the store that the membership names, and in both halves of a joint
-    /// configuration: a newcomer is not counted on before the old half is gone.
+    /// Whether this member is a voter with the incarnation that the membership names. In a joint
+    /// configuration it must vote in both halves: a newcomer doesn't count until the old half is
+    /// gone.
     package let isVoter: Bool
-    /// What a leader knows of the others; empty on other members.
+    /// The leader's view of the other members. Empty on a member that doesn't lead.
     package let members: [MemberStatus]
 
     init(_ group: UInt64, _ core: Replica) {
@@ -41,7 +42,8 @@ package struct GroupStatus: Sendable {
         members = core.memberStatuses
     }
 
-    /// It votes, and knows of no leader. Who reads along and is let go of hears of none any more.
+    /// True for a voter that knows no leader. Learners don't count, because a removed learner never
+    /// hears from a leader again.
     package var isLeaderless: Bool { isVoter && leader == nil }
 
     /// No change is under way, and the last one is committed.
@@ -50,20 +52,20 @@ package struct GroupStatus: Sendable {
     }
 }
 
-/// What a change of a membership would do, for people to look at before it is done.
+/// A preview of a membership change, for an operator to review.
 package struct MembershipOutline: Equatable, Sendable, CustomStringConvertible {
     package struct Step: Equatable, Sendable {
         package let configuration: Configuration
-        /// So many members, whichever they are, may be down meanwhile.
+        /// How many members may be down during this step, whichever they are.
         package let failureCountMax: Int
     }
 
     /// The configurations that the group goes through, the present one first.
     package let steps: [Step]
-    /// Members that get all of the group's state.
+    /// New members, which have to receive the group's whole state.
     package let newcomers: NodeSet
 
-    /// The same walk that a leader does (`Replica+Membership.swift`).
+    /// Follows the same steps as a leader (`Replica+Membership.swift`).
     package init(from membership: Membership, voters: NodeSet, learners: NodeSet = [])
         throws(ConfigurationChangeError)
     {

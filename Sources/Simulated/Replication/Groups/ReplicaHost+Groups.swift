@@ -18,7 +18,7 @@ internal import World
 ///    the removal itself, as long as it knows that the number was used.
 /// 3. Between the call and its answer the group is in `changing`, and other changes are refused.
 extension ReplicaHost {
-    /// Called once, on the host's lane, when it is done and durable, or can't be.
+    /// Called once, on the host's lane, when the change is durable or has failed.
     package typealias Completion = @Sendable (GroupError?) -> Void
 
     private func refusal(of group: UInt64) -> GroupError? {
@@ -50,7 +50,7 @@ extension ReplicaHost {
         guard let membership else { return nil }
         if removed.contains(group) { return .used(group) }
         guard let own = membership[identity.node] else { return .notAFounder(identity.node) }
-        // Whoever is not named could come back with another store, and vote a second time.
+        // A member without a named incarnation could return with another store, and vote twice.
         if let nameless = membership.members.first(where: { $0.incarnation == nil }) {
             return .namelessStore(nameless.id)
         }
@@ -61,9 +61,9 @@ extension ReplicaHost {
         return count <= max ? nil : .refused(.tooManyMembers(count: count, countMax: max))
     }
 
-    /// Removes this node's replica of a group, for good. Refused while the replica believes that it
-    /// is a member; one that was cut off during the change still does, and then the caller insists.
-    /// So does who removes a whole group.
+    /// Removes this node's replica of a group permanently. Refused while the replica believes that
+    /// it is a member. Pass `evenIfMember` if the replica was cut off during the change, or to
+    /// remove a whole group.
     package func removeGroup(
         _ group: UInt64, evenIfMember insists: Bool = false, whenDone: @escaping Completion
     ) {
@@ -85,7 +85,7 @@ extension ReplicaHost {
 
     func done(_ task: GroupTask, _ outcome: GroupTask.Outcome) {
         switch (task, outcome) {
-        case (_, .tryAgain): groupTasks.append(task)  // with the next tick
+        case (_, .tryAgain): groupTasks.append(task)  // retried at the next tick
         case (.forget(let numbers, let through), .done):
             removed.forget(numbers, through: through)
             isForgettingRemoved = false

@@ -7,8 +7,8 @@ package import World
 /// complete new membership. The leader answers once the first step is committed; later leaders
 /// continue the change. It is complete when `isSettled` says so.
 extension ReplicaHost {
-    /// What callers of a group wait for, other than the answers of its state machine. Each is told
-    /// once.
+    /// The pending membership changes, leadership transfer and recovery of a group. Each caller
+    /// gets one answer.
     struct Changes {
         struct Change {
             let whenDone: Completion
@@ -37,7 +37,8 @@ extension ReplicaHost {
         step(group, .changeMembership(id, plan))
     }
 
-    /// To the member that is fittest, if none is named. Done when that one leads.
+    /// Transfers leadership to `wanted`, or to the best successor if that is nil. Completes when
+    /// the target leads.
     package func transferLeadership(
         _ group: UInt64, to wanted: NodeID?, whenDone: @escaping Completion
     ) {
@@ -52,7 +53,7 @@ extension ReplicaHost {
         step(group, .transferLeadership(to: target))
     }
 
-    /// To the fittest of these that can lead at once.
+    /// Transfers leadership to the best of `heirs` that can lead at once.
     package func transferLeadership(
         _ group: UInt64, toOneOf heirs: NodeSet, whenDone: @escaping Completion
     ) {
@@ -62,7 +63,7 @@ extension ReplicaHost {
         transferLeadership(group, to: heir, whenDone: whenDone)
     }
 
-    /// One whose disk is bad rather than none.
+    /// The best successor. A member with a bad disk is chosen only if there is no other.
     func successor(in core: Replica) -> NodeID? {
         core.bestSuccessor(avoiding: unfitPeers.union(stoppingPeers))
             ?? core.bestSuccessor(avoiding: stoppingPeers)
@@ -74,7 +75,7 @@ extension ReplicaHost {
         return core.bestSuccessor(avoiding: unfitPeers.union(stoppingPeers).union(others))
     }
 
-    /// They would hand it back.
+    /// Stopping peers are avoided as successors, because they would hand leadership back.
     private var stoppingPeers: NodeSet { NodeSet(peers.filter { $0.value.isStopping }.keys) }
 
     func change(_ whenDone: @escaping Completion) -> Changes.Change {
@@ -83,7 +84,7 @@ extension ReplicaHost {
 
     // MARK: Answering
 
-    /// Whether it was the answer to a change.
+    /// Returns whether the answer belongs to a membership change.
     func changeAnswered(_ group: UInt64, _ answer: ProposalAnswer) -> Bool {
         guard let change = groups[group]?.changes.memberships[answer.id] else { return false }
         switch answer.outcome {
@@ -99,7 +100,7 @@ extension ReplicaHost {
         return true
     }
 
-    /// Entries were applied.
+    /// Completes the membership changes whose entries are now applied.
     func changesApplied(_ group: UInt64, through index: LogIndex) {
         guard let slot = groups[group], !slot.changes.memberships.isEmpty else { return }
         for (id, change) in slot.changes.memberships.sorted(by: {
@@ -151,7 +152,7 @@ extension ReplicaHost {
         }
     }
 
-    /// The replica is no more.
+    /// Answers "unknown" for all pending changes of a replica that no longer exists.
     func abandon(_ changes: Changes) {
         for (_, change) in changes.memberships.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
             change.whenDone(.unknown)
@@ -184,9 +185,9 @@ extension ReplicaHost {
         peers[node]?.heardTick = tick
     }
 
-    /// Who the nodes are, beyond the names in their certificates: whoever has the authority's key, or
-    /// had it once, can sign any name. Keys stay when certificates are renewed. A node that is not
-    /// among them is believed by its name: this one may not have heard of it yet.
+    /// Pins the public keys of peers. A certificate's name isn't proof enough, because anyone who
+    /// ever had the authority's key can sign any name. Keys survive certificate renewal. A node
+    /// without a pinned key is trusted by its name, because this node may not have heard of it yet.
     package func setPeerKeys(_ keys: [NodeID: [UInt8]]) {
         peerKeys = keys
         for node in peers.keys.sorted() {
@@ -205,7 +206,7 @@ extension ReplicaHost {
         return false
     }
 
-    /// A node that has no member in common with this one any more.
+    /// Forgets a node that no longer shares a group with this one.
     package func dropPeer(_ node: NodeID) throws(GroupError) {
         if let group = groupNumbers.first(where: { groups[$0]?.core.membership[node] != nil }) {
             throw .peerInUse(node, group: group)

@@ -1,20 +1,21 @@
 package import Raft
 internal import Schema
 
-/// A group whose quorum is lost for good goes on without it, at an operator's word. It is never done
-/// by itself, because it can lose what was acknowledged. In this order:
+/// Recovers a group that has permanently lost its quorum. Only an operator starts a recovery,
+/// because it can lose acknowledged writes. The steps are:
 ///
-/// 1. `recoveryReport` from every member that is left; `RecoverySurvey` says from them who has the
-///    most, and what is at risk;
-/// 2. `recover` at that one, with the survey's plan. It leads a new epoch, with the named voters;
-/// 3. members are added as always.
+/// 1. Get a `recoveryReport` from every surviving member. `RecoverySurvey` finds the member with
+///    the latest log, and the entries at risk.
+/// 2. Call `recover` on that member with the survey's plan. It leads a new epoch with the plan's
+///    voters.
+/// 3. Add members as usual.
 ///
-/// A member that was taken for lost and comes back finds the new epoch in the first message that it
-/// gets or the first answer to its own, and falls silent. If the plan named it, its replica is made
-/// anew where it contradicts the new epoch; if not, `removeGroup` clears it away.
+/// A member that was presumed lost may return. It learns of the new epoch from the first message or
+/// reply that it receives, and falls silent. If the plan names it, its replica is rebuilt if it
+/// contradicts the new epoch. Otherwise `removeGroup` removes it.
 extension ReplicaHost {
-    /// Wakes the group: a quiet leader has not noticed that its quorum is gone, and would refuse to
-    /// be recovered. It gives up within an election timeout.
+    /// Also wakes the group. A quiet leader hasn't noticed that its quorum is gone, and would
+    /// refuse the recovery. Once awake, it steps down within an election timeout.
     package func recoveryReport(of group: UInt64) -> RecoveryReport? {
         step(group, .wake)
         return groups[group]?.core.recoveryReport
@@ -40,21 +41,23 @@ extension ReplicaHost {
     }
 }
 
-/// What the members that are left know, put together: who should lead, and what may be lost.
+/// Combines the reports of the surviving members: which member should lead, and which entries may
+/// be lost.
 package struct RecoverySurvey: Sendable, CustomStringConvertible {
-    /// The full member whose log is the latest, of those whose word is good if that is enough.
+    /// The full member with the latest log. Members that don't abstain are preferred if one of them
+    /// has the highest commit index.
     package let leader: NodeID
     package let plan: RecoveryPlan
-    /// In the leader's log, and not known to be committed: recovery commits them.
+    /// Entries in the leader's log that aren't known to be committed. Recovery commits them.
     package let atRisk: ClosedRange<LogIndex>?
     /// Members knew entries up to here to be committed, and no remaining log has them.
     package let lostThrough: LogIndex?
-    /// Through here a member that is left had entries on a disk that is damaged; no log has them.
+    /// A surviving member had entries through this index on a damaged disk, and no log has them.
     package let damagedThrough: LogIndex?
 
     private let lastIndex: LogIndex
 
-    /// The latest that any of them knows of.
+    /// The latest membership in the reports.
     package static func membership(_ reports: [RecoveryReport]) -> Membership? {
         reports.max {
             ($0.membership.epoch, $0.lastTerm, $0.lastIndex)
@@ -62,8 +65,8 @@ package struct RecoverySurvey: Sendable, CustomStringConvertible {
         }?.membership
     }
 
-    /// From one report of each member that is left. Each of the others has to be `givenUp`: one that
-    /// was only not heard just now may have what no other has.
+    /// Takes one report from each surviving member. All other members must be in `givenUp`, because
+    /// a member that is only briefly unreachable may have entries that no other has.
     package init(
         _ reports: [RecoveryReport], givenUp: NodeSet
     ) throws(RecoverySurveyError) {
@@ -81,7 +84,7 @@ package struct RecoverySurvey: Sendable, CustomStringConvertible {
             ($0.lastTerm, $0.lastIndex, $1.id) < ($1.lastTerm, $1.lastIndex, $0.id)
         }
         guard let best else { throw .noFullMember }
-        // No votes come of a store that the group has not admitted, nor of a damaged log.
+        // A member can't vote if the group hasn't admitted its store, or if its log is damaged.
         let left = NodeSet(
             reports.filter { membership.admits($0.id, $0.incarnation) && !$0.abstains }.map(\.id))
         let outcome = membership.configuration.outcome { left.contains($0) ? true : nil }
@@ -95,7 +98,7 @@ package struct RecoverySurvey: Sendable, CustomStringConvertible {
         lastIndex = best.lastIndex
         plan = RecoveryPlan(
             voters: reports.compactMap { report in
-                // Who has committed more than the leader has is made anew, and votes for nothing.
+                // A member that has committed past the leader's log is rebuilt, and doesn't vote.
                 guard report.commit <= best.lastIndex, var member = membership[report.id] else {
                     return nil
                 }

@@ -2,7 +2,7 @@ package import Schema
 internal import World
 
 extension Answer {
-    /// As clients are told.
+    /// The answer in the form that is sent to clients.
     package var body: ClientAnswerBody {
         switch self {
         case .done(let bytes): .done(ClientDone(answer: bytes))

@@ -1,14 +1,14 @@
 internal import World
 
-/// What a caller is told about its request.
+/// The result of a request, as the caller receives it.
 package enum Answer: Equatable, Sendable {
     case done([UInt8])
     case opened(session: UInt64)
-    /// Nothing was done, and nothing will be.
+    /// The request was not carried out, and never will be.
     case refused(NotDone)
-    /// It may have been done, or may yet be: ask again with the same session and number.
+    /// The request may have taken effect, or still may. Retry with the same session and number.
     case unknown
-    /// It may have been done, and never will be from now on: nobody knows any more which.
+    /// The request may have taken effect, but its outcome is lost. It won't take effect later.
     case forgotten(Forgotten)
 
     init(_ outcome: Sessions.Outcome) {
@@ -20,7 +20,7 @@ package enum Answer: Equatable, Sendable {
             case .forgotten: .forgotten(.answerForgotten(windowCount: Sessions.windowCount))
             case .tooManySessions: .refused(.tooManySessions(max: Sessions.countMax))
             case .malformed: .refused(.malformed)
-            case .inconsistent: .unknown  // if only this replica's are, others have done it
+            case .inconsistent: .unknown  // healthy replicas may have applied the command
             }
     }
 }
@@ -82,7 +82,7 @@ package enum NotDone: Error, Equatable, Sendable, CustomStringConvertible {
     }
 }
 
-/// Who asks. Called on the host's lane, once for each ticket.
+/// Receives the answers to requests. Called on the host's lane, once for each ticket.
 package protocol RequestClient: AnyObject, Sendable {
     func answered(_ ticket: UInt64, _ answer: Answer)
 }

@@ -11,7 +11,7 @@ package struct ClusterClock: Sendable {
     private static let memory: Duration = .seconds(600)
 
     private struct Heard {
-        /// Nanoseconds between its date and this node's monotonic clock.
+        /// The peer's date minus this node's monotonic clock, in nanoseconds.
         var ahead: Int64
         var at: Instant
     }
@@ -21,15 +21,16 @@ package struct ClusterClock: Sendable {
     package init() {}
 
     package mutating func hear(_ date: WallTime, from node: NodeID, at now: Instant) {
-        // A date that no clock shows must not make arithmetic trap.
+        // An absurd date must not cause an overflow.
         guard 0...Int64.max / 2 ~= date.nanosecondsSince1970 else { return }
         heard[node] = Heard(ahead: date.nanosecondsSince1970 - Int64(now.nanoseconds), at: now)
     }
 
     package mutating func forget(_ node: NodeID) { heard[node] = nil }
 
-    /// In a cluster of so many nodes, this one included. Nil while too few nodes were heard to tell a right clock from a wrong one. With fewer than a
-    /// majority, but two, the earlier clock counts: late expiry harms less than early.
+    /// The date of a cluster of `nodeCount` nodes, including this one. Nil while too few dates are
+    /// known to detect a wrong clock. With at least two dates but no majority, the earliest counts:
+    /// late expiry does less harm than early expiry.
     package func date(of nodeCount: Int, own: WallTime, at now: Instant) -> WallTime? {
         var dates = [own.nanosecondsSince1970]
         for clock in heard.values where now - clock.at < Self.memory {
@@ -44,8 +45,8 @@ package struct ClusterClock: Sendable {
 
 /// The time of one group, with which its leader stamps commands.
 ///
-/// 1. It never goes back, and runs at 7/8 of real time at least: behind a clock that was ahead and
-///    was put right, sessions go on to expire.
+/// 1. The time never goes back, and advances at no less than 7/8 of real time. So sessions still
+///    expire after a clock that was ahead has been corrected.
 /// 2. Otherwise it is the date on which the nodes agree.
 package struct GroupClock: Sendable {
     /// Nanoseconds since 1970; 0 while unknown.
@@ -54,19 +55,20 @@ package struct GroupClock: Sendable {
 
     package init() {}
 
-    /// What a command that was applied has made of the group's time.
+    /// Advances the clock to the group's time after an applied command.
     package mutating func note(_ time: UInt64, at now: Instant) {
         guard time > least(at: now) else { return }
         (self.time, at) = (time, now)
     }
 
-    /// 0 stamps nothing: where it is applied, time stands still.
+    /// Returns the time for a new command. A result of 0 means no stamp: the command doesn't
+    /// advance the group's time.
     package mutating func stamp(date: WallTime?, at now: Instant) -> UInt64 {
         (time, at) = (reading(date: date, at: now), now)
         return time
     }
 
-    /// What a command would be stamped with.
+    /// The time that `stamp` would return.
     package func reading(date: WallTime?, at now: Instant) -> UInt64 {
         max(date.map { UInt64(max(0, $0.nanosecondsSince1970)) } ?? 0, least(at: now))
     }

@@ -2,13 +2,13 @@ internal import Raft
 
 /// The format versions that a program speaks, on disk and between nodes: from `min` to `max`.
 ///
-/// A release that writes or sends what the one before it does not understand has the next version,
-/// and still speaks the one before. So a cluster is upgraded node by node.
+/// A release gets the next version if it writes or sends anything that the previous release doesn't
+/// understand. It still speaks the previous version, so a cluster can be upgraded node by node.
 ///
 /// 1. A cluster works at one version, which the control group stores. Every node speaks it, and it
 ///    never falls.
-/// 2. Nothing that a later version introduced is written to a log or sent to a peer. What a node
-///    knows of the cluster's version may be old, and is never too high.
+/// 2. No feature of a later version is written to a log or sent to a peer. A node's view of the
+///    cluster's version may be stale, but is never too high.
 /// 3. A node whose program does not speak the cluster's version ends with an error. Each log entry
 ///    names the version at which it was written, so a node that was down during the upgrade finds
 ///    out as well.
@@ -16,7 +16,7 @@ package struct FormatVersions: Hashable, Sendable, CustomStringConvertible {
     package var min: UInt32
     package var max: UInt32
 
-    /// Of this program.
+    /// The versions that this program speaks.
     package static let program = FormatVersions(1...1)
 
     package init(_ versions: ClosedRange<UInt32>) {
@@ -30,7 +30,7 @@ package struct FormatVersions: Hashable, Sendable, CustomStringConvertible {
 
     func meets(_ other: FormatVersions) -> Bool { min <= other.max && other.min <= max }
 
-    /// At which a cluster of such nodes can work. Nil if there is none, or no node.
+    /// The highest version that all `nodes` speak. Nil if there is none, or if `nodes` is empty.
     package static func agreed(by nodes: [FormatVersions]) -> UInt32? {
         guard let max = nodes.map(\.max).min(), nodes.allSatisfy({ $0.min <= max }) else {
             return nil
@@ -38,8 +38,7 @@ package struct FormatVersions: Hashable, Sendable, CustomStringConvertible {
         return max
     }
 
-    /// Why nodes whose programs have no version in common keep apart: a sentence that says which of
-    /// them to upgrade.
+    /// The error message for two nodes without a common version. It says which node to upgrade.
     static func mismatch(
         _ one: NodeID, _ ones: FormatVersions, _ other: NodeID, _ others: FormatVersions
     ) -> String {
@@ -50,7 +49,7 @@ package struct FormatVersions: Hashable, Sendable, CustomStringConvertible {
             + "node \(new) with an older one if the cluster still works at a version of node \(old)"
     }
 
-    /// (3). Nil if it speaks the cluster's version.
+    /// The error message for (3). Nil if this program speaks the cluster's version.
     package func refusal(ofClusterAt version: UInt32) -> String? {
         guard version < min || version > max else { return nil }
         return version > max
@@ -62,7 +61,7 @@ package struct FormatVersions: Hashable, Sendable, CustomStringConvertible {
     }
 }
 
-/// An entry of the log is of a later format version than this program's (3).
+/// A log entry has a later format version than this program speaks (3).
 struct EntryTooNew: Error, CustomStringConvertible {
     let version: UInt8
     let versionMax: UInt32
@@ -74,15 +73,15 @@ struct EntryTooNew: Error, CustomStringConvertible {
 }
 
 extension ReplicaHost {
-    /// What is said to peers: no version before the cluster's.
+    /// The versions that are offered to peers. Versions below the cluster's are left out.
     var versionsNow: FormatVersions {
         FormatVersions(Swift.max(versions.min, clusterVersion)...versions.max)
     }
 
-    /// What log entries are marked with (3).
+    /// The version that new log entries carry (3).
     var entryVersion: UInt8 { UInt8(clamping: clusterVersion) }
 
-    /// From the control group. It may come late, and twice.
+    /// Takes the cluster's version from the control group. Calls may be late or repeated.
     package func clusterWorks(at version: UInt32) {
         guard version > clusterVersion else { return }
         if let refusal = versions.refusal(ofClusterAt: version) { return fail(.tooOld, refusal) }

@@ -5,8 +5,8 @@ package import Schema
 /// implementations may call the host: requests (`ask`), groups (`createGroup`, `removeGroup`),
 /// memberships (`changeMembership`, `transferLeadership`).
 package protocol HostHooks: AnyObject, Sendable {
-    /// With each tick of the host's clock, after the groups have had theirs. A node at rest ticks
-    /// seldom; `ReplicaHost.tick` says how far it is.
+    /// Called on each tick of the host's clock, after the groups have ticked. An idle node skips
+    /// ticks; `ReplicaHost.tick` has the current count.
     func ticked()
 
     /// Entries of a group were applied here.
@@ -18,10 +18,11 @@ package protocol HostHooks: AnyObject, Sendable {
     /// A new link to a peer is ready. Messages on the link before it may have been lost.
     func linked(_ node: NodeID)
 
-    /// A peer has sent news of a group that it leads, or a snapshot has replaced the state of a group.
+    /// A peer has sent news of a group that it leads, or a snapshot has replaced the state of a
+    /// group.
     func heard(_ news: GroupNews)
 
-    /// The nodes that are to stay in a group: when leaders are spread evenly, no other gets it. Nil:
-    /// any member may.
+    /// The nodes that should stay in a group. Leader balancing chooses only among them. Nil allows
+    /// any member.
     func voters(wantedIn group: UInt64) -> NodeSet?
 }

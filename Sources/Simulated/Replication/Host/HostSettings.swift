@@ -8,8 +8,8 @@ package struct HostSettings: Sendable {
         settings.quiescenceTicks = 100
         return settings
     }()
-    /// A link that has lost a few packets in a row is made anew: its own next try may be as far away
-    /// as the last one is ago, long after the network is whole again.
+    /// A link reconnects after losing several packets in a row. Retransmissions back off
+    /// exponentially, so the next one could come long after the network has recovered.
     package var link = {
         var settings = LinkSettings()
         settings.stream.unacknowledgedMax = .milliseconds(1500)
@@ -22,44 +22,45 @@ package struct HostSettings: Sendable {
     package var requestTicks = 200
     /// Ticks between flushes of the state.
     package var flushTicks = 100
-    /// Ticks without a write after which the disk is tried out.
+    /// Ticks without a write after which the disk is probed.
     package var probeTicks = 10
-    /// The same while nothing at all is going on.
+    /// Replaces `probeTicks` while the node is idle.
     package var restProbeTicks = 60
     /// Memory for entries of all groups. Half of it is for durable ones. When it is used up, the
     /// node refuses requests.
     package var entryByteCountMax = 512 << 20
-    /// Of messages that wait for one peer.
+    /// The limit for the messages that are queued for one peer.
     package var byteCountQueuedMax = 32 << 20
-    /// For which news of commits waits for something else to be said.
+    /// How long a commit notification waits to be sent together with another message.
     package var commitDelay: Duration = .milliseconds(2)
     /// Ticks within which a peer must have answered the first message of a link.
     package var handshakeTicks = 40
-    /// Ticks without a message after which a link is taken for dead. A quarter of it without
-    /// anything to say, and an empty message goes out.
+    /// Ticks without an incoming message after which a link counts as dead. A node sends an empty
+    /// message when it has sent nothing for a quarter of this time.
     package var silenceTicksMax = 60
-    /// Ticks between two looks at the links of a node at rest. A quarter of the silence, so that
-    /// four messages have to be lost before a link is taken for dead.
+    /// Ticks between link checks on an idle node. A quarter of `silenceTicksMax`, so that four
+    /// messages have to be lost before a link counts as dead.
     package var restTicks: Int { max(1, silenceTicksMax / 4) }
-    /// Ticks between two attempts to reach a peer, at most; they grow from one. A second: two nodes
-    /// that are back have to reach each other before the third one, which both reach, may fail.
+    /// The longest backoff between attempts to reach a peer. It starts at one tick, and jitter may
+    /// double it, to a second at most. It is short because two restarted nodes must reach each
+    /// other before the third node may fail.
     package var dialTicksMax = 10
     package var digestInterval: UInt64 = 256
     /// The journal lists all groups in each of its segments.
     package var groupCountMax = 16_384
-    /// Removed groups that are remembered one by one.
+    /// How many removed groups are remembered individually.
     package var removedCountMax = 256
-    /// Ticks for which a disk counts as bad after it gave trouble, the first time and at most: they
-    /// double with each time (`DiskRecord`). From a minute to an hour.
+    /// Ticks for which a disk counts as bad after a fault. The period doubles with each fault
+    /// (`DiskRecord`), from a minute to an hour.
     package var diskProbationTicks = 1200...72_000
-    /// Ticks between two handovers that even out who leads; 0 for none.
+    /// Ticks between leadership transfers for balancing. 0 turns balancing off.
     package var balanceTicks = 200
     /// Ticks that a clean stop may take.
     package var stopTicks = 100
-    /// Ticks after which peers are told this node's date again.
+    /// Ticks between two messages with this node's date to its peers.
     package var dateTicks = 20
-    /// By how much a node's clock may differ from the date that the nodes agree on before it is
-    /// told (`NodeNotice.clockDiffers`).
+    /// How far a node's clock may differ from the cluster's date before the node reports
+    /// `NodeNotice.clockDiffers`.
     package var clockTolerance: Duration = .seconds(5)
     /// The disk bandwidth per tick for each of building, verifying, installing and scrubbing: 160
     /// MB a second, so that other work has room.
@@ -67,13 +68,13 @@ package struct HostSettings: Sendable {
     /// The block size for comparing a snapshot with the receiver's state. One changed pair causes
     /// one block to be sent. Must be the same on all nodes.
     package var snapshotBlockByteCount = 64 << 10
-    /// Ticks between two steps of reading the journal through, and how much one reads; a sixteenth of
-    /// it while there are writes to do.
+    /// Ticks between two steps of scrubbing the journal, and the bytes read per step. A step reads
+    /// a sixteenth of that while writes are pending.
     package var scrubTicks = 20
     package var scrubByteCount = 1 << 20
-    /// Ticks between two groups whose states are read through, one group after another.
+    /// Ticks between two state checks. Each check reads the whole state of the next group.
     package var checkTicks = 1200
-    /// Ticks after which is written down what is remembered of peers' journals, if that has changed.
+    /// Ticks between saves of the peers' journal marks. Unchanged marks aren't saved again.
     package var markTicks = 1200
 
     package init() {
@@ -101,11 +102,11 @@ package struct HostSettings: Sendable {
     }
 }
 
-/// Who a node is. Kept by whoever starts it, beside its files.
+/// Identifies a node. The code that starts the node stores this next to the node's files.
 package struct NodeIdentity: Sendable {
     package var cluster: ClusterID
     package var node: NodeID
-    /// Of the node's store. A wiped store gets another one.
+    /// The incarnation of the node's store. A wiped store gets a new one.
     package var incarnation: Incarnation
 
     package init(cluster: ClusterID, node: NodeID, incarnation: Incarnation) {

@@ -11,7 +11,7 @@ internal import World
 /// A node with a bad disk (`DiskRecord`) gets no leadership, and gives up all it has. Otherwise
 /// groups would return to it between two stalls.
 package enum LeaderBalance {
-    /// A group that this node leads, and who else is fit to.
+    /// A group that this node leads, and the other members that could lead it.
     package struct Candidate: Sendable {
         package let group: UInt64
         package let successors: [NodeID]
@@ -22,8 +22,8 @@ package enum LeaderBalance {
         }
     }
 
-    /// `counts` has how many groups each node leads, this one among them; `unfit`, whose disks are
-    /// not well. `draw` is random.
+    /// `counts` has the number of groups that each node leads, including this node. `unfit` has the
+    /// nodes with bad disks. `draw` is a random number.
     package static func handover(
         of own: NodeID, counts: [NodeID: Int], unfit: NodeSet, candidates: [Candidate],
         draw: UInt64
@@ -56,11 +56,11 @@ extension ReplicaHost {
             guard let core = groups[group]?.core, core.role == .leader else { continue }
             let wanted = hooks?.voters(wantedIn: group)
             let successors = core.memberStatuses.filter { other in
-                // Less preferred ones would hand it back.
+                // A member with a lower priority would hand leadership back.
                 guard let own = core.membership[identity.node],
                     let member = core.membership[other.id]
                 else { return false }
-                // Whoever is to leave the group would hand it back, too.
+                // So would a member that is about to leave the group.
                 guard wanted?.contains(other.id) ?? true else { return false }
                 return core.membership.configuration.incoming.voters.contains(other.id)
                     && !member.isWitness && member.priority == own.priority

@@ -8,23 +8,24 @@ package import World
 package struct NodeSetup: Sendable {
     package var identity: NodeIdentity
     package var versions = FormatVersions.program
-    /// At which the cluster works, as far as the node knows.
+    /// The cluster's format version, as far as the node knows.
     package var clusterVersion = FormatVersions.program.min
     package var endpoint: Endpoint
     /// The other nodes with members of this node's groups.
     package var peers: [NodeID: Endpoint] = [:]
     /// See `ReplicaHost.nodeLast`.
     package var nodeLast = NodeID(0)
-    /// The groups that a new node founds, each with the membership that all of its founders are
-    /// given. From then on the node's own files say which groups it has.
+    /// The groups that a new node founds. All founders of a group get the same membership. After
+    /// the first start, the node's own files list its groups.
     package var groups: [UInt64: Membership]
-    /// Of the journal's files.
+    /// Identifies the journal's files.
     package var store: StoreID
-    /// The node has never run: a journal that is not there is made. Otherwise it was lost.
+    /// True if the node has never run, so a missing journal is created. Otherwise a missing journal
+    /// counts as lost.
     package var isNew: Bool
-    /// A start that finds no room on a disk is tried again until there is some. Otherwise it fails.
+    /// If true, a start on a full disk is retried until there is room. Otherwise it fails.
     package var waitsForRoom = true
-    /// What a node's certificate has to show; nil where links have none.
+    /// The name that a node's certificate must have. Nil if links use no certificates.
     package var peerName: (@Sendable (NodeID) -> PeerName)?
     package var settings = HostSettings()
     package var journal = JournalSettings()
@@ -46,20 +47,23 @@ package struct NodeSetup: Sendable {
 package enum Node {
     package static let journalFolder = "journal"
     package static let snapshotFolder = "snapshots"
-    /// Of the store, below the world's files.
+    /// The store's folder, relative to `World.files`.
     package static let stateFolder = StateFolder.name
 
-    /// Which store of a node the files are, as they say themselves; nil if they don't.
+    /// The incarnation and store ID that are recorded in the files. Nil if there is no record.
     package static func owner(
         of files: any FileSystem
     ) throws(FileError) -> (incarnation: Incarnation, store: StoreID)? {
         try IdentityFile.owner(of: files)
     }
 
-    /// Returns at once, or throws if there is no thread to be had. `openStore` is called on the
-    /// state's lane, and opens the store in `stateFolder` or makes it; once more if that folder was
-    /// damaged and is set aside. `whenStarted` is called on the host's lane; `whenFailed` on any:
-    /// then the process has to end, and may be started again; `whenNoticed` on any.
+    /// Returns at once, or throws if a thread can't be created.
+    ///
+    /// - `openStore` runs on the state's lane, and opens or creates the store in `stateFolder`. It
+    ///   runs again if that folder was damaged and has been set aside.
+    /// - `whenStarted` runs on the host's lane.
+    /// - `whenFailed` runs on any lane. The process must then exit, and may be restarted.
+    /// - `whenNoticed` runs on any lane.
     package static func start(
         _ setup: NodeSetup, openStore: @escaping @Sendable () throws(StoreError) -> any Store,
         machine: any StateMachine, world: World,
@@ -84,8 +88,8 @@ package enum Node {
             byteCountMaxAtOnce: setup.settings.snapshotByteCountPerTick,
             blockByteCount: setup.settings.snapshotBlockByteCount,
             pieceByteCountMax: setup.settings.raft.snapshotPieceByteCountMax, lane: snapshotLane)
-        /// A step on its lane. Where there is no room for it, it is tried again until there is:
-        /// ending a server here would only mean to be started again, to the same end.
+        /// Runs a step on its lane, and retries it while the disk is full. Exiting wouldn't help:
+        /// the restarted server would fail in the same way.
         @Sendable func run(on lane: any Lane, _ step: @escaping @Sendable () throws -> Void) {
             lane.run {
                 do { try step() } catch {
@@ -109,7 +113,7 @@ package enum Node {
             let isUnnamed = try identity.isMissing(in: world.files)
             let (writer, known, notices) = try LogWriter.open(setup, world: world, lane: logLane)
             for notice in notices { whenNoticed(notice) }
-            // Only now: the journal belongs to this node.
+            // Written only after the journal has proved to belong to this node.
             if isUnnamed {
                 try identity.write(to: world.files)
                 if !setup.isNew { whenNoticed(.identityRestored) }
@@ -162,12 +166,12 @@ package enum Node {
     }
 }
 
-/// Keeps a timer until it has fired. `@unchecked Sendable`, because only the timer's lane has it.
+/// Keeps a timer until it has fired. `@unchecked Sendable`, because only the timer's lane uses it.
 private final class Pause: @unchecked Sendable {
     var timer: (any LaneTimer)?
 }
 
-/// Whether an error says no more than that a disk is full.
+/// Whether an error only means that a disk is full.
 func isOfRoom(_ error: any Error) -> Bool {
     switch error {
     case let error as FileError: error.kind == .full
@@ -178,14 +182,14 @@ func isOfRoom(_ error: any Error) -> Bool {
     }
 }
 
-/// Why a node has ended itself.
+/// The reason why a node has stopped itself.
 package struct NodeFailure: Error, Sendable, CustomStringConvertible {
     package enum Kind: Sendable {
-        /// A bug of ours, or a store that lies.
+        /// A bug in Cairn, or a store that returns wrong data.
         case brokenInvariant
-        /// The disk, or the files on it, or an address; or the cluster has let the node go.
+        /// A disk, a file or a network address has failed, or the cluster has removed the node.
         case device
-        /// The program is older than what the cluster has come to (`FormatVersions`).
+        /// The program is too old for the cluster's format version (`FormatVersions`).
         case tooOld
     }
 

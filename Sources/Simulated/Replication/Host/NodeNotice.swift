@@ -2,56 +2,56 @@ package import Journal
 package import Raft
 package import World
 
-/// What a node tells of itself, for logs, metrics and operators. Nothing has to be done about it by
-/// the program; what `isAlarming` somebody should look at.
+/// An event that a node reports for logs, metrics and operators. The program needn't react to it.
+/// An operator should look into notices for which `isAlarming` is true.
 package enum NodeNotice: Sendable, CustomStringConvertible {
-    /// What opening the journal came upon.
+    /// A finding from opening the journal.
     case found(Finding)
-    /// The file that says whose the data folder is was damaged or missing, and is written anew.
+    /// The data folder's identity file was damaged or missing, and has been rewritten.
     case identityRestored
     /// The journal has lost its list of groups, or parts of their logs. The replicas start again,
     /// as members that don't count until they have caught up.
     case journalLost
-    /// The disk has gone back in time: a peer has heard of a later batch of this node's journal than
-    /// any that was there at the start. Its replicas begin anew, as above.
+    /// The disk was rolled back: a peer remembers a later batch than this node's journal had at
+    /// startup. The replicas start again, as after `journalLost`.
     case rolledBack(found: UInt64, remembered: UInt64, by: NodeID)
-    /// The store was damaged as a whole, and is in this folder now. The node works on an empty one,
-    /// and gets its states back from its log and from other nodes.
+    /// The whole store was damaged, and was moved to `folder`. The node continues with an empty
+    /// store, and recovers its states from its log and from other nodes.
     case storeSetAside(folder: String, byteCount: Int, reason: String)
-    /// There was no store of the node's states any more. They come back as above.
+    /// The store was missing. The states are recovered as after `storeSetAside`.
     case storeMissing
-    /// What the core of a group tells.
+    /// A notice from a group's Raft core.
     case core(group: UInt64, Raft.Notice)
-    /// This node's clock is ahead of the date that the nodes agree on, or behind it. Commands carry
-    /// the date agreed on, so nothing else comes of it.
+    /// This node's clock is ahead of or behind the cluster's date. This has no other effect,
+    /// because commands carry the cluster's date.
     case clockDiffers(ahead: Duration)
-    /// It is right again.
+    /// This node's clock agrees with the cluster's date again.
     case clockAgrees
-    /// Reading the journal through, the node came upon entries of a group that are damaged.
+    /// Scrubbing the journal found damaged entries of a group.
     case logRotted(group: UInt64, from: LogIndex)
-    /// A replica is out of service on this node, and is made anew from what is good.
+    /// A replica on this node is out of service, and is being rebuilt from good data.
     case fenced(group: UInt64, Damage)
-    /// The same, where no other node has a copy: nothing is made anew. If commands have met the damage,
-    /// the replica is given up, and out of service.
+    /// A replica is damaged and can't be rebuilt, because no other node has a copy. If a command
+    /// has hit the damage, the replica is given up and out of service.
     case onlyCopyDamaged(group: UInt64, Damage, isGivenUp: Bool)
-    /// A command or a question met rows of the state that can't all be right, and did nothing.
+    /// A command or a query found rows that contradict each other, and had no effect.
     case inconsistent(group: UInt64, reason: String)
-    /// The replica works again with all entries up to `applied`. If `missingThrough` isn't zero, it
-    /// doesn't vote until it has all entries up to there.
+    /// The replica works again with all entries up to `applied`. If `missingThrough` isn't zero,
+    /// the replica doesn't vote until it has all entries through that index.
     case reopened(group: UInt64, applied: LogIndex, missingThrough: LogIndex)
-    /// The node can't start before there is room on a disk; it goes on trying.
+    /// The node can't start until a disk has room. It keeps retrying.
     case waitsForRoom(reason: String)
-    /// What this node's disks are like from now on. Unless they are well, it leads no group if
-    /// another can; with a full one it takes no writes where it leads, and answers reads.
+    /// The state of this node's disks has changed. With a bad disk, the node leads no group that
+    /// another node can lead. With a full disk, its leaders refuse writes but answer reads.
     case diskIs(DiskState)
-    /// It has got back everything that this node may have acknowledged.
+    /// The replica has recovered all entries that this node may have acknowledged.
     case healed(group: UInt64)
-    /// A connection to the nodes' address ended before it was a link: another authority's
-    /// certificate, none at all, or something else than this protocol.
+    /// An incoming connection on the peer address ended before it became a link. It had a
+    /// certificate from another authority, no certificate, or a different protocol.
     case linkRefused(Endpoint, NetworkError)
     /// A node of the cluster runs a program with no format version in common with this one.
     case versionsDiffer(NodeID, reason: String)
-    /// Something that was done on top of the replicas (`HostHooks`).
+    /// Describes an action of the layer above the replicas (`HostHooks`).
     case done(String)
 
     package var description: String {
@@ -124,22 +124,22 @@ package enum NodeNotice: Sendable, CustomStringConvertible {
     }
 }
 
-/// What is wrong with one replica of this node.
+/// The kind of damage that a replica on this node has.
 package enum Damage: Equatable, Sendable, CustomStringConvertible {
-    /// Most other replicas say something else of the state after this index.
+    /// The state after this index differs from that of most other replicas.
     case stateDiffers(at: LogIndex)
-    /// The store can't read it, or what it reads is no state.
+    /// The store can't read the state, or returns invalid data.
     case stateUnreadable(reason: String)
-    /// What came as a snapshot is not what its sums say. The state is as it was.
+    /// A received snapshot doesn't match its checksums. The state is unchanged.
     case snapshotDamaged(SnapshotDescription)
-    /// A committed entry can't be read from the journal. The state is as it was.
+    /// A committed entry can't be read from the journal. The state is unchanged.
     case logUnreadable(from: LogIndex)
-    /// The disk is one of before: the log has forgotten what this node has promised.
+    /// The disk was rolled back, so the log has lost promises that this node made.
     case logWentBack
-    /// Commands were never sent to this replica, which was a witness's: it has no state.
+    /// The replica was a witness and never received the commands, so it has no state.
     case withheld(from: LogIndex)
 
-    /// Shown by what this node's own disk gave back.
+    /// Whether the damage showed in data from this node's own disk.
     var isOfDisk: Bool {
         switch self {
         case .snapshotDamaged, .withheld: false

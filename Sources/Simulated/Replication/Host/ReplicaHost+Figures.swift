@@ -2,18 +2,18 @@ package import Journal
 package import Raft
 internal import World
 
-/// What a node's replicas are like at a moment, for metrics and for those who ask how it is.
+/// The current figures of a node's replicas, for metrics and status requests.
 package struct HostFigures: Sendable {
     package struct Peer: Sendable {
         package let node: NodeID
         package let isConnected: Bool
-        /// Waits for the end of a round, and then for the socket.
+        /// Queued bytes wait for the end of the round; unsent bytes wait for the socket.
         package let byteCountQueued: Int
         package let byteCountUnsent: Int
-        /// As the kernel measures it; nil where there is no link.
+        /// Measured by the kernel. Nil if there is no link.
         package let roundTrip: Duration?
         package let disk: DiskState
-        /// Why it and this node can't work together, if they can't.
+        /// The reason why the peer and this node can't work together, if any.
         package let mismatch: String?
     }
 
@@ -35,7 +35,7 @@ package struct HostFigures: Sendable {
     package var checkedGroupCount = 0
     package var disk = DiskState.well
     package var isClockOff = false
-    /// At which the cluster works, as far as the node has heard.
+    /// The cluster's format version, as far as the node knows.
     package var clusterVersion: UInt32 = 0
     package var isStopping = false
 
@@ -75,7 +75,7 @@ extension ReplicaHost {
 
     // MARK: Stages of commands
 
-    /// A command came. One look at the clock for all that come before the round ends.
+    /// Records a command's arrival time. The clock is read once for all commands of a round.
     func begin(_ slot: Group) {
         guard meter != nil, slot.requests.commands.isEmpty else { return }
         slot.stopwatch.received = world.clock.now()

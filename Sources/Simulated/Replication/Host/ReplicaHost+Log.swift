@@ -2,18 +2,18 @@ internal import Journal
 internal import Raft
 internal import World
 
-/// What the host has with the journal: one batch at a time, on the journal's lane (1).
+/// The host's work with the journal: one batch at a time, on the journal's lane (1).
 extension ReplicaHost {
     private struct LogDone: Sendable {
         var writes: [GroupWrite]
         var left = LogWriter.Remainder()
         var hasRoom = true
         var reads: [(group: UInt64, read: LogRead, found: LogWriter.Reading)]
-        /// Nil where the journal was too full to take it up.
+        /// `restart` is nil if the journal was too full to reopen the group.
         var restarts: [(group: UInt64, found: FoundState, restart: Restart?)] = []
         var tasks: [(GroupTask, GroupTask.Outcome)] = []
         var exports: [(LogExport, LogWriter.Reading)] = []
-        /// The first of each group.
+        /// The first damaged entry of each group.
         var rotten: [(group: UInt64, index: LogIndex)] = []
         var sequence: UInt64 = 0
         var figures: Statistics?
@@ -22,7 +22,7 @@ extension ReplicaHost {
         var isDisowned: Bool?
     }
 
-    /// Behind what groups have written so far.
+    /// Queues a task to run after the writes that groups have made so far.
     func hand(_ task: GroupTask) {
         groupTasks.append(task)
         dueRound()
@@ -43,7 +43,7 @@ extension ReplicaHost {
         groupTasks = []
         let exports = logExports
         logExports = []
-        // Whenever the log is at work anyway, and at rest with each probe.
+        // Scrubbing runs along with other journal work, or with each probe on an idle node.
         var scrubByteCount = 0
         if tick >= scrubTick {
             scrubTick = tick + settings.scrubTicks
@@ -123,7 +123,8 @@ extension ReplicaHost {
                 note(.durable, through: slot.ask { $0.durableIndex }, of: slot)
             }
         }
-        // Each attempt on a full journal says the same ones; a step leads to the next attempt.
+        // Each retry on a full journal reports the same promises. They are skipped, because each
+        // step would trigger another retry.
         for (group, number) in done.left.promised
         where groups[group]?.ask({ $0.writePromised < number }) ?? false {
             step(group, .promised(number))

@@ -1,7 +1,7 @@
 internal import Raft
 internal import World
 
-/// What callers of one group wait for on this node.
+/// The pending requests of one group on this node.
 struct Requests {
     struct Waiter {
         let client: any RequestClient
@@ -9,16 +9,16 @@ struct Requests {
         let deadlineTick: Int
     }
 
-    /// Since the last round.
+    /// Commands that have arrived since the last round.
     var commands: [[UInt8]] = []
     var commandWaiters: [Waiter] = []
     var readers: [Reader] = []
-    /// Proposed, and not yet in a log that is known.
+    /// Commands that are proposed, but not yet known to be in a log.
     var proposed: [ProposalID: [Waiter]] = [:]
-    /// In the log at an index, in a term.
+    /// Commands that are in the log, by index, with their terms.
     var appended: [LogIndex: (term: Term, waiter: Waiter)] = [:]
     var asked: [ReadID: [Reader]] = [:]
-    /// Where a meter wants to know.
+    /// The start times of reads. Only recorded if the host has a meter.
     var readsBegun: [ReadID: Instant] = [:]
     var waitingCount = 0
 }
@@ -33,13 +33,14 @@ struct Reader {
 extension ReplicaHost {
     // MARK: Asking
 
-    /// Opens a session; answered by `opened`. Asked twice, it opens two, and one of them expires.
+    /// Opens a session, and answers with `opened`. A retry opens a second session, and the unused
+    /// one expires.
     package func openSession(_ group: UInt64, ticket: UInt64, client: any RequestClient) {
         submit(Command(kind: .openSession), group, ticket: ticket, client: client)
     }
 
-    /// Keeps a session that has no requests to make, or is slow to make them. Once every
-    /// `Sessions.renewInterval` is enough; a request does the same.
+    /// Keeps an idle session from expiring. One call per `Sessions.renewInterval` is enough. A
+    /// request also renews its session.
     package func renewSession(
         _ group: UInt64, session: UInt64, ticket: UInt64, client: any RequestClient
     ) {
@@ -47,7 +48,7 @@ extension ReplicaHost {
             Command(kind: .renewSession, session: session), group, ticket: ticket, client: client)
     }
 
-    /// Has the state machine do an operation, once, however often it is asked with the same number.
+    /// Applies an operation to the state machine once, even if it is retried with the same number.
     package func request(
         _ group: UInt64, session: UInt64, number: UInt64, operation: [UInt8],
         trace: CommandTrace? = nil, ticket: UInt64, client: any RequestClient
@@ -70,7 +71,7 @@ extension ReplicaHost {
             ticket: ticket, client: client)
     }
 
-    /// Moves a group's time on to `time`: what comes behind it in the log is not earlier.
+    /// Advances a group's time to at least `time`, so that no later entry has an earlier time.
     package func mark(
         _ group: UInt64, after time: UInt64, ticket: UInt64, client: any RequestClient
     ) {
@@ -116,7 +117,8 @@ extension ReplicaHost {
         dueRound()
     }
 
-    /// A linearizable read, here, whoever leads. Who has an answer may wait for another.
+    /// A linearizable read from this node's replica, which needn't be the leader. With `awaited`,
+    /// the read waits until the answer differs from the one that the caller knows.
     package func query(
         _ group: UInt64, _ query: [UInt8], awaiting awaited: Awaited? = nil, ticket: UInt64,
         client: any RequestClient
@@ -147,7 +149,7 @@ extension ReplicaHost {
             client: client, ticket: ticket, deadlineTick: tick + settings.requestTicks)
     }
 
-    /// The group, if it takes one more request.
+    /// Returns the group if it can accept another request.
     private func admitting(_ group: UInt64) throws(NotDone) -> Group {
         guard !fenced.contains(group) else {
             throw .rebuilding(group, retryAfter: settings.tick * 4)
@@ -212,7 +214,7 @@ extension ReplicaHost {
         }
     }
 
-    /// Whoever leads has the last word on the time; a follower's stamp is replaced on the way.
+    /// The leader decides the time: it replaces the stamp of a command that a follower forwards.
     func stamp(_ commands: inout [[UInt8]], of group: UInt64) {
         let (date, now) = (date, world.clock.now())
         guard let time = groups[group]?.clock.stamp(date: date, at: now) else { return }
@@ -241,7 +243,8 @@ extension ReplicaHost {
             let applied = slot.core.applied
             slot.stopwatch.append(answer.id, at: index, in: term)
             for (offset, waiter) in waiters.enumerated() {
-                // Applied before the leader's word came: the session knows the answer.
+                // The entry was applied before the leader's reply came. A retry gets the answer
+                // from the session.
                 if index + offset <= applied {
                     self.answer(slot, waiter, .unknown)
                     continue
@@ -257,8 +260,8 @@ extension ReplicaHost {
             let reason = notDone(refusal, of: group)
             for waiter in waiters { self.answer(group, waiter, .refused(reason)) }
         case .unknown:
-            // May come after `appended`, when the leadership that took it has ended: `loseWaiting`
-            // has answered then.
+            // This may follow `appended` if the accepting leader has lost its leadership. In that
+            // case `loseWaiting` has already answered.
             groups[group]?.stopwatch.forget(answer.id)
             let waiters = groups[group]?.requests.proposed.removeValue(forKey: answer.id) ?? []
             for waiter in waiters { self.answer(group, waiter, .unknown) }
@@ -297,8 +300,8 @@ extension ReplicaHost {
             guard let (term, waiter) = slot.requests.appended.removeValue(forKey: entry.index)
             else { continue }
             guard term == entry.term, let outcome = entry.outcome else {
-                // Another entry took its place. But a message that came twice may have brought it
-                // into the leader's log twice.
+                // Another entry has replaced the command. The outcome is still unknown, because a
+                // duplicated message may have added the command to the leader's log twice.
                 answer(slot, waiter, .unknown)
                 continue
             }
@@ -340,14 +343,15 @@ extension ReplicaHost {
         self.answer(reader.group, reader.waiter, answer)
     }
 
-    /// The state is being replaced, and was when the read was ready.
+    /// Refuses a read that became ready while the state was being replaced.
     func refuse(_ ticket: ReadTicket) {
         guard let reader = tickets[ticket] else { return }
         finish(ticket, .refused(.rebuilding(reader.group, retryAfter: settings.tick * 4)))
     }
 
-    /// The leader that took their commands leads no more, or is not heard. What is not committed may
-    /// never be; and where everybody waits for that, nothing comes in its place that would show it.
+    /// Answers "unknown" for uncommitted commands whose leader has stepped down or is unreachable.
+    /// They may never commit. Only a new entry at the same index would reveal that, and none comes
+    /// while all callers wait.
     func loseWaiting(_ group: UInt64) {
         guard let slot = groups[group], !slot.requests.appended.isEmpty else { return }
         let (term, commit, hasLeader) = (slot.core.term, slot.core.commit, slot.core.leader != nil)
@@ -360,7 +364,7 @@ extension ReplicaHost {
         }
     }
 
-    /// A snapshot has taken the place of entries whose answers were waited for.
+    /// Answers "unknown" to callers whose entries a snapshot has replaced.
     func forgetWaiting(_ group: UInt64) {
         let waiting = groups[group]?.requests.appended ?? [:]
         groups[group]?.requests.appended = [:]

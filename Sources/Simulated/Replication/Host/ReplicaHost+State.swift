@@ -3,13 +3,13 @@ internal import Raft
 internal import Schema
 internal import World
 
-/// What the host has with the state machine's store: one batch of jobs at a time, on the state's lane
-/// (1), and flushes beside them.
+/// The host's work with the store: one batch of jobs at a time, on the state's lane (1). Flushes
+/// run concurrently.
 extension ReplicaHost {
     func handToState() {
         guard !isStateBusy, let state, !jobs.isEmpty else { return }
         if !jobsHeld.isEmpty {
-            // Until the next tick only what reads; the rest keeps its order.
+            // Only reads run until the next tick. Writes are held back, in order.
             jobsHeld += jobs.filter(\.isWriting)
             jobs.removeAll(where: \.isWriting)
             guard !jobs.isEmpty else { return }
@@ -58,7 +58,7 @@ extension ReplicaHost {
 
     private func flush(_ places: [(group: UInt64, through: LogIndex)]) {
         guard let state else { return }
-        // A core that was dropped while this was under way may have a successor before it is done.
+        // A core may be dropped and replaced before the flush ends.
         flushing = Set(places.map(\.group).filter { groups[$0] != nil })
         let (lane, flushLane, host, stateFolder) = (lane, flushLane, self, stateFolder)
         flushLane.run {
@@ -90,7 +90,7 @@ extension ReplicaHost {
         isStateDirty = true
     }
 
-    /// Of a job that is left: its replica may have been fenced meanwhile.
+    /// Whether an unfinished job may be retried. Its replica may have been fenced in the meantime.
     private func mayWrite(_ group: UInt64) -> Bool {
         groups[group] != nil || fenced.contains(group) || changing[group] != nil
     }
@@ -134,7 +134,7 @@ extension ReplicaHost {
             guard inconsistencies.updateValue(reason, forKey: group) != reason else { break }
             tell(.inconsistent(group: group, reason: reason))
         case .damaged(let group, .withheld, _):
-            // Its log would only lead to the same end again.
+            // Replaying the log would fail in the same way.
             rebuild(group)
         case .damaged(let group, let damage, let isGivenUp):
             fence(group, damage, isGivenUp: isGivenUp)

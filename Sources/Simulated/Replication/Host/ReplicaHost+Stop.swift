@@ -10,9 +10,9 @@ extension ReplicaHost {
 
     package var isStopping: Bool { stopping != nil }
 
-    /// Refuses what is asked from now on, waits until this node leads nothing that another could
-    /// lead and nobody waits for it any more, but no longer than `stopTicks`, and ends. The process
-    /// may end when `whenDone` is called. After `whenFailed` it is not.
+    /// Refuses new requests, and stops once leadership has moved where it can and no request is
+    /// pending. Waits at most `stopTicks` for that. The process may exit when `whenDone` is called.
+    /// `whenDone` is never called after `whenFailed`.
     package func stop(whenDone: @escaping @Sendable () -> Void) {
         guard !hasFailed, stopping == nil else { return }
         endRest()

@@ -1,25 +1,26 @@
 internal import Raft
 package import World
 
-/// What the clock brings: ticks for groups that are awake, and long pauses while nothing is.
+/// The host's timer: it ticks groups that are awake, and pauses for longer while all are quiet.
 extension ReplicaHost {
     func timePassed() {
         guard !hasFailed else { return }
         tick += armedTicks
-        // Set before anything is done, which may end a rest.
+        // Set first, because the work below may call `endRest`.
         armedTicks = 1
         let diskStateBefore = diskState
         let health = lookAtDisk()
-        // A quiet leader has to wake to give up what it leads.
+        // A quiet leader has to wake up to transfer its leadership.
         let wakesLeaders = isDiskStalled || diskState != .well && diskState != diskStateBefore
-        // Tried again, in the old order.
+        // Retries the held jobs in their original order.
         jobs = jobsHeld + jobs
         jobsHeld = []
         for group in groupNumbers {
             guard let core = groups[group]?.core else { continue }
             if core.isQuiescent {
-                // It is not woken, and has to know: a quiet group's log is cut too where the disk is
-                // full, and its leader refuses what is proposed for as long as it believes so.
+                // A quiet group stays quiet, but needs the disk's state. Its log is also truncated
+                // on a full disk, and its leader refuses proposals while it believes the disk is
+                // full.
                 if core.takesWrites != health.takesWrites { step(group, .disk(health)) }
                 guard wakesLeaders, core.role == .leader else { continue }
                 step(group, .wake)
@@ -27,7 +28,7 @@ extension ReplicaHost {
             step(group, .disk(health))
             step(group, .tick)
         }
-        // What is flushed can be cut from a journal that is full; and a full store is tried again.
+        // A flush lets a full journal drop entries, and also retries a full store.
         let isFlushDue =
             takesWrites ? tick % settings.flushTicks == 0 && isStateDirty : tick % 10 == 0
         if isFlushDue { beginFlush() }
@@ -54,7 +55,7 @@ extension ReplicaHost {
         if !rests || tick - lastWriteTick >= settings.restProbeTicks { dueRound() }
     }
 
-    /// What there are more groups for now, or fewer.
+    /// Recomputes each group's limits when the number of groups, or of awake groups, has changed.
     func shareOut() {
         guard let log else { return }
         let awakeCount = groups.values.count { !$0.core.isQuiescent }
@@ -72,9 +73,9 @@ extension ReplicaHost {
         timer?.arm(after: settings.tick * ticks)
     }
 
-    /// Ticks that a core was not given while this node stood still: it has to know them before it may
-    /// answer a read from a lease. They are never closer together than they should be, so no vote is
-    /// given too soon; but they may be further apart, or not come at all.
+    /// Counts the ticks that a core missed while this node was stalled. The core needs the count
+    /// before it answers a read from a lease. Ticks never come too fast, so no vote is granted too
+    /// early. But they may come late, or not at all.
     func ticksMissed(by group: Group, before input: Input) -> Int {
         let now = world.clock.now()
         if input == .tick { group.tickedThrough = min(group.tickedThrough + settings.tick, now) }
@@ -84,8 +85,8 @@ extension ReplicaHost {
         return Int(missed)
     }
 
-    /// Nothing is under way here and every group is quiet: until something comes in there are only
-    /// links to look after.
+    /// True if no work is in progress and every group is quiet. Until input arrives, only the links
+    /// need attention.
     private var isIdle: Bool {
         writes.isEmpty && logReads.isEmpty && jobs.isEmpty && !isLogBusy && !isLogFull
             && !isStateBusy && !isStateDirty && !isFlushing && !isRoundDue && tickets.isEmpty
@@ -98,14 +99,14 @@ extension ReplicaHost {
             && peers.values.allSatisfy(\.isReady)
     }
 
-    /// The tick that it is now, also in the middle of a rest.
+    /// The current tick. Unlike `tick`, it also advances during an idle pause.
     var tickNow: Int {
         guard armedTicks > 1 else { return tick }
         let rested = (world.clock.now() - armedAt).nanoseconds / settings.tick.nanoseconds
         return tick + Int(max(0, min(rested, Int64(armedTicks))))
     }
 
-    /// Something has come in.
+    /// Ends an idle pause because input has arrived.
     func endRest() {
         guard armedTicks > 1 else { return }
         tick = tickNow
@@ -118,7 +119,8 @@ extension ReplicaHost {
             of: peers.count + 1, own: world.clock.wallTime(), at: world.clock.now())
     }
 
-    /// The time that a command of the group would get now, in nanoseconds since 1970; 0 while unknown.
+    /// The time that a command of the group would get now, in nanoseconds since 1970; 0 while
+    /// unknown.
     package func time(of group: UInt64) -> UInt64 {
         groups[group]?.clock.reading(date: date, at: world.clock.now()) ?? 0
     }

@@ -23,28 +23,28 @@ package actor ReplicaHost {
     let world: World
     package let identity: NodeIdentity
     let versions: FormatVersions
-    /// At which the cluster works, as far as this node has heard (`FormatVersions`).
+    /// The cluster's format version, as far as this node knows (`FormatVersions`).
     package internal(set) var clusterVersion: UInt32
     package let settings: HostSettings
     let whenFailed: @Sendable (NodeFailure) -> Void
     let whenNoticed: @Sendable (NodeNotice) -> Void
 
     var groups: [UInt64: Group] = [:]
-    /// The keys of `groups`, in order: made anew when they change, not each time they are asked for.
+    /// The sorted keys of `groups`, cached until the keys change.
     private(set) var groupNumbers: [UInt64] = []
-    /// Groups that are being made or removed, and who waits for that.
+    /// Groups that are being created or removed, with their callers' completions.
     var changing: [UInt64: Completion] = [:]
-    /// Groups that were here, and are not to be founded again.
+    /// Groups that were removed from this node, and must not be founded again.
     var removed = RemovedGroups()
     var isForgettingRemoved = false
-    /// Groups with requests since the last round, and how long those are.
+    /// Groups with new requests since the last round, and the total size of the new commands.
     var asking: Set<UInt64> = []
     var byteCountAsked = 0
-    /// Of entries in memory, in all groups.
+    /// The size of all groups' entries in memory.
     private(set) var entryByteCount = 0
-    /// What each group was told last that it may have.
+    /// The limits that each group was last given.
     var share: Raft.Share
-    /// Replicas that begin anew once what is left of them is cleared away.
+    /// Replicas that start from scratch once their old data is deleted.
     var rebuilding: Set<UInt64> = []
     var stopping: Stopping?
     private var effects = Effects()
@@ -54,25 +54,25 @@ package actor ReplicaHost {
     // MARK: Time
 
     var timer: (any LaneTimer)?
-    /// For messages that are held back.
+    /// Sends the commit notifications that were held back.
     var commitTimer: (any LaneTimer)?
     var areCommitsDue = false
     package internal(set) var tick = 0
-    /// When the timer was armed, and for how many ticks: more than one at rest.
+    /// When the timer was armed, and for how many ticks: more than one on an idle node.
     var armedAt = Instant(nanoseconds: 0)
     var armedTicks = 1
     /// When to check next for expired requests and for changed leaders.
     var lookAroundTick = 0
-    /// How many groups this node leads, as of lately.
+    /// The number of groups that this node led at the last count.
     var ledCount = 0
     var balanceTick = 0
     var clusterClock = ClusterClock()
     var clockDiffers = false
-    /// When the others are told this node's date again.
+    /// When to send this node's date to its peers next.
     var dateTick = 0
 
     var disk: DiskRecord
-    /// As peers and whoever listens were told last.
+    /// The disk state that was last reported to peers and observers.
     var diskState = DiskState.well
 
     // MARK: The log
@@ -83,34 +83,34 @@ package actor ReplicaHost {
     var logReads: [(group: UInt64, read: LogRead)] = []
     /// Replicas that are out of service because of damage.
     var fenced: Set<UInt64> = []
-    /// Those of them that wait for the journal.
+    /// Fenced replicas that wait for the journal.
     var retiring: [UInt64: Retirement] = [:]
     var reopenings: [(group: UInt64, found: FoundState)] = []
     /// Damaged replicas without another copy that have been reported.
     var damagedCopies: Set<UInt64> = []
-    /// Of groups to whose states nothing more is applied, while it is not known whether there is another
-    /// copy.
+    /// The damage of groups that apply no more entries, while it is unknown whether another copy
+    /// exists.
     var givenUp: [UInt64: Damage] = [:]
-    /// What was told last of each group whose rows contradict each other.
+    /// The last reported reason for each group whose rows contradict each other.
     var inconsistencies: [UInt64: String] = [:]
     package var fencedCount = 0
     var groupTasks: [GroupTask] = []
-    /// Of the last durable batch, as far as the host knows; 0 while it does not.
+    /// The sequence number of the last batch that is known to be durable, or 0 if unknown.
     package internal(set) var sequence: UInt64 = 0
-    /// How far the journal was when it was opened, in this life of the node.
+    /// The journal's position when this process opened it.
     var found: StoreMark?
-    /// Of the peers' journals, as it is written down.
+    /// The marks of the peers' journals, as last saved to disk.
     var marksKept: [NodeID: StoreMark] = [:]
     var markTick = 0
     var isKeepingMarks = false
-    /// When the journal is read on in next.
+    /// When to scrub the next part of the journal.
     var scrubTick = 0
-    /// The journal has lost what it had through here, and is yet to be told.
+    /// The journal has lost its batches through this number, and has yet to record that.
     var disownedThrough: UInt64?
     var isLogBusy = false
     var isLogFull = false
     var lastWriteTick = 0
-    /// When the log got what it is busy with.
+    /// When the log received its current batch.
     var handedToLogTick = 0
 
     // MARK: The state
@@ -122,14 +122,14 @@ package actor ReplicaHost {
     var jobs: [StateJob] = []
     var isStateBusy = false
     var isStateDirty = false
-    /// From when state is to be set aside until that is flushed: never more than once at a time.
+    /// True from setting the state aside until its flush ends. Only one flush runs at a time.
     var isFlushing = false
-    /// Whose state is being flushed, unless its core was dropped meanwhile.
+    /// The groups in the running flush, except those whose cores were dropped since.
     var flushing: Set<UInt64> = []
     /// The store had no room when it was last written to, or flushed.
     var isStoreFull = false
     var isFlushFull = false
-    /// Jobs that wait for the next tick, to try again.
+    /// Jobs to retry at the next tick.
     var jobsHeld: [StateJob] = []
 
     // MARK: Snapshots
@@ -139,11 +139,11 @@ package actor ReplicaHost {
     var snapshotJobs: [SnapshotJob] = []
     var isSnapshotLaneBusy = false
     var hasSnapshotTasks = false
-    /// Of the pull that is being stepped.
+    /// The terms of the snapshot pull that the core is handling now.
     var pullTerms = PullTerms()
-    /// Groups whose state is being replaced, and waits for the next tick to go on.
+    /// Groups whose state is being replaced. The installation continues at the next tick.
     var installing: Set<UInt64> = []
-    /// The group whose state is being read through, the last that was, and how many were.
+    /// The group whose state is being checked, the group checked last, and the number of checks.
     var checking: UInt64?
     var checkedLast: UInt64 = 0
     var checkTick = 0
@@ -153,7 +153,7 @@ package actor ReplicaHost {
 
     var relay = Relay()
     var forwarding = Forwarding()
-    /// The latest of all groups that this node has the state of, or heard of with a relayed request.
+    /// The latest group time that this node has seen, in its own states or in a relayed request.
     package internal(set) var timeSeen: UInt64 = 0
 
     // MARK: Exports
@@ -168,9 +168,9 @@ package actor ReplicaHost {
     var patience: [ReadTicket: Int] = [:]
     var numberNext: UInt64
     var peers: [NodeID: Peer]
-    /// The highest number that a node of the cluster is known to have had. No number is given twice:
-    /// so who has no higher one, and is no peer, was removed. Set by whoever names the peers, after
-    /// that.
+    /// The highest node number that the cluster is known to have assigned. Numbers are never
+    /// reused, so a node up to this number that isn't a peer was removed. Callers set this after
+    /// they have set the peers.
     package var nodeLast: NodeID
     let peerName: (@Sendable (NodeID) -> PeerName)?
     /// SHA-256 of the public keys of other nodes, as far as they are known (`setPeerKeys`).
@@ -178,12 +178,12 @@ package actor ReplicaHost {
     var strangers: [Stranger] = []
     /// Connections that ended before they were links: other certificates, half handshakes.
     package internal(set) var refusedLinkCount = 0
-    /// Of all that was sent to peers, for metrics: frames, and messages of groups in them.
+    /// Totals sent to peers, for metrics: frames, and the groups' messages in them.
     package internal(set) var sentRoundCount = 0
     package internal(set) var sentMessageCount = 0
     var byteCountSent = 0
     var byteCountReceived = 0
-    /// What journal and state said of themselves last.
+    /// The latest figures from the journal and the state.
     var journalFigures: Statistics?
     var stateFigures = Applier.Figures()
     var listener: (any Listener)?
@@ -198,7 +198,7 @@ package actor ReplicaHost {
         unsafe lane.asUnownedSerialExecutor()
     }
 
-    /// A class, because a copy of all that a core holds is not made for a look at it.
+    /// A class, so that reading a field doesn't copy the whole core.
     final class Group {
         var core: Replica
         var requests = Requests()
@@ -206,11 +206,11 @@ package actor ReplicaHost {
         var digests = DigestComparison()
         var clock = GroupClock()
         var stopwatch = Stopwatch()
-        /// Of the entries that the journal lost; forgotten once they are here again.
+        /// The entries that the journal has lost. Cleared once they are recovered.
         var loss: Loss
         /// For leases: the time through which the core was given ticks.
         var tickedThrough: Instant
-        /// Its part of what all groups have in memory.
+        /// This group's part of the host's `entryByteCount`.
         var entryByteCount = 0
 
         init(_ restart: Restart, at now: Instant) throws(Violation) {
@@ -219,7 +219,8 @@ package actor ReplicaHost {
             tickedThrough = now
         }
 
-        /// Where the core is: what it has to work out would else be asked of a copy. For hot paths.
+        /// Reads the core in place, for hot paths. A computed property would otherwise run on a
+        /// copy.
         func ask<Value>(_ question: (inout Replica) -> Value) -> Value { question(&core) }
     }
 
@@ -253,7 +254,7 @@ package actor ReplicaHost {
         numberNext = world.random.next() >> 1
     }
 
-    /// Takes up the groups that were found, and starts the clock.
+    /// Starts the groups that were found on disk, and the clock.
     func start(
         _ restarts: [UInt64: Restart], removed: RemovedGroups, log: LogWriter, state: Applier,
         in stateFolder: StateFolder, snapshots: SnapshotKeeper, marks: [NodeID: StoreMark],
@@ -304,7 +305,7 @@ package actor ReplicaHost {
         whenFailed(NodeFailure(kind, "node \(identity.node): \(reason)"))
     }
 
-    /// Nothing is begun any more, and no core moves.
+    /// Stops the host: no new work starts, and no core is stepped.
     func endAll() {
         hasFailed = true
         endExports()
@@ -313,8 +314,8 @@ package actor ReplicaHost {
         listener?.close()
     }
 
-    /// The last work on each lane, behind all that is under way. On a full disk the state may not be
-    /// flushed; the next start then applies the journal's entries again.
+    /// Runs the final work on each lane, after all work in progress. On a full disk the state may
+    /// not be flushed; the next start then applies the journal's entries again.
     func finish(_ whenDone: @escaping @Sendable () -> Void) {
         guard let log, let state else { return whenDone() }
         let (lane, flushLane, logLane, host) = (lane, flushLane, logLane, self)
@@ -363,7 +364,7 @@ package actor ReplicaHost {
         slot.entryByteCount = byteCount
     }
 
-    /// Takes what a step has caused to where it waits for the end of the round.
+    /// Queues the effects of a step until the end of the round.
     private func gather(_ group: UInt64) {
         if let violation = effects.violation {
             return fail(.brokenInvariant, "group \(group): \(violation)")
@@ -416,7 +417,7 @@ package actor ReplicaHost {
         isRoundDue = false
         guard !hasFailed else { return }
         proposeWhatWaits()
-        // Before what is to be sent is encoded: they work meanwhile.
+        // The journal and the state go first, so that they work while messages are encoded.
         handToLog()
         handToState()
         sendQueued()
@@ -427,7 +428,7 @@ package actor ReplicaHost {
         entryByteCount -= slot.entryByteCount
     }
 
-    /// What waits for a lane on behalf of a replica that is no more.
+    /// Drops the queued work of a replica that no longer exists.
     func dropWork(of group: UInt64) {
         writes.removeAll { $0.group == group }
         logReads.removeAll { $0.group == group }
@@ -445,36 +446,36 @@ package actor ReplicaHost {
 }
 
 extension ReplicaHost {
-    /// Runs `body` on the host's lane, for callers that come from elsewhere.
+    /// Runs `body` on the host's lane, for callers on other lanes.
     package nonisolated func enter(_ body: @escaping @Sendable (isolated ReplicaHost) -> Void) {
         lane.run { self.assumeIsolated { body($0) } }
     }
 
-    /// Where other nodes reach this one, with the port that was really taken.
+    /// The address for peers, with the port that was actually bound.
     package var endpoint: Endpoint? { listener?.endpoint }
 
-    /// In the order of their numbers.
+    /// The groups on this node, in ascending order.
     package var groupsHere: [UInt64] { groupNumbers }
 
-    /// As peers are told.
+    /// The disk state that is reported to peers.
     package var ownDisk: Schema.DiskState { diskState.wire ?? .well }
 
-    /// Whom this node takes for the group's leader now.
+    /// The group's current leader, as far as this node knows.
     package func leader(of group: UInt64) -> NodeID? {
         groups[group]?.core.leader
     }
 
-    /// By its monotonic clock.
+    /// The time on the host's monotonic clock.
     package var now: Instant { world.clock.now() }
 
-    /// Groups whose replicas are being made, removed or rebuilt here.
+    /// Groups whose replicas are being created, removed or rebuilt here.
     package var groupsUnavailable: Set<UInt64> { fenced.union(changing.keys) }
 
-    /// Something that was asked of the group has met rows that contradict each other.
+    /// Whether a command or query of the group has found rows that contradict each other.
     package func isInconsistent(_ group: UInt64) -> Bool { inconsistencies[group] != nil }
 
     package func leads(_ group: UInt64) -> Bool { groups[group]?.core.role == .leader }
 
-    /// Raised by each recovery of the group.
+    /// The group's epoch, which each recovery of the group increases.
     package func epoch(of group: UInt64) -> UInt16 { groups[group]?.core.term.epoch ?? 0 }
 }

@@ -1,18 +1,18 @@
 package import Raft
 package import World
 
-/// Is told how long the replicas of a node take over what, on the host's lane: for metrics, logs and
-/// traces. The nodes of the simulator have none.
+/// Receives the timings of a node's replicas, for metrics, logs and traces. Called on the host's
+/// lane. Simulated nodes have no meter.
 package protocol ReplicaMeter: AnyObject, Sendable {
     func logWorked(_ work: LogWork)
     func stateWorked(_ work: StateWork)
-    /// In a batch that took so long.
+    /// `time` is the duration of the whole batch that applied the entries.
     func applied(_ group: UInt64, _ entries: [AppliedEntry], in time: Duration)
-    /// What was applied is on the disk's own pages now.
+    /// The applied state is now durable in the store.
     func flushed(in time: Duration)
-    /// Commands that came together, went into the log together, and are answered.
+    /// A batch of commands that were proposed together has been answered.
     func answered(_ times: CommandTimes)
-    /// Reads that came together.
+    /// A batch of reads that arrived together is being answered.
     func answeredReads(_ count: Int, in time: Duration)
 }
 
@@ -32,17 +32,17 @@ package struct StateWork: Sendable {
     package let time: Duration
 }
 
-/// When a batch of commands of one group reached which stage, on the node that was asked. What a
-/// follower passed on may be committed before it is durable there.
+/// The times at which a batch of one group's commands reached each stage, on the node that received
+/// them. On a follower, commands may be committed before they are durable locally.
 package struct CommandTimes: Sendable {
     package let group: UInt64
     package let count: Int
-    /// Of the last of them.
+    /// The index and term of the last command.
     package internal(set) var index = LogIndex.zero
     package internal(set) var term = Term.zero
-    /// Of those that somebody follows from outside.
+    /// The commands that a caller traces.
     package internal(set) var traced: [(index: LogIndex, trace: CommandTrace)] = []
-    /// The first of them came.
+    /// When the first command arrived.
     package let received: Instant
     package let proposed: Instant
     package internal(set) var durable: Instant?
@@ -61,7 +61,7 @@ package struct CommandTimes: Sendable {
 }
 
 extension CommandTimes {
-    /// Each stage is reached once.
+    /// Records only the first time that a stage is reached.
     fileprivate mutating func note(_ stage: Stopwatch.Stage, at now: Instant) {
         switch stage {
         case .durable: durable = durable ?? now
@@ -73,13 +73,14 @@ extension CommandTimes {
 
 /// Follows the commands of one group through their stages, for a meter.
 struct Stopwatch {
-    /// When the first of the commands came that are not proposed yet.
+    /// The arrival time of the first command that isn't proposed yet.
     var received: Instant?
     private var proposed: [ProposalID: CommandTimes] = [:]
-    /// In the log, in order of their indexes.
+    /// Batches that are in the log, in index order.
     private var appended: [CommandTimes] = []
 
-    /// More batches than are ever on their way at a time: what lost its answer is let go.
+    /// More than the batches that are ever in flight. It bounds the batches whose answers were
+    /// lost.
     private static let countMax = 1024
 
     mutating func propose(_ id: ProposalID, count: Int, of group: UInt64, at now: Instant) {
@@ -112,7 +113,7 @@ struct Stopwatch {
 
     var isIdle: Bool { appended.isEmpty }
 
-    /// Those that are answered with all through `index`.
+    /// Removes and returns the batches that end at or before `index`.
     mutating func take(through index: LogIndex, at now: Instant) -> [CommandTimes] {
         var taken: [CommandTimes] = []
         appended.removeAll { times in

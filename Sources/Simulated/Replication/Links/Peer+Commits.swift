@@ -9,10 +9,10 @@ internal import World
 /// the group is sent after the delayed one, so a read that is ready finds the entries that it must
 /// reflect.
 extension Peer {
-    /// Since the peer has last forwarded a command.
+    /// How long a peer counts as forwarding after its last forwarded command.
     private static let forwardingTicks = 20
 
-    /// Whether the message waits. It takes the place of one that did.
+    /// Returns whether the message is held back. It replaces the group's earlier held message.
     func holdsBack(_ message: GroupMessage, at tick: Int) -> Bool {
         let held = commits.removeValue(forKey: message.group)
         guard case .append(let append) = message.body else {
@@ -31,7 +31,7 @@ extension Peer {
         byteCountQueued += message.byteCountAbout
     }
 
-    /// Along with what goes to the peer anyway, or because they have waited for long enough.
+    /// Queues the held messages, when other messages go to the peer or `commitDelay` has passed.
     func enqueueCommits() {
         for (_, message) in commits.sorted(by: { $0.key < $1.key }) { enqueue(message) }
         commits.removeAll(keepingCapacity: true)
@@ -47,7 +47,7 @@ extension ReplicaHost {
 
     func commitsAreDue() {
         areCommitsDue = false
-        // Mostly none is left: something else was said meanwhile.
+        // Usually no held message is left, because they went out with other messages.
         guard !hasFailed, peers.values.contains(where: { !$0.commits.isEmpty }) else { return }
         for peer in peers.values { peer.enqueueCommits() }
         dueRound()

@@ -32,7 +32,7 @@ struct BulkLink {
         sentTick = tick
     }
 
-    /// What finds no room is lost, as on any network, and asked for again.
+    /// Drops the cargo if the queue is full. As after any network loss, it is requested again.
     mutating func add(_ cargo: Cargo) {
         if waiting.count < Self.waitingCountMax { waiting.append(cargo) }
     }
@@ -71,7 +71,7 @@ extension ReplicaHost {
         send(cargo, on: bulk.link)
     }
 
-    /// Whether the answer to a first message was for a link of this sort.
+    /// Handles an accepted handshake. Returns false if `link` isn't the peer's bulk link.
     func bulkIsReady(_ node: NodeID, _ link: any MessageLink) -> Bool {
         guard let peer = peers[node], peer.bulk?.link === link else { return false }
         peer.bulk?.isReady = true
@@ -89,7 +89,7 @@ extension ReplicaHost {
         }
     }
 
-    /// Whether it was a link of this sort that has closed.
+    /// Handles a closed link. Returns false if it isn't a bulk link.
     func bulkClosed(_ link: any MessageLink) -> Bool {
         for peer in peers.values {
             if let bulk = peer.bulk, bulk.link === link {

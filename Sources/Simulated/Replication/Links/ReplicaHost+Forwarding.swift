@@ -21,14 +21,14 @@ struct Forwarding {
     /// Bytes of requests under way. Half of a link's buffer, so the link never drops a request.
     static let byteCountMax = 4 << 20
 
-    /// By the ticket that the peer was given.
+    /// Requests in flight, by the ticket that was sent to the peer.
     var sent: [UInt64: (request: Request, peer: NodeID, deadlineTick: Int)] = [:]
     var byteCount = 0
 }
 
 extension ReplicaHost {
-    /// Whether this node votes in the group and has its state. A replica that is joining, leaving or
-    /// being rebuilt would keep clients waiting.
+    /// Whether this node votes in the group and has its state. A replica that is joining, leaving
+    /// or being rebuilt would keep clients waiting.
     package func serves(_ group: UInt64) -> Bool {
         guard let slot = groups[group], !fenced.contains(group) else { return false }
         let own = identity.node
@@ -90,7 +90,7 @@ extension ReplicaHost {
         request.whenAnswered(answer)
     }
 
-    /// (4).
+    /// Answers "unknown" for requests that are late or whose link has closed (4).
     func expireForwarding() {
         let lost = forwarding.sent.filter {
             $0.value.deadlineTick <= tick || peers[$0.value.peer]?.isReady != true
@@ -98,7 +98,7 @@ extension ReplicaHost {
         for ticket in lost.keys.sorted() { forwardingAnswered(ticket, Answer.unknown.body) }
     }
 
-    /// (2).
+    /// Answers a forwarded request from this node's replica, or refuses it (2).
     func carryOut(_ request: ClientRequest, for node: NodeID) {
         let client = ForwardingPeer(node, of: self)
         if let group = request.body.group, !serves(group) {
@@ -110,7 +110,7 @@ extension ReplicaHost {
     fileprivate func send(_ answer: Answer, _ ticket: UInt64, to node: NodeID) {
         var byteCount = 0
         if case .done(let bytes) = answer { byteCount = bytes.count }
-        // With room for the frame around it.
+        // Leaves room for the frame around the answer.
         guard byteCount + 64 <= settings.link.byteCountMessageMax else {
             return send(.unknown, ticket, to: node)
         }

@@ -23,28 +23,28 @@ final class Peer {
     var handshakeDeadlineTick = 0
     var bulk: BulkLink?
     var bulkDialTick = 0
-    /// The one that the peer has opened.
+    /// The bulk link that the peer has opened.
     var bulkFrom: (any MessageLink)?
     /// When something was last sent, and last heard.
     var sentTick = 0
     var heardTick = 0
     /// The store and the process at the other end of the link.
     var life: (incarnation: UInt64, life: UInt64)?
-    /// How far its journal was when it was last heard of.
+    /// The last known position of the peer's journal.
     var mark: StoreMark?
-    /// How many groups it leads, by its own word on this link; nil before it has said so.
+    /// The number of groups that the peer leads. Nil until it has reported that on this link.
     var ledCount: Int?
-    /// Why it and this node can't work together, as the last attempt has shown.
+    /// The reason why the last handshake found the peer incompatible, if it did.
     var mismatch: String?
-    /// As it said last.
+    /// The disk state that the peer last reported.
     var disk = DiskState.well
     var dialTick = 0
     var dialDelayTicks = 1
     var queued: [GroupMessage] = []
     var byteCountQueued = 0
-    /// Messages that wait, by group: see `holdsBack`.
+    /// Held messages, by group. See `holdsBack`.
     var commits: [UInt64: GroupMessage] = [:]
-    /// When it last forwarded a command.
+    /// When the peer last forwarded a command.
     var forwardedTick = Int.min / 2
 
     init(endpoint: Endpoint?) {
@@ -56,7 +56,7 @@ final class Peer {
     var isStopping: Bool { ledCount == Int(Self.stoppingCount) }
 }
 
-/// A link that came in and has not said whose it is.
+/// An incoming link whose peer hasn't identified itself yet.
 struct Stranger {
     let link: any MessageLink
     let deadlineTick: Int
@@ -104,7 +104,7 @@ private final class LinkEntrance: LinkHandler {
 }
 
 extension ReplicaHost {
-    /// Of the messages in one round: a frame is below the link's limit with room to spare.
+    /// The limit for the messages in one round. It keeps a frame well below the link's limit.
     private static let byteCountRoundMax = 1 << 20
     private static let strangerCountMax = 64
 
@@ -157,7 +157,7 @@ extension ReplicaHost {
             handler: LinkEntrance(host: self, dialled: node, traffic))
     }
 
-    /// A link whose other end is gone without a word shows it by silence only.
+    /// Silence is the only sign of a peer that has vanished without closing the link.
     private func keepAlive(_ node: NodeID, _ peer: Peer, _ link: any MessageLink) {
         if tick - peer.heardTick >= settings.silenceTicksMax { return link.abort() }
         guard tick - peer.sentTick >= settings.silenceTicksMax / 4 else { return }
@@ -188,7 +188,7 @@ extension ReplicaHost {
             step(group, .unreachable(node))
             if groups[group]?.core.leader == node { step(group, .wake) }
         }
-        // Refused as long as it is in a group.
+        // This fails as long as the peer is a member of a group.
         if peers[node]?.endpoint == nil { try? dropPeer(node) }
     }
 
@@ -236,7 +236,7 @@ extension ReplicaHost {
                 take(accepted.remembered, from: dialled)
                 becomeReady(dialled)
             case .round:
-                // None came before the handshake did; a link in order never shows this.
+                // Ignores rounds before the handshake. A correct peer never sends any.
                 guard let (node, peer) = sender(on: link) else { return }
                 peer.heardTick = tickNow
                 let round = try coder.decode(Round.self, from: body)
@@ -339,7 +339,7 @@ extension ReplicaHost {
         node > nodeLast && groupNumbers.contains { groups[$0]?.core.leader == nil }
     }
 
-    /// Said once, until they have met.
+    /// Reports a version mismatch, only once until a handshake succeeds.
     private func keepsApart(_ node: NodeID, _ versionMin: UInt32, _ versionMax: UInt32) {
         guard peers[node] != nil, versionMin <= versionMax else { return }
         let reason = FormatVersions.mismatch(
@@ -356,7 +356,7 @@ extension ReplicaHost {
         peers[node]?.dialDelayTicks = 1
         if let link = peers[node]?.link {
             tellDate(on: link)
-            sendRound([], on: link)  // what there is to know of this node
+            sendRound([], on: link)  // reports this node's status
         }
         hooks?.linked(node)
         // The peer may have restarted and look for its leaders. Waking its groups avoids elections.
@@ -369,7 +369,7 @@ extension ReplicaHost {
         dueRound()
     }
 
-    /// Those at the other end of a link, now.
+    /// The peers whose links are ready.
     package var peersReached: NodeSet { NodeSet(peers.filter(\.value.isReady).keys) }
 
     func tellDate() {
@@ -435,7 +435,7 @@ extension ReplicaHost {
         sentRoundCount += 1
         sentMessageCount += messages.count
         let count = isStopping ? Peer.stoppingCount : UInt32(truncatingIfNeeded: ledCount)
-        // Peers are to remember what a journal that went back has lost until it is disowned durably.
+        // After a rollback, peers must remember the lost position until it is durably disowned.
         let round = Round(
             messages: messages, leaderCount: count, disk: diskState.wire,
             sequence: sequence > 0 && disownedThrough == nil ? sequence : nil)
@@ -474,7 +474,7 @@ extension ReplicaHost {
         for stranger in strangers { stranger.link.abort() }
     }
 
-    /// What is refused is lost, as on any network.
+    /// A message that the link refuses is lost, as on any network.
     private func send(_ kind: FrameKind, _ message: some Schema.Message, on link: any MessageLink) {
         frame.removeAll(keepingCapacity: true)
         do throws(SchemaError) {
@@ -513,7 +513,7 @@ extension ReplicaHost {
                     from: message.from, to: message.to, incarnation: message.incarnation,
                     term: message.term, body: .propose(id, commands))
             }
-            // The core passes a pull on as it is, but for what it need not know of.
+            // The core passes a pull on without its terms, so the host keeps them during the step.
             if case .snapshotPull(let pull) = wire.body { pullTerms = PullTerms(pull) }
             step(group, .receive(message))
             pullTerms = PullTerms()
@@ -547,7 +547,7 @@ extension ReplicaHost {
 }
 
 extension GroupMessage {
-    /// For bounds: a little more than what it takes on the wire.
+    /// An estimate for limits, slightly above the size on the wire.
     var byteCountAbout: Int {
         switch body {
         case .append(let append): append.entries.reduce(128) { $0 + $1.payload.count + 24 }

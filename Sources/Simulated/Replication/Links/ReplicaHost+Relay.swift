@@ -1,10 +1,10 @@
 internal import Raft
 internal import Schema
 
-/// A question or an operation for a group, from a node that may have no replica of it.
+/// A query or an operation for a group, from a node that may have no replica of it.
 package struct GroupRequest: Sendable {
     package let group: UInt64
-    /// Otherwise an operation that may be done again.
+    /// If false, the request is an operation that is safe to repeat.
     package let isQuery: Bool
     package let body: [UInt8]
 
@@ -17,8 +17,8 @@ package struct GroupRequest: Sendable {
 
 /// Requests that one node carries out for another.
 ///
-/// A group without a replica here is asked through a peer: the one that answered last, or one after
-/// another. A request without an answer by its deadline has failed.
+/// A node without a replica of the group asks a peer. It keeps to the peer that answered last, and
+/// otherwise tries the peers in turn. A request without an answer by its deadline has failed.
 struct Relay {
     struct Request {
         let group: UInt64
@@ -28,17 +28,17 @@ struct Relay {
         let client: any RequestClient
     }
 
-    /// What peers do for this node, by the ticket that they were given.
+    /// Requests sent to peers, by the ticket that was sent with them.
     var sent: [UInt64: Request] = [:]
-    /// What this node does for peers, by its own ticket.
+    /// Requests received from peers, by this node's own ticket.
     var received: [UInt64: (node: NodeID, ticket: UInt64)] = [:]
-    /// The peer that is asked about a group.
+    /// The peer to ask, for each group.
     var peers: [UInt64: NodeID] = [:]
 }
 
 extension ReplicaHost: RequestClient {
     /// Asks this node's replica of the group, or a peer if there is none here. Queries are
-    /// linearizable; operations have to be ones that may be done twice.
+    /// linearizable. Operations must be safe to repeat.
     package func ask(_ request: GroupRequest, ticket: UInt64, client: any RequestClient) {
         if let slot = groups[request.group], !slot.core.isWitness {
             return carryOut(request, ticket: ticket, client: client)
@@ -88,14 +88,15 @@ extension ReplicaHost: RequestClient {
         for number in late.keys.sorted() { relayAnswered(number, .unknown) }
     }
 
-    /// By a peer.
+    /// Handles a peer's answer to a relayed request.
     func relayAnswered(_ number: UInt64, _ answer: Answer) {
         guard let request = relay.sent.removeValue(forKey: number), !hasFailed else { return }
         if case .unknown = answer { leaveRelayPeer(request.peer, of: request.group) }
         request.client.answered(request.ticket, answer)
     }
 
-    /// For a peer. Refused like any other request where there is too much to do, or no such group.
+    /// Carries out a peer's request. Like any request, it is refused on overload or if the group
+    /// isn't here.
     func carryOut(_ call: ErrandCall, for node: NodeID) {
         timeSeen = max(timeSeen, call.after ?? 0)
         let ticket = drawNumber()
@@ -105,7 +106,7 @@ extension ReplicaHost: RequestClient {
             client: self)
     }
 
-    /// What a peer has asked for. On the host's lane: nobody but the host itself answers it.
+    /// Sends the answer back to the requesting peer. Only the host calls this, on its own lane.
     package nonisolated func answered(_ ticket: UInt64, _ answer: Answer) {
         assumeIsolated { host in
             guard let (node, theirs) = host.relay.received.removeValue(forKey: ticket) else {

@@ -3,21 +3,21 @@ internal import Raft
 internal import Schema
 internal import World
 
-/// What changes which groups a node has. The journal is where that is written down: one batch makes
-/// a replica, with its first membership, or takes it away.
+/// A change to the set of groups on a node, which the journal records. A single batch creates a
+/// replica with its first membership, or removes it.
 enum GroupTask: Sendable {
     case create(UInt64, LogBase, Incarnation)
     case remove(UInt64, GroupAbsence)
-    /// The replica's core is no more, which has acknowledged its log through this entry. If that is
-    /// not in the journal, it rests on the state alone, which may be about to be wiped. Where it
-    /// `isNeeded`, nothing but the log will be left of the group: then it has to be whole.
+    /// Records that a dropped core had acknowledged its log through this entry. If the journal
+    /// lacks the entry, only the state covers it, and the state may be about to be wiped. With
+    /// `isNeeded`, only the log will be left of the group, so the log must be complete.
     case note(UInt64, LogIndex, Term, isNeeded: Bool)
-    /// These were removed, and are not remembered one by one any more.
+    /// Stops remembering these removed groups individually.
     case forget([UInt64], through: UInt64)
 
     enum Outcome: Sendable {
         case done
-        /// Nothing is done; the journal is full at the moment.
+        /// Nothing was done, because the journal is full at the moment.
         case tryAgain
         case refused(JournalError)
         /// This entry can't be read.
@@ -25,11 +25,11 @@ enum GroupTask: Sendable {
     }
 }
 
-/// Groups that were here, and are not to be founded again. Of the latest each is remembered; of the
-/// others only the highest number, and whatever is not above it counts as removed: numbers are given
-/// out in their order. So what a node remembers of its past has a bound.
+/// Groups that were removed from this node, and must not be founded again. Recent groups are
+/// remembered individually. For older groups only the highest number is kept, which bounds the
+/// record. Numbers are assigned in order, so every number up to that one counts as removed.
 struct RemovedGroups: Sendable {
-    /// As the journal has it: in place of a term, in the hard state of a group that never is.
+    /// A group number that is never used. The journal stores `through` as the term of this group.
     static let recordNumber = UInt64.max
 
     private(set) var through: UInt64?
@@ -49,7 +49,7 @@ struct RemovedGroups: Sendable {
 
     mutating func remove(_ group: UInt64) { numbers.remove(group) }
 
-    /// The lower half, if there are more than so many.
+    /// The lower half of the numbers if there are more than `countMax`, otherwise none.
     func dispensable(countMax: Int) -> [UInt64] {
         numbers.count > countMax ? Array(numbers.sorted().prefix((countMax + 1) / 2)) : []
     }
@@ -60,10 +60,10 @@ struct RemovedGroups: Sendable {
     }
 }
 
-/// What the journal says about a group at the start.
+/// The journal's record of a group at startup.
 struct KnownGroup: Sendable {
     var absence: GroupAbsence?
-    /// What the group began with, if its whole log is here; otherwise the state knows better.
+    /// The group's initial base, if its whole log is here. Otherwise the state has a later one.
     var founding: LogBase = .founding(.empty)
 
     init(_ log: RecoveredGroup) throws(OpenError) {
@@ -76,9 +76,9 @@ struct KnownGroup: Sendable {
 }
 
 extension LogWriter {
-    /// Writes down the groups that a new node founds; those that are there already were written
-    /// down before a crash. Where the journal has forgotten them they are joined again instead, as
-    /// by a member that has promised nothing: what it had is not known.
+    /// Records the groups that a new node founds. Skips `known` groups, which were recorded before
+    /// a crash. With `again`, the journal has lost the groups and their data is unknown. The node
+    /// then rejoins them as a member that has promised nothing.
     func found(_ setup: NodeSetup, besides known: [UInt64], again: Bool) throws -> [UInt64] {
         let groups = setup.groups.keys.sorted().filter { !known.contains($0) }
         for group in groups {
@@ -106,7 +106,7 @@ extension LogWriter {
         return known
     }
 
-    /// Those of which the journal says so.
+    /// The groups that the journal records as removed.
     func removed(among known: [UInt64: KnownGroup]) -> RemovedGroups {
         RemovedGroups(
             through: journal.state(of: RemovedGroups.recordNumber)?.hardState.term,
@@ -164,7 +164,7 @@ extension LogWriter {
         return .done
     }
 
-    /// Adds a group's hard state to the batch as the journal has it, but for what is kept beside it.
+    /// Adds a group's stored hard state to the batch, with `change` applied to its opaque part.
     func amend(_ group: UInt64, _ change: (inout GroupHardState) -> Void) throws(JournalError) {
         guard let state = journal.state(of: group)?.hardState,
             var kept = decoded(GroupHardState.self, state.opaque)
@@ -176,7 +176,7 @@ extension LogWriter {
                 opaque: encoded(kept)))
     }
 
-    /// Of a replica that has promised nothing yet, or is gone.
+    /// The hard state of a replica that has promised nothing yet, or is removed.
     private static func hardState(
         of group: UInt64, _ base: LogBase, _ incarnation: Incarnation,
         _ absence: GroupAbsence? = nil

@@ -4,15 +4,15 @@ internal import Schema
 internal import World
 
 extension LogWriter {
-    /// What is the same for all cores that this node makes.
+    /// The values that all cores of this node share.
     struct Origin: Sendable {
         let identity: NodeIdentity
         let settings: Raft.Settings
         let random: any RandomSource
     }
 
-    /// Opens the journal, or makes a new node's with the groups that it founds, and says which
-    /// groups it knows.
+    /// Opens the journal, or creates it with the founding groups on a new node. Also returns the
+    /// groups that the journal knows.
     static func open(_ setup: NodeSetup, world: World, lane: any Lane) throws
         -> (LogWriter, [UInt64: KnownGroup], [NodeNotice])
     {
@@ -60,7 +60,7 @@ extension LogWriter {
         return (writer, known, notices)
     }
 
-    /// Says with what the cores of all groups begin.
+    /// Returns the starting state for the core of each group.
     func begin(_ found: [UInt64: FoundState]) throws -> [UInt64: Restart] {
         var restarts: [UInt64: Restart] = [:]
         for (group, state) in found.sorted(by: { $0.key < $1.key }) {
@@ -71,8 +71,8 @@ extension LogWriter {
         return restarts
     }
 
-    /// Says with what a new core of a group begins, after the one before it was given up. Nil if the
-    /// journal is too full just now.
+    /// Returns the starting state for a new core that replaces a dropped one. Nil if the journal is
+    /// too full at the moment.
     func reopen(_ group: UInt64, _ state: FoundState) throws -> Restart? {
         do {
             let restart = try Self.takeUp(group, state, origin, journal, batch)
@@ -89,7 +89,7 @@ extension LogWriter {
         _ group: UInt64, _ state: FoundState, _ origin: Origin, _ journal: Journal, _ batch: Batch
     ) throws -> Restart {
         while true {
-            batch.removeAll()  // of an attempt that found no room
+            batch.removeAll()  // left from an attempt that found no room
             var restart = Restart(
                 id: origin.identity.node, incarnation: origin.identity.incarnation,
                 seed: origin.random.next())
@@ -101,7 +101,7 @@ extension LogWriter {
             if let log, log.isVouched {
                 restart.incarnation = Incarnation(log.hardState.incarnation)
             } else {
-                // What this store has promised may be forgotten: its peers must not count on it.
+                // This store may have forgotten its promises, so its peers must not count on them.
                 restart.incarnation = Incarnation(origin.random.next() | 1)
             }
             if let log {
@@ -111,7 +111,7 @@ extension LogWriter {
                 restart.base = state.applied
                 restart.lastIndex = state.applied.index
             }
-            // A state that was restored may be of a later term than any that was promised here.
+            // A restored state may have a later term than any that this node has promised.
             if restart.hardState.term < restart.applied.term {
                 restart.hardState.term = restart.applied.term
                 restart.hardState.vote = nil
@@ -119,11 +119,12 @@ extension LogWriter {
             try settle(restart, of: group, log, in: batch)
             if !batch.isEmpty { try journal.write(batch) }
             if try readEntries(of: group, journal, into: &restart) { return restart }
-            // Damaged since the journal was opened: it knows now, and each round loses an entry.
+            // An entry was damaged since the journal was opened. The journal now knows that, and
+            // each pass drops at least one entry, so the loop ends.
         }
     }
 
-    /// Where the log begins and ends, from what the journal has of a group and what the state has.
+    /// Determines where the log begins and ends, from the group's journal records and its state.
     private static func take(
         _ log: RecoveredGroup, of group: UInt64, _ state: FoundState, _ journal: Journal,
         into restart: inout Restart
@@ -148,7 +149,7 @@ extension LogWriter {
             log.isVouched ? journal.term(group: group, index: last.rawValue).map { Term($0) } : nil
         let isBehind = applied.index.rawValue < log.baseIndex
         let isLogWhole = log.isVouched && log.lost.isEmpty
-        // Nobody else could say what belongs into the log.
+        // With a single copy, no other member can repair the log.
         let isOnlyCopy =
             try (isBehind || !isLogWhole)
             && membership(of: log, from: keptBase, journal).isOnlyCopy(at: restart.id)
@@ -166,7 +167,7 @@ extension LogWriter {
         }
         guard journal.term(group: group, index: applied.index.rawValue) == applied.term.rawValue
         else {
-            // A snapshot whose write to the log was cut off, or a log that lost its end.
+            // Either a snapshot's write to the log was interrupted, or the log has lost its end.
             restart.base = applied
             restart.lastIndex = applied.index
             if log.lost.contains(where: { $0.index + $0.count > applied.index.rawValue }) {
@@ -174,8 +175,9 @@ extension LogWriter {
             }
             return
         }
-        // What the state has is not needed from the log: lost entries, or a base that was moved
-        // without its membership while the journal was full, are behind it.
+        // The log needn't hold entries that the state has applied. So the applied index becomes the
+        // base if earlier entries are lost. The same holds if a full journal moved the base without
+        // its membership.
         let isBaseWhole =
             keptBase.index.rawValue == log.baseIndex
             && log.lost.allSatisfy { $0.index > applied.index.rawValue }
@@ -193,7 +195,7 @@ extension LogWriter {
         if restart.lastIndex == restart.base.index { restart.runs = [] }
     }
 
-    /// The latest that the log tells of.
+    /// The latest membership in the log.
     private static func membership(
         of log: RecoveredGroup, from base: LogBase, _ journal: Journal
     ) throws -> Membership {
@@ -210,7 +212,7 @@ extension LogWriter {
         return membership
     }
 
-    /// Passes over what turns out to be lost, and returns the first of that.
+    /// Reads a range of entries, and skips lost ones. Returns the index of the first lost entry.
     static func readAll(
         of group: UInt64, from first: UInt64, through last: UInt64, _ journal: Journal,
         _ take: (StoredEntry) throws -> Void
@@ -230,7 +232,7 @@ extension LogWriter {
         return lost
     }
 
-    /// Brings the journal to what was decided, before anything is added to it.
+    /// Makes the journal match `restart`, before anything is appended.
     private static func settle(
         _ restart: Restart, of group: UInt64, _ log: RecoveredGroup?, in batch: Batch
     ) throws(JournalError) {
@@ -257,7 +259,7 @@ extension LogWriter {
                     GroupHardState(commit: restart.hardState.commit, base, restart.loss))))
     }
 
-    /// False where an entry turns out to be lost.
+    /// Returns false if an entry turns out to be lost.
     private static func readEntries(
         of group: UInt64, _ journal: Journal, into restart: inout Restart
     ) throws -> Bool {

@@ -18,23 +18,23 @@ package actor LogWriter {
     let journal: Journal
     let batch: Batch
     let origin: Origin
-    /// The last batch that was there when the journal was opened. The highest number there is, where
-    /// the journal itself knows that some are missing.
+    /// The sequence number of the last batch when the journal was opened. `UInt64.max` if the
+    /// journal knows that batches are missing.
     nonisolated let sequenceFound: UInt64
     private let files: any FileSystem
     private let batchByteCountMax: Int
-    /// As large as the journal may get.
+    /// The journal's maximum size.
     nonisolated let journalByteCount: Int
     var groups: [UInt64: Tail] = [:]
-    /// Of groups whose entries found no room: term and vote that were made durable ahead of them
-    /// last. What is written of before does not take them back.
+    /// The last term and vote that were made durable ahead of a group's entries, which didn't fit.
+    /// Older writes that are retried later must not undo them.
     var promises: [UInt64: Raft.HardState] = [:]
-    /// How the tails were before the batch that is being filled.
+    /// The tails as they were before the current batch.
     private var undo: [(group: UInt64, tail: Tail)] = []
     private var coder = Coder()
     private let probed = AlignedBuffer(capacity: AlignedBuffer.alignment)
 
-    /// What the journal will hold of a group's log once all that was added to a batch is durable.
+    /// The bounds of a group's log in the journal, once the current batch is durable.
     struct Tail: Sendable {
         var base: LogBase
         var last: LogIndex
@@ -58,11 +58,11 @@ package actor LogWriter {
         batch = Batch(byteCountMax: batchByteCountMax)
     }
 
-    /// What of a batch of writes is not durable.
+    /// The part of a batch of writes that isn't durable.
     struct Remainder: Sendable {
-        /// Of the writes.
+        /// The positions of the writes that have to be repeated.
         var places: [Int] = []
-        /// By group: of this write term and vote are durable.
+        /// For each group, the write whose term and vote are durable.
         var promised: [(group: UInt64, number: WriteNumber)] = []
     }
 
@@ -83,7 +83,7 @@ package actor LogWriter {
         return Remainder()
     }
 
-    /// False if the journal is full: then nothing of the batch is done.
+    /// Writes the batch. Returns false if the journal is full; then none of the batch is written.
     func commit() throws(JournalError) -> Bool {
         do {
             try journal.write(batch)
@@ -99,8 +99,8 @@ package actor LogWriter {
     }
 
     /// A full journal still accepts writes without entries, so that a node can vote and follow.
-    /// Releases make room, so they are written first, including those behind the writes that don't
-    /// fit.
+    /// Releases make room, so they are written first, even if they are queued after writes that
+    /// don't fit.
     private func writeWithoutEntries(_ writes: [GroupWrite], _ first: Int)
         throws(JournalError) -> Remainder
     {
@@ -138,7 +138,7 @@ package actor LogWriter {
                 group: group, term: state.term.rawValue, vote: state.storedVote,
                 incarnation: known.incarnation, opaque: known.opaque)
             guard stored != known else { continue }
-            // A few groups at a time, if there are thousands.
+            // Thousands of groups don't fit in one batch.
             if batch.byteCount + 16 << 10 > batchByteCountMax, try !commit() { return [] }
             try batch.set(stored)
         }
@@ -149,20 +149,20 @@ package actor LogWriter {
     private func release(_ writes: [GroupWrite]) throws(JournalError) {
         var truncated: Set<UInt64> = []
         for write in writes {
-            // What comes behind a truncation is not of the log that is there.
+            // Writes after a truncation don't refer to the log that is on disk.
             if write.write.truncateFrom != nil { truncated.insert(write.group) }
             guard !truncated.contains(write.group), let base = write.write.base,
                 let tail = groups[write.group], base.index > tail.base.index,
                 base.index <= tail.last
             else { continue }
             try batch.release(group: write.group, below: base.index.rawValue + 1)
-            // The base with its membership, by which a witness knows itself after a crash.
+            // Stores the base with its membership, which tells a witness its role after a crash.
             try amend(write.group) { $0.start = LogStart(base) }
         }
         if !batch.isEmpty { _ = try commit() }
     }
 
-    /// An upper bound of what a write takes: each entry with the sectors' headers around it.
+    /// An upper bound for the size of a write, including the sector headers around each entry.
     private static func byteCount(of write: GroupWrite) -> Int {
         write.write.entries.reduce(16 << 10) { $0 + $1.byteCount + $1.byteCount / 8 + 128 }
     }
@@ -216,12 +216,13 @@ package actor LogWriter {
     /// Entries from the disk.
     struct Reading: Sendable {
         var entries: Entries = []
-        /// What follows can't be read. Otherwise, where there is nothing, it was released.
+        /// True if the following entries are unreadable. If false, an empty result means that the
+        /// entries were released.
         var isLost = false
     }
 
-    /// The journal counts payloads only; the core counts more for an entry, and holds this to what
-    /// it asked for.
+    /// Applies the byte limit again, because the journal counts only payloads. The core also counts
+    /// an overhead per entry, and expects the result to be within its limit.
     func read(_ read: LogRead, of group: UInt64) throws(JournalError) -> Reading {
         let stored: StoredEntries
         do {
@@ -249,8 +250,8 @@ package actor LogWriter {
         return reading
     }
 
-    /// Shows that the disk still takes writes, when there was none for a while. False if it has no
-    /// room for what is to come: a full disk answers too.
+    /// Checks that the disk still accepts writes after a time without any. Returns false if the
+    /// disk responds but has no room for future writes.
     func probe() throws(JournalError) -> Bool {
         do throws(FileError) {
             let file = try files.open("probe", OpenMode(.createIfMissing))
@@ -262,7 +263,7 @@ package actor LogWriter {
             guard error.kind == .full else { throw .failed(error) }
             return false
         }
-        // Nothing was written for a while: files are made now, and all before is called complete.
+        // Uses the idle time to create files in advance, and to mark earlier batches as complete.
         do throws(JournalError) {
             try journal.prepare()
             try journal.seal()
@@ -281,8 +282,8 @@ package actor LogWriter {
 
     var sequenceLast: UInt64 { journal.sequenceLast }
 
-    /// Reads on in what was written long ago. The first entry that is lost, of each group that has
-    /// one.
+    /// Checks the next part of the journal's old data. Returns the first lost entry of each
+    /// affected group.
     func scrub(byteCountMax: Int) throws(JournalError) -> [(group: UInt64, index: LogIndex)] {
         var first: [UInt64: UInt64] = [:]
         for entry in try journal.scrub(byteCountMax: byteCountMax) {
@@ -302,6 +303,6 @@ package actor LogWriter {
 }
 
 extension Raft.HardState {
-    /// 0 for none.
+    /// The vote as the journal stores it: the node's number plus one, or 0 for no vote.
     fileprivate var storedVote: UInt64 { vote.map { $0.rawValue + 1 } ?? 0 }
 }

@@ -1,6 +1,6 @@
 package import Journal
 
-/// The journal's; Raft has a hard state of its own. Named here, in a file that does not import
-/// Raft, because the module `Journal` and its class of that name can't be told apart elsewhere.
+/// The journal's hard state, which differs from Raft's. This file doesn't import Raft. Elsewhere
+/// the name can't be qualified, because the module `Journal` has a class of the same name.
 typealias StoredHardState = HardState
 package typealias JournalSettings = Settings

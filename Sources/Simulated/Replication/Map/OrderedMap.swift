@@ -1,13 +1,13 @@
 package import KeyValue
 internal import Schema
 
-/// The engine's own state machine: an ordered map from bytes to bytes, changed by transactions that
-/// are done whole or not at all. Operations are `MapTransaction`s answered by `MapOutcome`s, queries
-/// `MapQuery`s answered by `MapPairs`; what is not one gets an empty answer.
+/// The engine's own state machine: an ordered map from bytes to bytes, with atomic transactions. A
+/// `MapTransaction` is answered by a `MapOutcome`, and a `MapQuery` by `MapPairs`. Any other input
+/// gets an empty answer.
 ///
 /// A compare-and-set is an expectation and a put.
 package struct OrderedMap: StateMachine {
-    /// Of the pairs in one answer.
+    /// The limit for the pairs in one answer.
     private static let byteCountMax = 1 << 20
 
     private static let done = encoded(MapOutcome(isDone: true, values: []))
@@ -23,7 +23,7 @@ package struct OrderedMap: StateMachine {
             for step in transaction.steps { try write(step, to: &state) }
             return Self.done
         }
-        // What may come to nothing leaves no trace until it is done.
+        // The transaction may fail, so its writes are buffered until it succeeds.
         var rows = PendingWrites(on: state.rows)
         var values: [MapValue] = []
         for (place, step) in transaction.steps.enumerated() {
@@ -37,7 +37,7 @@ package struct OrderedMap: StateMachine {
                 }
             }
         }
-        // Remembered with the session, so an answer may not be large.
+        // The session stores the answer, so its size is limited.
         let byteCount = values.reduce(0) { $0 + ($1.value?.count ?? 0) }
         guard byteCount <= Self.byteCountMax else { return [] }
         try rows.add(to: &state)

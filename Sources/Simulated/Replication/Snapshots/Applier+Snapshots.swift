@@ -3,7 +3,7 @@ package import Raft
 internal import Schema
 internal import World
 
-/// A snapshot that takes the place of a group's state, piece by piece.
+/// The progress of a snapshot that replaces a group's state, piece by piece.
 struct Installing: Sendable {
     let description: SnapshotDescription
     let path: String
@@ -13,14 +13,14 @@ struct Installing: Sendable {
 }
 
 extension Applier {
-    /// What a snapshot of a group is made from, or its state read through. Nil while it is replaced.
+    /// Captures a group's state for a snapshot or a check. Nil while the state is being replaced.
     func source(_ number: UInt64) -> StateSource? {
         guard let group = groups[number], installing[number] == nil else { return nil }
         return StateSource(
             group: number, applied: group.applied, base: group.base, snapshot: store.snapshot())
     }
 
-    /// A witness has no state beside its place in the log, and its snapshots no bytes.
+    /// Installs a witness's snapshot, which has only a log position and no data.
     func installPlace(_ number: UInt64, _ base: LogBase) throws(StoreError) {
         let group = Group(GroupKeys(group: number), founding: base, on: store)
         var batch = WriteBatch()
@@ -30,9 +30,8 @@ extension Applier {
         groups[number] = group
     }
 
-    /// Begins to replace the state by a snapshot that was verified. The row that says so goes first
-    /// and is durable before anything is removed, and what says that it is done goes last: a crash
-    /// between is seen by `open`.
+    /// Begins to replace the state with a verified snapshot. The replacement row is durable before
+    /// anything is removed, and is deleted last. So `open` detects a crash in between.
     func beginInstalling(_ number: UInt64, _ description: SnapshotDescription) throws(StoreError) {
         let keys = GroupKeys(group: number)
         var batch = WriteBatch()
@@ -49,8 +48,8 @@ extension Applier {
             description: description, path: folder.incoming(number, description.id))
     }
 
-    /// Writes about so many bytes of it. False if there is more; an error of the kind `corrupt` if
-    /// the file is not what it was when it was verified.
+    /// Installs about `byteCountMax` bytes of the snapshot. Returns false if more remain. Throws a
+    /// `corrupt` error if the file has changed since it was verified.
     func goOnInstalling(_ number: UInt64, byteCountMax: Int) throws -> Bool {
         guard var step = installing[number] else { return true }
         let keys = GroupKeys(group: number)
@@ -76,7 +75,7 @@ extension Applier {
                 try store.write(batch)
             }
             step.offset += SnapshotFile.blockHeaderByteCount + body.count
-            installing[number] = step  // a full store goes on from here
+            installing[number] = step  // resumes here if the store fills up
         }
         return false
     }
@@ -86,7 +85,7 @@ extension Applier {
         do throws(FileError) {
             return try SnapshotFile.body(at: step.offset, of: step.path, in: folder.files)
         } catch {
-            // A disk that has forgotten what it called durable forgets names too.
+            // A disk that loses durable writes may also lose the file's name.
             guard error.kind == .notFound else { throw error }
             throw notWhole(step)
         }
@@ -114,7 +113,7 @@ extension Applier {
             .corrupt, "the snapshot \(step.description) was damaged while it was installed")
     }
 
-    /// Of a group's whole state, for comparing replicas.
+    /// The digest of a group's whole state, for comparing replicas.
     package func digest(of group: UInt64) -> (index: LogIndex, digest: StateDigest)? {
         groups[group].map { ($0.base.index, $0.digest) }
     }

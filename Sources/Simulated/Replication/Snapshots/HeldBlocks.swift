@@ -14,19 +14,19 @@ internal import World
 struct HeldBlocks: Sendable {
     let id: SnapshotID
     private let source: StateSource
-    /// How far the file is stored; nil once a piece has ended within a block.
+    /// The number of bytes stored so far. Nil once a piece has ended within a block.
     private var offset: Int? = 0
-    /// The last key there, without the group. Empty before the first pair, nil before the first
-    /// block, which has none.
+    /// The last stored key, without the group. Empty before the first pair. Nil before the first
+    /// block, which has no pairs.
     private var keyLast: [UInt8]?
-    /// What was made to follow, for the latest pull.
+    /// The next blocks, built from the local state for the latest pull.
     private var blocks: [[UInt8]] = []
-    /// Pulls since a block was last held. Each asks for twice as much.
+    /// Pulls since a block last matched. Each miss doubles the number of requested blocks.
     private var missCount = 0
 
     private static let blockCountMax = 64
 
-    /// Goes on behind what is stored of the file.
+    /// Resumes after the part of the file that is already stored.
     init(
         _ id: SnapshotID, _ source: StateSource, path: String, in files: any FileSystem
     ) throws(FileError) {
@@ -37,13 +37,13 @@ struct HeldBlocks: Sendable {
         }
     }
 
-    /// What a pull from there says.
+    /// The terms for a pull that begins at offset `start`.
     mutating func pull(from start: Int, byteCountMax: Int, blockByteCount: Int) -> PullTerms {
         blocks = []
         guard start == offset else { return PullTerms() }
         guard let keyLast else { return PullTerms(blockCountMax: 1) }
         make(after: keyLast, byteCountMax: byteCountMax, blockByteCount: blockByteCount)
-        guard !blocks.isEmpty else { return PullTerms() }  // past its own end
+        guard !blocks.isEmpty else { return PullTerms() }  // past the end of the local state
         var terms = PullTerms(blockCountMax: 1 << min(missCount, 6))
         for block in blocks {
             unsafe SHA256.digest(of: block.span.bytes).withBytes {
@@ -65,7 +65,7 @@ struct HeldBlocks: Sendable {
             }
             if isAtEnd, !pairs.isEmpty { blocks.append(SnapshotFile.block(pairs)) }
         } catch {
-            // What can't be read is not held. The state's own check reports it.
+            // Unreadable pairs count as not held. The state check reports the damage.
         }
         var byteCount = 0
         blocks = Array(
@@ -75,7 +75,7 @@ struct HeldBlocks: Sendable {
             })
     }
 
-    /// Its own bytes from there; nil if they were not made for the latest pull.
+    /// The locally built bytes from `start` on. Nil if they weren't built for the latest pull.
     func bytes(at start: Int, byteCount: Int) -> [UInt8]? {
         guard start == offset else { return nil }
         var bytes: [UInt8] = []
@@ -108,21 +108,21 @@ struct HeldBlocks: Sendable {
         do throws(SnapshotFile.Damaged) {
             try SnapshotFile.forEachPair(of: Array(body)) { key, _ in keyLast = Array(key) }
         } catch {
-            offset = nil  // found when it is verified
+            offset = nil  // verification will find the damage
         }
     }
 }
 
-/// What goes with a pull beside the place: what need not be sent, and how much else is wanted.
+/// Extra data of a pull: the blocks that needn't be sent, and how many others are wanted.
 package struct PullTerms: Sendable {
-    /// Of the blocks that the puller has made to follow there, 32 bytes each.
+    /// The checksums of the next blocks as the receiver built them, 32 bytes each.
     var sums: [UInt8] = []
-    /// Nil for as much as fits, wherever a block may begin.
+    /// Nil requests as many bytes as fit, regardless of block boundaries.
     var blockCountMax: Int?
 }
 
 extension PullTerms {
-    /// How many of the bytes the puller holds, and whether those are all that it has made.
+    /// How many of the leading `bytes` the receiver has, and whether all its checksums matched.
     func held(of bytes: [UInt8]) -> (byteCount: Int, isAll: Bool) {
         var rest = bytes[...]
         var sums = sums[...]

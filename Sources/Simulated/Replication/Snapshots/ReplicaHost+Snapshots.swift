@@ -1,8 +1,8 @@
 internal import Raft
 internal import World
 
-/// Snapshots go over their own lane; only what reads or replaces the state itself is a job of the
-/// state's. A long one gets on by a piece with each tick, so that its pace has a bound.
+/// Snapshot work runs on its own lane. Only jobs that read or replace the state run on the state's
+/// lane. A long job advances by one piece per tick, which limits its rate.
 extension ReplicaHost {
     func take(_ step: SnapshotStep, of group: UInt64) {
         switch step {
@@ -56,7 +56,7 @@ extension ReplicaHost {
         case .built(let group, let index, let byteCount):
             step(group, .snapshotBuilt(index, byteCount: byteCount))
         case .verified(let group, let description):
-            // Behind the applies that were handed out before it.
+            // Runs after the apply jobs that were queued earlier.
             if groups[group] != nil { enqueue(.install(group, description)) }
         case .checked:
             checking = nil
@@ -80,7 +80,7 @@ extension ReplicaHost {
         }
     }
 
-    /// A piece that came in. What the core does not wait for is not stored.
+    /// Stores a received piece, but only if the core is waiting for it.
     func store(
         _ group: UInt64, _ id: SnapshotID, offset: UInt64, _ piece: PulledPiece
     ) {
@@ -92,21 +92,22 @@ extension ReplicaHost {
             .store(group, id, offset: offset, piece, byteCountLeft: core.awaitedByteCount))
     }
 
-    /// Else the state would be held on to for a snapshot that nobody waits for.
+    /// Whether the core waits for this piece. The check avoids holding a captured state for an
+    /// abandoned snapshot.
     func isAwaited(_ place: SnapshotPlace, _ group: UInt64) -> Bool {
         guard let awaited = groups[group]?.core.awaitedPiece else { return false }
         return awaited == (place.id, place.offset)
     }
 
-    /// With each tick.
+    /// Advances snapshot work and state checks. Called on every tick.
     func goOnWithSnapshots() {
         for group in installing.sorted() { enqueue(.goOnInstalling(group)) }
         installing = []
-        // The lane may take longer for one than a tick: the next is asked for when it is done.
+        // A piece may take longer than a tick, so the next one waits until the lane is free.
         if hasSnapshotTasks, !isSnapshotLaneBusy { enqueue(.goOn) }
         guard tick >= checkTick, checking == nil, !groups.isEmpty else { return }
         checkTick = tick + settings.checkTicks
-        // One group after another, each in its turn.
+        // Checks the groups in turn.
         let next = groups.keys.filter { $0 > checkedLast }.min() ?? groups.keys.min() ?? 0
         checkedLast = next
         checking = next

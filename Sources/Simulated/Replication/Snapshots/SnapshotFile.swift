@@ -12,7 +12,7 @@ internal import World
 ///
 /// Numbers are little-endian. Pairs ascend; a key is one of `GroupKeys` without its group.
 enum SnapshotFile {
-    /// Of what is summed up by itself in a built file.
+    /// A built file has one checksum for each page of this size.
     private static let pageByteCount = AlignedBuffer.alignment
     static let blockHeaderByteCount = 8
 
@@ -35,8 +35,8 @@ enum SnapshotFile {
         return bytes
     }
 
-    /// The body of the block that the bytes begin with; nil if that is not all there. Looks at its
-    /// length alone.
+    /// Removes the first block from `bytes`, and returns its body. Nil if the block is incomplete.
+    /// Checks only the length, not the checksum.
     static func takeBlock(from bytes: inout ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
         let start = bytes.startIndex
         guard bytes.count >= blockHeaderByteCount else { return nil }
@@ -47,7 +47,7 @@ enum SnapshotFile {
         return rest.prefix(byteCount)
     }
 
-    /// Up to so many bytes from `offset`; fewer at the end only.
+    /// Reads `byteCountMax` bytes from `offset`, or fewer at the end of the file.
     static func read(_ path: String, at offset: Int, byteCountMax: Int, in files: any FileSystem)
         throws(FileError) -> [UInt8]
     {
@@ -61,7 +61,7 @@ enum SnapshotFile {
         }
     }
 
-    /// The same of a built file; nil if a page is not what its sum says.
+    /// Like `read`, for a built file. Nil if a page doesn't match its checksum.
     static func readBuilt(
         _ path: String, at offset: Int, byteCountMax: Int, sums: [UInt32], in files: any FileSystem
     ) throws(FileError) -> [UInt8]? {
@@ -84,7 +84,7 @@ enum SnapshotFile {
         return Array(bytes[(offset - start)..<min(offset - start + byteCountMax, bytes.count)])
     }
 
-    /// How far the file's blocks are whole: what a crash has left behind that counts as nothing.
+    /// The length of the file's intact blocks. Anything that a crash left after them is ignored.
     static func byteCountWhole(_ path: String, in files: any FileSystem) throws(FileError) -> Int {
         var offset = 0
         while let body = try body(at: offset, of: path, in: files) {
@@ -93,8 +93,8 @@ enum SnapshotFile {
         return offset
     }
 
-    /// The body of the block there; nil at the end, where none is whole, and where the disk does not
-    /// give it back: an incoming file is only a copy of what others have.
+    /// The body of the block at `offset`. Nil at the end, or if the block is damaged or unreadable.
+    /// That isn't an error, because other nodes have the data of an incoming file.
     static func body(at offset: Int, of path: String, in files: any FileSystem)
         throws(FileError) -> [UInt8]?
     {
@@ -140,7 +140,7 @@ enum SnapshotFile {
         }
     }
 
-    /// Appends to a new file in steps of a buffer, and keeps the sums of its pages.
+    /// Appends to a new file through a buffer, and keeps the checksums of its pages.
     struct Writer: Sendable {
         private let file: any File
         private let buffer = AlignedBuffer(capacity: 256 << 10)

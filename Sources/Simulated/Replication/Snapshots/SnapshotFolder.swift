@@ -6,7 +6,8 @@ struct SnapshotFolder: Sendable {
     let path: String
     let files: any FileSystem
 
-    /// For the journal and the states, without which a node can do nothing; a snapshot can wait.
+    /// Disk space kept free for the journal and the states. A node needs them to work, but a
+    /// snapshot can wait.
     private static let byteCountReserved = 256 << 20
 
     static func hasRoom(
@@ -30,7 +31,7 @@ struct SnapshotFolder: Sendable {
         try files.syncFolder(".")
     }
 
-    /// A file that can't be removed takes up room until the next start, and nothing worse.
+    /// Ignores errors: a file that can't be removed only takes up space until the next start.
     func remove(_ file: String) {
         do throws(FileError) { try files.remove(file) } catch {}
     }
@@ -41,8 +42,7 @@ struct SnapshotFolder: Sendable {
         }
     }
 
-    /// Leaves of a group's files the newest that was coming in, as far as it is whole; the others
-    /// are of no use any more.
+    /// Keeps the intact part of a group's newest incoming snapshot, and removes its other files.
     func takeStock(_ group: UInt64) throws(FileError) -> FoundState.SnapshotPart? {
         var newest: (id: SnapshotID, file: String)?
         for name in try files.list(path) {
@@ -61,7 +61,8 @@ struct SnapshotFolder: Sendable {
         }
         guard let newest else { return nil }
         let byteCount = try SnapshotFile.byteCountWhole(newest.file, in: files)
-        // What follows what is whole was not durable; pieces are added behind it.
+        // The bytes after the intact blocks weren't durable. New pieces are appended in their
+        // place.
         let file = try files.open(newest.file, OpenMode(.mustExist))
         try file.truncate(byteCount: byteCount)
         return FoundState.SnapshotPart(id: newest.id, byteCount: UInt64(byteCount))

@@ -3,7 +3,7 @@ package import Raft
 internal import Schema
 package import World
 
-/// A group's state as it was at one moment, from the state's lane.
+/// A group's state at one moment, captured on the state's lane.
 package struct StateSource: Sendable {
     let group: UInt64
     let applied: AppliedState
@@ -13,23 +13,24 @@ package struct StateSource: Sendable {
     var id: SnapshotID { SnapshotID(index: base.index, term: base.term) }
 }
 
-/// What the host asks of the snapshots' lane. Short ones are carried out at once and in order, the
-/// long ones (`build`, `verify`, `check`) a piece with each `goOn`.
+/// A job for the snapshot lane. Short jobs run at once and in order. Long jobs (`build`, `verify`,
+/// `check`) advance by one piece with each `goOn`.
 package enum SnapshotJob: Sendable {
     case build(StateSource)
     case verify(UInt64, SnapshotDescription)
-    /// Reads the state through, and compares it with its digest.
+    /// Reads the whole state, and compares it with its digest.
     case check(StateSource)
     case send(UInt64, SnapshotID, to: NodeID, offset: UInt64, byteCountMax: Int, PullTerms)
-    /// A pull is about to go out: what is held of what it asks for? With the state if it was wanted.
+    /// Finds the blocks that this node already has, before a pull is sent. Includes the state after
+    /// a `wantsState` report.
     case compare(UInt64, SnapshotPlace, StateSource?)
-    /// With it, so many bytes are still to come.
+    /// `byteCountLeft` is the number of bytes still to come, including this piece.
     case store(UInt64, SnapshotID, offset: UInt64, PulledPiece, byteCountLeft: UInt64 = 0)
     case discard(UInt64, SnapshotID)
     case release(UInt64, SnapshotID)
-    /// The replica is out of service: ends all that is under way for it.
+    /// Cancels all work for a replica that is out of service.
     case clear(UInt64, applied: LogBase)
-    /// The group is gone for good.
+    /// Deletes the files of a removed group.
     case remove(UInt64)
     case goOn
 
@@ -52,7 +53,7 @@ package enum SnapshotReport: Sendable {
     case verified(UInt64, SnapshotDescription)
     case checked(UInt64)
     case compared(UInt64, SnapshotPlace, PullTerms)
-    /// The same again, and with the state.
+    /// Asks the host to repeat the `compare` job with the captured state.
     case wantsState(UInt64, SnapshotPlace)
     case piece(UInt64, SnapshotID, to: NodeID, offset: UInt64, PulledPiece)
     case pieceMissing(UInt64, SnapshotID, to: NodeID)
@@ -76,28 +77,28 @@ package struct PulledPiece: Sendable {
     var bytes: [UInt8] = []
 }
 
-/// Owns the files of snapshots, on a blocking lane of its own: so applying and reading never wait
-/// for a snapshot to be built, sent, stored or verified, nor for the state to be read through.
+/// Owns the snapshot files, on its own blocking lane. So applying and reading never wait while a
+/// snapshot is built, sent, stored or verified, or while a state is checked.
 ///
-/// 1. A built file is read back with the sums of its pages that were taken when it was written: what
-///    has rotted since is not sent, but built anew.
-/// 2. An incoming file only ever grows by the piece that follows what it has. A late or doubled
-///    piece changes nothing.
+/// 1. Reads of a built file are checked against the page checksums from when it was written. A
+///    damaged file is rebuilt instead of sent.
+/// 2. An incoming file grows only by the piece that continues it. A late or duplicate piece changes
+///    nothing.
 /// 3. A file is verified as a whole (blocks, place, digest) before anything of the state that it is
 ///    to replace is touched.
 package actor SnapshotKeeper {
     private let lane: any Lane
     private let folder: SnapshotFolder
-    /// What one `goOn` may read or write of the long jobs.
+    /// The bytes that one `goOn` may read or write for the long jobs.
     private let byteCountMaxAtOnce: Int
-    /// Of a block of pairs. Equal on all nodes, or nothing is ever found to be held already.
+    /// The size of a block of pairs. It must be equal on all nodes, or no blocks ever match.
     private let blockByteCount: Int
-    /// Of the blocks that are made to be compared at once.
+    /// The limit for the blocks that are built for one comparison.
     private let pieceByteCountMax: Int
-    /// By group: what is there of a snapshot that comes in.
+    /// For each group, the locally available parts of its incoming snapshot.
     private var held: [UInt64: HeldBlocks] = [:]
     private var tasks: [any SnapshotTask] = []
-    /// Of built files, by path.
+    /// The page checksums of built files, by path.
     private var sums: [String: [UInt32]] = [:]
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
@@ -145,7 +146,8 @@ package actor SnapshotKeeper {
         case .compare(let group, let place, let source):
             reports.append(try compare(group, place, source))
         case .store(let group, let id, let offset, let piece, let byteCountLeft):
-            // Of several that come in, one at least finds room for all of itself.
+            // Requires room for the whole rest, so that at least one of several incoming snapshots
+            // can finish.
             guard try SnapshotFolder.hasRoom(for: byteCountLeft, in: folder.files),
                 let byteCount = try store(group, id, offset: Int(offset), piece)
             else { break }
@@ -177,7 +179,7 @@ package actor SnapshotKeeper {
         guard !tasks.isEmpty else { return }
         let outcome = tasks[0].goOn(byteCountMax: byteCountMaxAtOnce)
         guard let outcome else {
-            // The next one's turn.
+            // Tasks take turns.
             return tasks.append(tasks.removeFirst())
         }
         let task = tasks.removeFirst()
@@ -188,7 +190,7 @@ package actor SnapshotKeeper {
             reports.append(.built(task.group, build.source.id.index, byteCount: byteCount))
         case .notBuilt:
             guard let build = task as? SnapshotBuild else { break }
-            // Asked for again later; a full disk may have room by then.
+            // The build is requested again later, when a full disk may have room.
             removeBuilt(build.path)
             reports.append(.built(task.group, build.source.id.index, byteCount: nil))
         case .verified(let description): reports.append(.verified(task.group, description))
@@ -225,7 +227,7 @@ package actor SnapshotKeeper {
         return .compared(group, place, terms)
     }
 
-    /// Nil if the file is gone, or what is there is not what was written: (1).
+    /// Nil if the file is gone or damaged (1).
     private func piece(
         _ group: UInt64, _ id: SnapshotID, offset: Int, byteCountMax: Int, _ terms: PullTerms
     ) -> PulledPiece? {
@@ -250,8 +252,8 @@ package actor SnapshotKeeper {
         return PulledPiece(heldByteCount: heldByteCount, bytes: terms.wanted(of: bytes))
     }
 
-    /// Returns how much of the snapshot is there, or nil where the disk has no room: then the piece
-    /// is asked for again.
+    /// Returns the number of bytes stored so far. Returns nil if the disk is full; the piece is
+    /// then requested again.
     private func store(_ group: UInt64, _ id: SnapshotID, offset: Int, _ piece: PulledPiece)
         throws(FileError) -> Int?
     {
@@ -264,7 +266,7 @@ package actor SnapshotKeeper {
             if piece.heldByteCount > 0 {
                 guard let blocks = held[group], blocks.id == id,
                     let own = blocks.bytes(at: offset, byteCount: piece.heldByteCount)
-                else { return byteCount }  // of a former life's pull
+                else { return byteCount }  // the pull came from an earlier process
                 bytes = own + bytes
             }
             do throws(FileError) {

@@ -6,7 +6,7 @@ internal import World
 /// A long job on the snapshots' lane, done in pieces.
 protocol SnapshotTask: Sendable {
     var group: UInt64 { get }
-    /// Reads or writes about so many bytes; nil if there is more to do.
+    /// Reads or writes about `byteCountMax` bytes. Returns nil if there is more to do.
     mutating func goOn(byteCountMax: Int) -> SnapshotOutcome?
 }
 
@@ -30,7 +30,7 @@ struct SnapshotBuild: SnapshotTask {
     let source: StateSource
     let path: String
     private let files: any FileSystem
-    /// From here on a block takes no more pairs.
+    /// A block ends once it reaches this size.
     private let blockByteCount: Int
     private var writer: SnapshotFile.Writer?
     private var walk: StateWalk
@@ -79,8 +79,8 @@ struct SnapshotBuild: SnapshotTask {
     }
 }
 
-/// Counts a state's digest anew, and reads the row that says how far it is applied: finds what has
-/// gone bad where nobody has read it since.
+/// Recomputes a state's digest, and checks the row with its applied index. This finds damage in
+/// data that is otherwise never read.
 struct StateCheck: SnapshotTask {
     private let source: StateSource
     private var walk: StateWalk
@@ -101,7 +101,7 @@ struct StateCheck: SnapshotTask {
             guard isAtEnd else { return nil }
             guard digest == StateDigest(source.applied.digest) else { return .digestDiffers }
             let row = try source.snapshot.read(GroupKeys(group: group).applied)
-            // There is none before the first entry.
+            // The row doesn't exist before the first entry.
             guard row == encoded(source.applied) || row == nil && source.base.index == .zero else {
                 return .placeDiffers
             }
@@ -109,12 +109,12 @@ struct StateCheck: SnapshotTask {
         } catch let error as StoreError where error.kind == .corrupt {
             return .damaged(.stateUnreadable(reason: error.reason))
         } catch {
-            return .checked  // the store has failed, and who writes to it will say so
+            return .checked  // the store has failed, which its writer will report
         }
     }
 }
 
-/// Where a walk over all pairs of a state has got to.
+/// A resumable scan over all pairs of a state.
 struct StateWalk: Sendable {
     private let snapshot: any StoreSnapshot
     private var rest: KeyRange
@@ -124,7 +124,7 @@ struct StateWalk: Sendable {
         rest = GroupKeys(group: source.group).state
     }
 
-    /// From behind a key without its group, or from the start.
+    /// Starts after `key`, which has no group prefix. An empty key starts at the beginning.
     init(_ source: StateSource, after key: [UInt8]) {
         self.init(source)
         guard !key.isEmpty else { return }
@@ -132,7 +132,7 @@ struct StateWalk: Sendable {
         rest = KeyRange(from: keys.key(ofState: key[...]) + [0], to: rest.upper)
     }
 
-    /// Returns whether it is at the end.
+    /// Returns whether the scan has reached the end.
     mutating func goOn(
         byteCountMax: Int, _ take: (_ key: [UInt8], _ value: [UInt8]) throws -> Void
     ) throws -> Bool {
@@ -157,7 +157,7 @@ struct StateWalk: Sendable {
     }
 }
 
-/// Reads an incoming snapshot through before it may replace anything.
+/// Verifies a whole incoming snapshot before it may replace the state.
 struct SnapshotCheck: SnapshotTask {
     let group: UInt64
     private let description: SnapshotDescription

@@ -3,12 +3,12 @@ package import Raft
 internal import Schema
 internal import World
 
-/// What the store holds of a group when its core is made.
+/// A group's stored state at the time when its core is created.
 package struct FoundState: Sendable {
     let applied: LogBase
-    /// There was more than that, which is damaged or gone.
+    /// The store had later state, which is damaged or gone.
     var isLost = false
-    /// Of a snapshot that was coming in.
+    /// The part of an incoming snapshot that is already on disk.
     let stored: SnapshotPart?
 
     struct SnapshotPart: Sendable {
@@ -18,9 +18,9 @@ package struct FoundState: Sendable {
 }
 
 extension Applier {
-    /// Takes up the groups that the journal knows, and those that only the state knows: then the
-    /// journal has lost them. Says of which the state was damaged and is gone. What is left of
-    /// removed groups is cleared away.
+    /// Opens the groups that the journal knows, and groups that are only in the store because the
+    /// journal has lost them. Reports the groups whose state is damaged. Deletes the remains of
+    /// removed groups.
     func open(_ known: [UInt64: KnownGroup], isStoreLost: Bool = false) throws
         -> (found: [UInt64: FoundState], damages: [(group: UInt64, damage: Damage)])
     {
@@ -30,7 +30,7 @@ extension Applier {
         for group in (known.keys + (try storedGroups(besides: Array(known.keys)))).sorted() {
             let known = known[group]
             if known?.absence != nil {
-                // Of most nothing is left, and a full disk takes no write.
+                // Checks first, because usually no rows are left, and a full disk refuses writes.
                 if try hasRows(group) { try remove(group) }
                 try folder.removeAll(of: group)
             }
@@ -45,8 +45,8 @@ extension Applier {
         return (found, damages)
     }
 
-    /// The groups of which the store has any row, besides those that are known. Of the latter no row
-    /// is read: a damaged one is met when its group is opened, and costs that group alone.
+    /// The groups that have rows in the store, except `known` groups. Rows of known groups aren't
+    /// read here, so that a damaged row affects only its own group when that is opened.
     private func storedGroups(besides known: [UInt64]) throws(StoreError) -> [UInt64] {
         var groups: [UInt64] = []
         var lower: [UInt8]? = []
@@ -61,7 +61,7 @@ extension Applier {
                         return false
                     }
                 } catch {
-                    // Of a group that neither journal nor state can name, nothing is left.
+                    // A group that neither the journal nor the store can name is completely lost.
                     guard error.kind == .corrupt else { throw error }
                 }
             }
@@ -84,7 +84,7 @@ extension Applier {
         return hasRows
     }
 
-    /// Leaves nothing of a group's state.
+    /// Deletes a group's whole state.
     func remove(_ number: UInt64) throws(StoreError) {
         foundings[number] = nil
         try wipe(number)
@@ -111,14 +111,14 @@ extension Applier {
         }
     }
 
-    /// Takes away what is damaged, once it is known that the group does without.
+    /// Deletes a damaged state, once it is certain that the group can do without it.
     func clear(_ number: UInt64) throws(StoreError) {
         guard damaged.contains(number) else { return }
         try wipe(number)
         damaged.remove(number)
     }
 
-    /// Nil where a replacement can't be finished: what is there is no state.
+    /// Nil if an interrupted replacement can't be finished, so the rows aren't a valid state.
     private func stored(_ number: UInt64) throws -> Group? {
         let keys = GroupKeys(group: number)
         if let row = try store.read(keys.replacement) {
@@ -144,8 +144,8 @@ extension Applier {
             GroupKeys(group: number), founding: foundings[number] ?? .founding(.empty), on: store)
     }
 
-    /// Forgets a group's state, durably, in one write. What follows is applied to nothing, but for
-    /// the membership that the group was founded with, which no entry names.
+    /// Durably deletes a group's state in one write. The new state has only the founding
+    /// membership, which no entry contains.
     @discardableResult
     private func wipe(_ number: UInt64) throws(StoreError) -> LogBase {
         var batch = WriteBatch()
@@ -158,7 +158,7 @@ extension Applier {
         return group.base
     }
 
-    /// The group's core is no more; the next one begins with what is reported here.
+    /// Called after the group's core was dropped. Reports the base from which the next core starts.
     func retire(_ number: UInt64, isWiped: Bool) throws(StoreError) {
         if isWiped || groups[number] == nil || installing[number] != nil {
             try wipe(number)

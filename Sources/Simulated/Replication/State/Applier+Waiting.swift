@@ -1,12 +1,12 @@
 internal import KeyValue
 internal import World
 
-/// A question whose answer the asker has already: it waits for another.
+/// Makes a query wait until its answer differs from the one that the caller already has.
 package struct Awaited: Sendable {
-    /// Of the row of the state machine whose next write may bring one.
+    /// The key of the state machine's row whose next write may change the answer.
     package let key: [UInt8]
     package let known: [UInt8]
-    /// How long; then the same answer is given again.
+    /// How long to wait. After that the unchanged answer is returned.
     package let patience: Duration
 
     package init(key: [UInt8], known: [UInt8], patience: Duration) {
@@ -16,8 +16,8 @@ package struct Awaited: Sendable {
     }
 }
 
-/// Who waits for a change costs nothing until there is one: the question is kept, and asked again each
-/// time that its row was written.
+/// A waiting query costs nothing until its row changes. The query is kept, and runs again each time
+/// the row is written.
 extension Applier {
     struct Waiting: Sendable {
         let ticket: ReadTicket
@@ -46,7 +46,7 @@ extension Applier {
                 ticket: ticket, query: query, key: key, known: Waiting.hash(query, answer)))
     }
 
-    /// After something was applied.
+    /// Reruns the queries whose rows were written. Called after entries are applied.
     func answerWaiting(of group: UInt64) {
         guard waiting[group] != nil,
             let touched = groups[group]?.machine.state.takeTouched(), !touched.isEmpty
@@ -58,7 +58,7 @@ extension Applier {
         }
     }
 
-    /// It has waited for long enough.
+    /// Answers a query whose wait has timed out.
     func endWaiting(_ ticket: ReadTicket, of group: UInt64) {
         answerWaiting(of: group) { waiting throws(StoreError) in
             waiting.ticket == ticket ? try answer(waiting.query, of: group) : nil
@@ -77,7 +77,7 @@ extension Applier {
                     left.append(waiting)
                 }
             } catch {
-                // Whoever asks again hears of it.
+                // The caller's retry will report the error.
                 outcome.reports.append(.notAnswered(waiting.ticket))
             }
         }
@@ -85,7 +85,7 @@ extension Applier {
         groups[group]?.machine.state.watched = Set(left.map(\.key))
     }
 
-    /// Another state takes this one's place, or none.
+    /// Refuses all waiting queries, because the state is being replaced or removed.
     func dropWaiting(of group: UInt64) {
         for waiting in waiting.removeValue(forKey: group) ?? [] {
             outcome.reports.append(.notAnswered(waiting.ticket))

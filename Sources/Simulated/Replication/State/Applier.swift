@@ -4,27 +4,27 @@ internal import Schema
 internal import Synchronization
 package import World
 
-/// What the host asks of the state of its groups. Carried out in order.
+/// A job that the host gives to the applier. Jobs run in order.
 package enum StateJob: Sendable {
     case apply(UInt64, Entries)
     case query(UInt64, ReadTicket, [UInt8], Awaited? = nil)
     /// Answers a waiting query with the present answer.
     case endWaiting(UInt64, ReadTicket)
     case writeOut
-    /// What was applied is set aside, for `flush` to write it out meanwhile.
+    /// Sets the applied changes aside, so that `flush` can write them in the background.
     case setAside
-    /// For a snapshot of the group, or for reading its state through.
+    /// Captures the group's state as it is now, for the given purpose.
     case capture(UInt64, StatePurpose)
     case install(UInt64, SnapshotDescription)
     case goOnInstalling(UInt64)
-    /// The replica is out of service: forget its state, or make it durable, and say what is left.
+    /// The replica is out of service. Wipes or flushes its state, and reports what remains.
     case retire(UInt64, isWiped: Bool)
-    /// Begins a group's state: nothing but its first membership.
+    /// Creates a group's state, with only its first membership.
     case create(UInt64, LogBase)
-    /// Forgets a group for good.
+    /// Deletes a group's state permanently.
     case remove(UInt64)
 
-    /// Nil for all groups.
+    /// Nil if the job concerns all groups.
     var group: UInt64? {
         switch self {
         case .apply(let group, _), .query(let group, _, _, _), .endWaiting(let group, _),
@@ -36,7 +36,7 @@ package enum StateJob: Sendable {
         }
     }
 
-    /// Clears away what there was of a group.
+    /// Whether the job ends the use of the group's previous state.
     var isRetiring: Bool {
         switch self {
         case .retire, .create, .remove: true
@@ -44,13 +44,13 @@ package enum StateJob: Sendable {
         }
     }
 
-    /// Puts another state in the place of the one there is.
+    /// Whether the job replaces the group's state.
     var isReplacing: Bool {
         if case .install = self { return true }
         return isRetiring
     }
 
-    /// Waits where the store is full.
+    /// Whether the job has to wait while the store is full.
     var isWriting: Bool {
         switch self {
         case .apply, .writeOut, .install, .goOnInstalling, .retire, .create, .remove: true
@@ -62,9 +62,9 @@ package enum StateJob: Sendable {
 package enum StatePurpose: Sendable {
     case snapshot
     case check
-    /// What is there already of a snapshot that is about to be pulled.
+    /// To find the parts of a snapshot that this node already has, before pulling it.
     case comparison(SnapshotPlace)
-    /// To be copied out.
+    /// To export the state.
     case export(UInt64)
 }
 
@@ -76,26 +76,27 @@ package struct ReadTicket: Hashable, Sendable {
     }
 }
 
-/// What has become of it.
+/// The result of a `StateJob`.
 package enum StateReport: Sendable {
     case applied(UInt64, through: LogIndex, time: UInt64, [AppliedEntry])
     case answered(ReadTicket, [UInt8])
     /// The state is being replaced.
     case notAnswered(ReadTicket)
-    /// It is in the store now, and durable after `flush`.
+    /// The changes are in the store, and are durable after `flush`.
     case writtenOut([(group: UInt64, through: LogIndex)])
-    /// Durable after `flush`. Not all that was applied, if an earlier part is still set aside.
+    /// The changes are durable after `flush`. `isAll` is false if an earlier part is still set
+    /// aside, so that later changes aren't included.
     case setAside([(group: UInt64, through: LogIndex)], isAll: Bool)
     case captured(StateSource, StatePurpose)
     case notCaptured(UInt64, StatePurpose)
     case installing(UInt64)
     case installed(UInt64, SnapshotID)
     case digest(UInt64, index: LogIndex, StateDigest)
-    /// The state is not what it should be. If it is given up, nothing is done for the group from here
-    /// on until it is retired.
+    /// The state is damaged. If it is given up, the group's jobs are skipped until it is retired.
     case damaged(UInt64, Damage, isGivenUp: Bool)
-    /// Nothing was done, or answered, because rows of the state contradict each other. That is a bug
-    /// of ours and the same everywhere, or silent damage, which the digests show.
+    /// A command or query had no effect, because rows of the state contradict each other. The cause
+    /// is either a bug, which affects all replicas alike, or silent damage, which the digests
+    /// reveal.
     case inconsistent(UInt64, reason: String)
     case retired(UInt64, applied: LogBase)
     case removed(UInt64)
@@ -118,12 +119,12 @@ package actor Applier {
     let store: any Store
     private let machine: any StateMachine
     let folder: SnapshotFolder
-    /// Of a snapshot that is installed, with each `goOnInstalling`.
+    /// The bytes of a snapshot that each `goOnInstalling` installs.
     let byteCountMaxAtOnce: Int
     var groups: [UInt64: Group] = [:]
-    /// Of all groups that were ever here.
+    /// The latest time of any group that was ever here.
     var timeLatest: UInt64 = 0
-    /// What the groups began with, where that is known.
+    /// The groups' initial bases, if known.
     var foundings: [UInt64: LogBase] = [:]
     private var batch = WriteBatch()
     var installing: [UInt64: Installing] = [:]
@@ -132,38 +133,39 @@ package actor Applier {
     var outcome = Outcome()
     /// The store had no room when it was last written to.
     private var isFull = false
-    /// Reported, and not retired yet.
+    /// Groups whose damage is reported, and that aren't retired yet.
     var damaged: Set<UInt64> = []
     /// Groups compare their digests after each entry whose index is a multiple of it.
     private let digestInterval: UInt64
-    /// Of the hashes that are kept of what was written, in all groups: by default some 250,000.
+    /// The limit for the `KnownHashes` of all groups. The default holds about 250,000 hashes.
     private let byteCountKnownMax: Int
 
-    /// Being written out, or waiting for that: changes of all groups, never touched by anybody.
+    /// Changes of all groups that are being written, or wait to be. They are never modified.
     private nonisolated let aside = Mutex(Aside())
     /// Groups with changes in the buffer that is being written, and the applied index of every
     /// group at that time.
     private var asideGroups: [UInt64] = []
     private var asidePlaces: [(group: UInt64, through: LogIndex)] = []
-    /// Of changes that are neither written nor set aside.
+    /// The size of the changes that are neither written nor set aside.
     private var byteCountPending = 0
-    /// What the program speaks.
+    /// The highest format version that this program speaks.
     private let versionMax: UInt32
-    /// In the tables of all groups, at most.
+    /// An upper bound for the number of sessions in all groups' tables.
     private var sessionCount = 0
-    /// They take 48 MiB.
+    /// By default, as many sessions as fit in 48 MiB.
     private let sessionCountMax: Int
 
-    /// Of changes in all groups: from here on they are better set aside. Large enough for a write of
-    /// many changes at once, which costs much less than as many writes.
+    /// A flush is due when the pending changes of all groups reach this size. It is large because
+    /// one big write costs much less than many small ones.
     private static let byteCountPendingGoal = 16 << 20
-    /// What may come while a part is set aside, before everything waits for that.
+    /// The limit for pending changes while a part is set aside. At the limit, applying waits for
+    /// the write.
     private static let byteCountPendingMax = 32 << 20
 
     private struct Aside: Sendable {
-        /// What each group's row says of how far it is applied, and its changes, in order.
+        /// For each group in order: the row with its applied index, and its changes.
         var groups: [(key: [UInt8], applied: [UInt8], changes: Changes)] = []
-        /// Kept for its memory.
+        /// Kept to reuse its memory.
         var batch = WriteBatch()
     }
 
@@ -171,7 +173,7 @@ package actor Applier {
         var base: LogBase
         var time: UInt64 = 0
         var machine: MachineState
-        /// Something was applied that the store does not know of.
+        /// The group has applied entries that aren't in the store yet.
         var isAhead = false
     }
 
@@ -196,33 +198,33 @@ package actor Applier {
         self.versionMax = versionMax
     }
 
-    /// What all groups have in memory.
+    /// The memory use of all groups.
     package struct Figures: Sendable {
-        /// Of changes that are not in the store.
+        /// The size of the changes that aren't in the store yet.
         package var byteCountPending = 0
         package var sessionCount = 0
 
         package init() {}
     }
 
-    /// What became of a batch of jobs. Where the store has no room, those that need some are left,
-    /// with no trace of them, to be handed in again in the same order.
+    /// The result of a batch of jobs. If the store is full, jobs that need room have no effect and
+    /// are returned in `left`. The caller resubmits them in the same order.
     package struct Outcome: Sendable {
         package var reports: [StateReport] = []
         package var left: [StateJob] = []
         package var isFull = false
-        /// Of all groups: nothing that the reports tell of is later.
+        /// The latest time of all groups. No report has a later time.
         package var timeLatest: UInt64 = 0
-        /// There is enough to be set aside.
+        /// Enough changes are pending to be set aside.
         package var isFlushDue = false
         package var figures = Figures()
 
         package init() {}
     }
 
-    /// Carries out a batch. An error ends the process: the state in memory and the one on disk may
-    /// have parted, and only a start from what is on disk puts that right. A group whose part of the
-    /// store is damaged is only reported: it is left out from then on, and the others go on.
+    /// Carries out a batch. An error ends the process: memory and disk may disagree, and only a
+    /// restart from disk fixes that. Damage to one group's rows is only reported. That group is
+    /// skipped from then on, and the others continue.
     package func carryOut(_ jobs: [StateJob]) throws -> Outcome {
         outcome = Outcome()
         forgetAsideIfWritten()
@@ -238,15 +240,15 @@ package actor Applier {
                 isFull = true
                 leave(job)
             } catch let error as StoreError where error.kind == .corrupt {
-                // What one group meets in the store concerns that group alone, unless it can't even
-                // be given up.
+                // Damage in the store affects only the group that hits it, unless even retiring the
+                // group fails.
                 guard let group = job.group, !job.isRetiring else { throw error }
                 let damage = Damage.stateUnreadable(reason: error.reason)
                 guard case .query(_, let ticket, _, _) = job else {
                     giveUp(group, damage)
                     continue
                 }
-                // The state is no worse for it, and may be the only copy.
+                // A failed query doesn't harm the state, which may be the only copy.
                 outcome.reports.append(.notAnswered(ticket))
                 outcome.reports.append(.damaged(group, damage, isGivenUp: false))
             } catch let error as StoreError where error.kind == .inconsistent {
@@ -265,8 +267,8 @@ package actor Applier {
         return outcome
     }
 
-    /// Writes out what has to be in the store before a job. While the store is full, what is applied
-    /// and asked goes on in memory, up to the bound of what may be pending there.
+    /// Writes out the changes that a job needs in the store. While the store is full, applying and
+    /// queries continue in memory, up to `byteCountPendingMax`.
     private func makeRoom(for job: StateJob) throws(StoreError) -> Bool {
         switch job {
         case .query, .endWaiting, .setAside: true
@@ -280,14 +282,14 @@ package actor Applier {
         outcome.reports.append(.notCaptured(group, purpose))
     }
 
-    /// Writes what is set aside, and makes durable what the store holds, on a lane of its own: the
-    /// disk may take its time.
+    /// Writes the changes that are set aside, and makes the store durable. Runs on its own lane,
+    /// because the disk may be slow.
     package nonisolated func flush() throws(StoreError) {
         try writeAside()
         try store.flush()
     }
 
-    /// Whoever comes second waits for the first.
+    /// If two lanes call this at once, the second waits for the first.
     private nonisolated func writeAside() throws(StoreError) {
         try aside.withLock { aside throws(StoreError) in
             guard !aside.groups.isEmpty else { return }
@@ -326,7 +328,7 @@ package actor Applier {
         case .endWaiting(let group, let ticket): endWaiting(ticket, of: group)
         case .writeOut: outcome.reports.append(.writtenOut(places))
         case .setAside:
-            // Whether there is room again shows here, and not to others later.
+            // Tests here whether the store has room again, rather than leaving that to later jobs.
             if isFull { _ = try writeOut() }
             let isAll = asideGroups.isEmpty
             if isAll { setAside() }
@@ -357,14 +359,14 @@ package actor Applier {
 
     // MARK: Applying
 
-    /// A command that was never sent here: the replica was a witness's, and its log is no full one.
+    /// A command was never sent to this replica, because it was a witness. Its log is incomplete.
     private struct Withheld: Error {
         let group: UInt64
         let index: LogIndex
     }
 
     private func apply(_ entries: Entries, to number: UInt64) throws {
-        // Out of the table for as long as it changes, so that no copy of it is made.
+        // The group is taken out of the table while it changes, to avoid a copy.
         guard var group = groups.removeValue(forKey: number) else {
             preconditionFailure("no group \(number) here")
         }
@@ -410,7 +412,7 @@ package actor Applier {
     private func apply(
         _ bytes: [UInt8], _ index: UInt64, _ group: inout Group
     ) throws -> (Sessions.Outcome, CommandTrace?) {
-        // An older program might do something else than the other replicas.
+        // An older program might apply the command differently from the other replicas.
         guard Command.version(of: bytes) <= versionMax else {
             throw EntryTooNew(version: Command.version(of: bytes), versionMax: versionMax)
         }
@@ -476,7 +478,7 @@ package actor Applier {
         for number in groups.keys { groups[number]?.machine.state.forgetOldHashes() }
     }
 
-    /// They are read again as they are used.
+    /// Empties the session caches when they exceed their limit. Sessions are reloaded on use.
     private func boundSessions() {
         guard sessionCount > sessionCountMax else { return }
         for number in groups.keys { groups[number]?.machine.state.sessions.removeAll() }
@@ -510,28 +512,28 @@ package actor Applier {
 
     private func forgetAsideIfWritten() {
         guard !asideGroups.isEmpty else { return }
-        // Held by whoever is writing: then it is not written.
+        // If the lock is held, the write is still in progress.
         guard aside.withLockIfAvailable({ $0.groups.isEmpty }) == true else { return }
         forgetAside()
     }
 
-    /// It is written.
+    /// Drops the changes that were set aside, after they are written.
     private func forgetAside() {
         for number in asideGroups { groups[number]?.machine.state.forgetAside() }
         asideGroups = []
         boundKnown()
     }
 
-    /// What was applied in all groups goes to the store, at once; false if it has no room.
+    /// Writes the applied changes of all groups to the store now. Returns false if it is full.
     private func writeOut() throws(StoreError) -> Bool {
         do {
             try writeAside()
-            // Not asking: `flush` may hold the lock again, to find nothing. What is forgotten too late
-            // would hide what is written here.
+            // Not `forgetAsideIfWritten`: `flush` may hold the lock again, with nothing to write.
+            // Old changes that stayed set aside would hide the newer ones written here.
             forgetAside()
             let ahead = groups.keys.sorted().filter { groups[$0]?.isAhead == true }
             guard !ahead.isEmpty else {
-                isFull = false  // as far as anybody knows: the next write shows it
+                isFull = false  // an assumption, which the next write tests
                 byteCountPending = 0
                 return true
             }

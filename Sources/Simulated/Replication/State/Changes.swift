@@ -1,35 +1,35 @@
 internal import KeyValue
 
-/// What is known of a pair without reading it.
+/// A pair's hash or its absence, known without reading the store.
 enum PairKnown: Sendable {
     case pair(PairHash)
-    /// There is none.
+    /// The pair doesn't exist.
     case nothing
 }
 
-/// Changes of pairs, the latest of each.
+/// The latest change of each pair.
 ///
-/// Keys and values lie one behind the other in memory that is kept, and are found by hash: a change
-/// costs no allocation and no search through an order. Keys are sorted only for who asks for a
-/// range, and when all go to the store.
+/// Keys and values are stored contiguously in reused memory, and are found by hash. So a change
+/// needs no allocation and no ordered search. Keys are sorted only for range scans, and for the
+/// write to the store.
 struct Changes: ChangedValues, Sendable {
     private struct Change {
         var known: PairKnown
         var valueStart: Int
-        /// Of the value, which one that is no longer may take the place of.
+        /// A new value of at most this size overwrites the old one in place.
         var valueByteCount: Int
-        /// Somebody else remembers it.
+        /// The writer keeps the pair's hash itself, so `KnownHashes` needn't.
         var isKnownElsewhere: Bool
     }
 
     private var keys = SortedKeys()
     private var values: [UInt8] = []
-    /// By the numbers of the keys.
+    /// Indexed by the keys' numbers.
     private var changes: [Change] = []
 
     var isEmpty: Bool { changes.isEmpty }
 
-    /// Of memory in use.
+    /// The memory in use.
     var byteCount: Int {
         keys.byteCount + values.count + MemoryLayout<Change>.stride * changes.count
     }
@@ -76,7 +76,7 @@ struct Changes: ChangedValues, Sendable {
         return unsafe body(values.span.bytes.extracting(change.valueStart..<end))
     }
 
-    /// Shows the changes, which are sorted, over what `base` has.
+    /// Scans `base` with the changes on top. The changes must be sorted.
     func scan(
         _ range: KeyRange, descending: Bool, over base: any StoreReader,
         _ body: (_ key: RawSpan, _ value: RawSpan) -> Bool
@@ -95,7 +95,7 @@ struct Changes: ChangedValues, Sendable {
 
     // MARK: Writing out
 
-    /// In their order; they have to be sorted.
+    /// Adds the changes in key order. They must be sorted.
     func add(to batch: inout WriteBatch) {
         for number in keys.order {
             keys.withKey(number) { key in
@@ -104,7 +104,7 @@ struct Changes: ChangedValues, Sendable {
         }
     }
 
-    /// Forgets the changes, but for what is known of them. Keeps the memory.
+    /// Removes the changes, and saves their hashes in `hashes`. Keeps the memory.
     mutating func removeAll(keeping hashes: inout KnownHashes) {
         for (number, change) in changes.enumerated() {
             keys.withKey(number) {
@@ -117,9 +117,9 @@ struct Changes: ChangedValues, Sendable {
     }
 }
 
-/// Changes that stay as they are, on top of what is stored.
+/// A read-only view of fixed changes on top of a store.
 struct ChangedStore: StoreReader {
-    /// Sorted.
+    /// Must be sorted.
     let changes: Changes
     let base: any StoreReader
 

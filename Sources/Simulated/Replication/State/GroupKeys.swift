@@ -4,8 +4,8 @@ package import KeyValue
 ///
 ///     group (8 bytes, big-endian) | space (1 byte) | key
 ///
-/// Bookkeeping says how far the state is applied; sessions and the state machine's own rows are the
-/// state, of which replicas are equal and snapshots are made.
+/// Bookkeeping records how far the state is applied. The sessions and the state machine's rows form
+/// the state, which is equal on all replicas and goes into snapshots.
 package struct GroupKeys: Sendable {
     enum Space: UInt8 {
         case bookkeeping = 0
@@ -33,7 +33,7 @@ package struct GroupKeys: Sendable {
         return full
     }
 
-    /// The same, in memory that is used again.
+    /// Like `key(_:_:)`, but reuses the memory of `full`.
     func write(_ space: Space, _ key: [UInt8], into full: inout [UInt8]) {
         full.removeAll(keepingCapacity: true)
         full += prefix
@@ -41,7 +41,7 @@ package struct GroupKeys: Sendable {
         full += key
     }
 
-    /// Of a pair in a snapshot: the space, then the key within it.
+    /// The full key for a snapshot's key, which consists of the space and the key within it.
     func key(ofState key: ArraySlice<UInt8>) -> [UInt8] { prefix + key }
 
     func range(_ space: Space, _ range: KeyRange) -> KeyRange {

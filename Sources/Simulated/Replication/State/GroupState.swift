@@ -11,7 +11,7 @@ package struct GroupState {
     /// Rows with waiting queries, and the ones among them that have changed since the last check.
     var watched: Set<[UInt8]> = []
     private var touched: Set<[UInt8]> = []
-    /// A whole key, for as long as a call takes. Kept for its memory.
+    /// A reused buffer for a full key. Its content is valid during one call only.
     private var full: [UInt8] = []
 
     init(_ keys: GroupKeys, on store: any Store, digest: StateDigest = StateDigest()) {
@@ -61,7 +61,7 @@ package struct GroupState {
         put(full, value, isKnownElsewhere: false)
     }
 
-    /// For a key that has no value: saves looking for one.
+    /// Adds a key that has no value yet, which saves a look-up.
     mutating func insert(_ space: GroupKeys.Space, _ key: [UInt8], _ value: [UInt8]) {
         keys.write(space, key, into: &full)
         assert(pending.isAbsent(full), "\(full) is there already")
@@ -109,7 +109,7 @@ package struct GroupState {
         return touched
     }
 
-    /// What a pair adds to the digest as it is now.
+    /// The pair's current contribution to the digest.
     private func known(_ full: [UInt8]) throws(StoreError) -> PairKnown {
         let key = unsafe full.span.bytes
         if let known = pending.known(key) ?? hashes[key] { return known }
@@ -122,7 +122,7 @@ package struct GroupState {
         Self.hash(keys.key(space, key), value)
     }
 
-    /// Replicas agree on everything but the group, so it has no part in a pair's hash.
+    /// Leaves the group number out of the hash, because replicas needn't agree on it.
     private static func hash(_ full: [UInt8], _ value: [UInt8]) -> PairHash {
         unsafe PairHash(
             full.span.bytes.extracting(GroupKeys.groupByteCount...), value.span.bytes)
@@ -132,17 +132,17 @@ package struct GroupState {
         pending.add(to: &batch)
     }
 
-    /// They are in the store.
+    /// Drops the pending writes once they are in the store.
     mutating func forgetWrites() {
         pending.forgetChanges(keeping: &hashes)
     }
 
-    /// The same of what was set aside.
+    /// Drops the writes that were set aside, once they are in the store.
     mutating func forgetAside() {
         pending.forgetAside(keeping: &hashes)
     }
 
-    /// Of memory for half of what saves reading the store.
+    /// The memory of the newer half of the hash cache.
     var byteCountKnown: Int { hashes.byteCountNewer }
 
     mutating func forgetOldHashes() {

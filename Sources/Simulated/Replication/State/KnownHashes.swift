@@ -21,7 +21,7 @@ struct KnownHashes {
     private var newer = Half()
     private var older = Half()
 
-    /// Of memory, in the newer half: the older took as much when it became that.
+    /// The memory of the newer half. The older half was about as large when it was the newer one.
     var byteCountNewer: Int { newer.byteCount }
 
     subscript(key: RawSpan) -> PairKnown? { newer[key] ?? older[key] }
@@ -37,7 +37,7 @@ struct KnownHashes {
         }
     }
 
-    /// What was kept since the last time stays, and nothing else.
+    /// Drops the older half. Only hashes that were added since the last call remain.
     mutating func age() {
         older = newer
         newer = Half()

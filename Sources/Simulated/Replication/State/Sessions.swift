@@ -1,55 +1,56 @@
 internal import KeyValue
 
-/// What a group remembers of its clients, so that a request that comes again gets its first answer
-/// and is not done twice. Part of the replicated state: every replica remembers the same.
+/// A group's record of its clients. A retried request gets its first answer, and isn't executed
+/// twice. Sessions are part of the replicated state, so all replicas agree on them.
 ///
-///     0 | session             → last seen (8), the highest number whose answer gave way (8)
+///     0 | session             → last seen (8), the highest number whose answer was evicted (8)
 ///     1 | session | place (1) → number of a request (8), its answer
-///     2 | last seen | session → nothing: who has been silent for longest comes first
+///     2 | last seen | session → nothing; sorts the longest idle session first
 ///     3                       → how many sessions there are (8)
 ///
-/// All numbers are big-endian. A request's place is its number modulo `windowCount`, so that an
-/// answer is written where the oldest is, and nothing has to be removed. A session is named by the
-/// index of the entry that opened it and, in the upper 16 bits, the group's epoch, since a recovery may
-/// shorten the log: so no name is ever given twice, and a late copy of an opening can't revive an
-/// expired session.
+/// All numbers are big-endian. A request's place is its number modulo `windowCount`, so a new
+/// answer overwrites the oldest, and nothing has to be removed. A session's ID is the index of the
+/// entry that opened it. The upper 16 bits hold the group's epoch, because a recovery may shorten
+/// the log. So no ID is used twice, and a late duplicate of an open command can't revive an expired
+/// session.
 ///
-/// 1. A number is executed at most once: its answer is kept until `windowCount` higher ones have
-///    come, or until the answers of its session take more than `answerByteCountMax`; then those of
-///    the lowest numbers give way, but for the highest number's. From then on the number is refused.
-/// 2. A session that was not heard of for `timeout` of the group's time is forgotten, and its
-///    requests are refused, executed or not. One that was seen at time 0, when nobody knew the
-///    date, is forgotten only by (3).
-/// 3. There are `countMax` sessions at most. One more takes the place of the one that has been
-///    silent for longest, or is refused if that was heard of within `evictionAge`.
+/// 1. A request number is executed at most once. Its answer is kept until `windowCount` higher
+///    numbers have arrived, or the session's answers exceed `answerByteCountMax`. Answers are
+///    evicted lowest number first, but the highest always stays. An evicted number is refused.
+/// 2. A session expires after `timeout` of the group's time without activity. Its requests are then
+///    refused, executed or not. A session that was last seen at time 0, when the date was unknown,
+///    is removed only by (3).
+/// 3. There are at most `countMax` sessions. A new session evicts the one that has been idle
+///    longest, or is refused if that one was active within `evictionAge`.
 package enum Sessions {
     /// Requests that a client may have under way at a time.
     package static let windowCount: UInt64 = 64
-    /// Of the answers of one session.
+    /// The limit for the stored answers of one session.
     package static let answerByteCountMax = 64 << 10
     /// Nanoseconds of the group's time.
     package static let timeout: UInt64 = 3_600 * 1_000_000_000
     package static let countMax: UInt64 = 16_384
     package static let evictionAge = timeout / 12
-    /// `last seen` is exact to this many nanoseconds; so few requests move a session in the order.
+    /// The precision of `last seen`, in nanoseconds. It is coarse, so that few requests have to
+    /// update the session's rows.
     private static let refreshInterval = timeout / 16
-    /// Nanoseconds after which a client that makes no requests should renew its session: two
-    /// renewals may be lost, and the leaders' clocks differ.
+    /// Nanoseconds after which an idle client should renew its session. This allows for two lost
+    /// renewals, and for differences between the leaders' clocks.
     package static let renewInterval = timeout / 4
-    /// Each command forgets this many at most, so that none takes long.
+    /// The most sessions that one command expires, so that no command takes long.
     private static let expiredCountMax = 8
 
-    /// What became of a command. The bytes go to whoever asked.
+    /// The result of a command. The bytes are returned to the caller.
     package enum Outcome: Equatable, Sendable {
         case opened(session: UInt64)
         case done([UInt8])
-        /// The session is not known, or not any more.
+        /// The session is unknown or has expired.
         case expired
         /// The request is older than the answers that are remembered.
         case forgotten
         /// There is no room for another session.
         case tooManySessions
-        /// Not a command, or of a version that this one does not know.
+        /// The entry isn't a valid command, or has a version that this program doesn't know.
         case malformed
         /// Nothing was done: the machine's rows contradict each other.
         case inconsistent
@@ -60,7 +61,7 @@ package enum Sessions {
         let order = try state.pairs(
             .sessions, KeyRange(from: orderPrefix(lastSeen: 1), to: [3]),
             countMax: expiredCountMax + 1)
-        // Whoever is seen from now on is seen later than this.
+        // No session can be seen earlier than this from now on.
         state.sessions.oldestSeen = time
         for (place, pair) in order.enumerated() {
             let lastSeen = pair.key.bigEndian(at: 1)
@@ -101,7 +102,7 @@ package enum Sessions {
         return .opened(session: session)
     }
 
-    /// A sign of life without a request.
+    /// Keeps a session alive without a request.
     static func renew(
         _ session: UInt64, time: UInt64, _ state: inout GroupState
     ) throws(StoreError) -> Outcome {
@@ -132,7 +133,7 @@ package enum Sessions {
         try state.put(.sessions, [3], row)
     }
 
-    /// What has become of a request already; nil if it is to be executed now.
+    /// The outcome of a request that must not be executed. Nil if it should be executed now.
     static func outcome(
         of number: UInt64, in session: UInt64, _ state: inout GroupState
     ) throws(StoreError) -> Outcome? {
@@ -167,7 +168,7 @@ package enum Sessions {
         if known.byteCount > answerByteCountMax { try giveWay(session, &state) }
     }
 
-    /// Forgets answers, the lowest numbers' first, until the others fit.
+    /// Evicts answers, lowest number first, until the rest fit.
     private static func giveWay(_ session: UInt64, _ state: inout GroupState) throws(StoreError) {
         guard var known = state.sessions[session] else { return }
         while known.byteCount > answerByteCountMax, let lowest = known.lowest,
@@ -246,17 +247,17 @@ package enum Sessions {
 /// Recently used sessions, so that a request reads no row and writes one. This is a cache, not part
 /// of the state: a missing session is read from the store.
 package struct SessionTable: Sendable {
-    /// Of a session with all its answers, about.
+    /// The approximate memory of a session with all its answers.
     package static let sessionByteCount = 3 << 10
 
     struct Session: Sendable {
         var lastSeen: UInt64
-        /// Answers to these numbers have given way to others, if there were any.
+        /// Answers through this number have been evicted, if there were any.
         private(set) var forgottenThrough: UInt64
         private(set) var highest: UInt64 = 0
-        /// Of the answers.
+        /// The total size of the answers.
         private(set) var byteCount = 0
-        /// By place; those beyond the end, and those of number 0, have no row.
+        /// Indexed by place. Places past the end or with number 0 have no row.
         private var answers: [(number: UInt64, byteCount: Int, hash: PairHash)] = []
 
         init(lastSeen: UInt64, forgottenThrough: UInt64 = 0) {
@@ -265,7 +266,7 @@ package struct SessionTable: Sendable {
             highest = forgottenThrough
         }
 
-        /// Of those whose answers are there.
+        /// The lowest number that has a stored answer.
         var lowest: UInt64? { answers.lazy.map(\.number).filter { $0 > 0 }.min() }
 
         func number(at place: Int) -> UInt64 {
@@ -301,10 +302,10 @@ package struct SessionTable: Sendable {
         set { sessions[session] = newValue }
     }
 
-    /// All are read again as they are used.
+    /// Empties the cache. Sessions are reloaded on use.
     mutating func removeAll() { sessions = [:] }
 
-    // In place, so that no copy of a session's answers is made.
+    // These change a session in place, to avoid copying its answers.
 
     mutating func see(_ session: UInt64, time: UInt64) {
         sessions[session]?.lastSeen = time

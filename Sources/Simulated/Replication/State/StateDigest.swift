@@ -19,7 +19,7 @@ package struct StateDigest: Hashable, Sendable {
         unsafe subtract(PairHash(key.span.bytes, value.span.bytes))
     }
 
-    /// Of a state in two parts.
+    /// Adds the digest of another part of the same state.
     package mutating func add(_ part: StateDigest) {
         sums.0 &+= part.sums.0
         sums.1 &+= part.sums.1
@@ -63,7 +63,7 @@ package struct StateDigest: Hashable, Sendable {
     }
 }
 
-/// What one pair adds to the digest of a state.
+/// One pair's contribution to the digest of a state.
 struct PairHash: Equatable, Sendable {
     fileprivate let words: (UInt64, UInt64, UInt64, UInt64)
 

@@ -15,24 +15,24 @@ internal import World
 ///    is left as it is.
 struct StateFolder: Sendable {
     static let name = "state"
-    /// What the names begin with of stores that are set aside.
+    /// The name prefix of stores that are set aside.
     static let asideName = "state-damaged"
     private static let lossName = "state-lost"
     /// A file in the store's folder, so that it moves along when the folder is set aside.
     private static let condemnation = "condemned"
 
     let files: any FileSystem
-    /// Opens the store in the folder called `name`, and makes it if it is missing.
+    /// Opens the store in the folder called `name`, and creates it if it is missing.
     let openStore: @Sendable () throws(StoreError) -> any Store
 
     struct Opened {
         let store: any Store
         var notice: NodeNotice?
-        /// It holds nothing of what the node had, or may not.
+        /// The store has lost the node's earlier data, or may have.
         let isLost: Bool
     }
 
-    /// A node that has run has a store.
+    /// Opens the store. A missing store counts as lost unless the node is new.
     func open(isNew: Bool) throws -> Opened {
         let names = try files.list(".")
         let isMissing = !names.contains(Self.name) && !isNew
@@ -52,13 +52,14 @@ struct StateFolder: Sendable {
         }
     }
 
-    /// The node has begun without what was lost, and needs no more of it.
+    /// Called once the node has started without the lost store. Deletes the record of the loss, and
+    /// all but the latest folder that was set aside.
     func isDoneWithout() {
         do throws(FileError) {
             for number in try asideNumbers().dropLast() { try remove(Self.asideName(number)) }
             try remove(Self.lossName)
             try files.syncFolder(".")
-        } catch {}  // the next start does it
+        } catch {}  // the next start tries again
     }
 
     private func writeDown(_ path: String) throws(FileError) {
@@ -66,8 +67,9 @@ struct StateFolder: Sendable {
         try files.syncFolder(".")
     }
 
-    /// An error has ended the node. If it is damage, the store is set aside at the next start, which
-    /// might not meet it before it is at work. Where even that can't be written, it is met again.
+    /// Called when an error ends the node. If the error is damage, marks the store to be set aside
+    /// at the next start, which might otherwise notice it only while serving. If the mark can't be
+    /// written, the node will hit the damage again.
     func condemn(after error: any Error) {
         guard let error = error as? StoreError, error.kind == .corrupt else { return }
         let bytes = Array(error.reason.utf8.prefix(AlignedBuffer.alignment))
@@ -82,7 +84,7 @@ struct StateFolder: Sendable {
         } catch {}
     }
 
-    /// Why, if it was.
+    /// The reason why the store was condemned, or nil if it wasn't.
     private func condemned() throws(StoreError) -> String? {
         let buffer = AlignedBuffer(capacity: AlignedBuffer.alignment)
         do throws(FileError) {
@@ -99,7 +101,7 @@ struct StateFolder: Sendable {
         return buffer.withBytes { String(decoding: [UInt8](copying: $0), as: UTF8.self) }
     }
 
-    /// Returns under which name, and how large it is.
+    /// Returns the folder's new name and its size.
     private func setAside() throws(FileError) -> (folder: String, byteCount: Int) {
         let byteCount = (try? byteCount(of: Self.name)) ?? 0
         let folder = Self.asideName((try asideNumbers().last ?? 0) + 1)

@@ -1,11 +1,10 @@
 package import KeyValue
 
-/// What a group's log is applied to. Equal on all replicas, now and when the log is applied again:
-/// nothing but the operation, its index, the group's time and the state may have a say in what
-/// `apply` does.
+/// Applies a group's log. It must be deterministic across replicas and replays: `apply` may depend
+/// only on the operation, its index, the group's time and the state.
 package protocol StateMachine: Sendable {
-    /// Returns the answer to whoever asked for the operation. What can't be done, or not be
-    /// understood, is an answer too; an error says that the store has failed.
+    /// Returns the answer for the caller. An invalid or impossible operation also gets an answer. A
+    /// thrown error means that the store has failed.
     func apply(
         _ operation: ArraySlice<UInt8>, index: UInt64, time: UInt64,
         to state: inout MachineState
@@ -17,8 +16,8 @@ package protocol StateMachine: Sendable {
 /// A machine's part of its group's state, while commands are applied.
 package struct MachineState: OrderedState {
     var state: GroupState
-    /// What the machine likes to have at hand of its rows. Gone with the state: when the group is
-    /// opened anew, or another state takes this one's place.
+    /// The state machine's cache of its rows. It is dropped when the group is reopened or its state
+    /// is replaced.
     package var memory: AnyObject?
 
     package var group: UInt64 { state.keys.group }
@@ -27,7 +26,7 @@ package struct MachineState: OrderedState {
         self.state = state
     }
 
-    /// The same rows, to work on top of.
+    /// A read-only view of the same rows, as a base for further changes.
     var rows: StoredMachineState {
         StoredMachineState(keys: state.keys, store: state.pending)
     }
@@ -61,7 +60,7 @@ package struct MachineState: OrderedState {
 package struct StoredMachineState: StoreReader {
     let keys: GroupKeys
     let store: any StoreReader
-    /// The one of the state that changes go to.
+    /// The `MachineState.memory` of the group's live state.
     package let memory: AnyObject?
 
     package var group: UInt64 { keys.group }
@@ -72,7 +71,7 @@ package struct StoredMachineState: StoreReader {
         self.memory = memory
     }
 
-    /// Of a group at rest.
+    /// Reads directly from the store, for a group that isn't running.
     package init(of group: UInt64, in store: any Store) {
         self.init(keys: GroupKeys(group: group), store: store)
     }

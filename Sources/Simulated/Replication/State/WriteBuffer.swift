@@ -1,18 +1,18 @@
 internal import KeyValue
 
-/// What was applied to a group and is not in the store yet, on top of what is: the memory that
-/// every change goes through, and from which the store gets many at once, sorted.
+/// A group's applied changes that aren't in the store yet, layered on top of the store. Every
+/// change passes through this buffer, and reaches the store in a large sorted batch.
 ///
-/// What is set aside, to be written out beside everything else, stays between the two: newer
-/// changes come before it, and it is never changed.
+/// Changes that are set aside for a background write form a middle layer. That layer is never
+/// modified, and newer changes take precedence over it.
 ///
-/// A class, because a copy of it is never wanted: a command that may come to nothing works on
-/// `PendingWrites` on top of this.
+/// A class, because it should never be copied. A command that may be abandoned works on
+/// `PendingWrites` on top of this buffer.
 final class WriteBuffer: StoreReader {
     private let base: any StoreReader
     private var changes = Changes()
     private var aside: Changes?
-    /// Empty, with the memory of what was set aside last.
+    /// An empty buffer that reuses the memory of the changes that were last set aside.
     private var spare = Changes()
 
     init(on base: any StoreReader) {
@@ -31,7 +31,7 @@ final class WriteBuffer: StoreReader {
 
     // MARK: Reading
 
-    /// What was put or removed here; nil for a key that was not touched.
+    /// The buffered change of a key. Nil if the key wasn't changed.
     func known(_ key: RawSpan) -> PairKnown? {
         changes.known(key) ?? aside?.known(key)
     }
@@ -48,25 +48,25 @@ final class WriteBuffer: StoreReader {
         changes.sort()
         aside?.sort()
         let below = aside.map { ChangedStore(changes: $0, base: base) } ?? base
-        // Shared with the buffer while `body`, which may read, is called.
+        // A shared copy, because `body` may read the buffer.
         let changes = changes
         try changes.scan(range, descending: descending, over: below, body)
     }
 
     // MARK: Writing out
 
-    /// Sorted.
+    /// Adds the changes to the batch in key order.
     func add(to batch: inout WriteBatch) {
         changes.sort()
         changes.add(to: &batch)
     }
 
-    /// The changes are written: they are forgotten, but for what is known of them.
+    /// Drops the changes once they are written, and saves their hashes in `hashes`.
     func forgetChanges(keeping hashes: inout KnownHashes) {
         changes.removeAll(keeping: &hashes)
     }
 
-    /// From here on only read, until it is forgotten. Nothing may be set aside already.
+    /// Freezes the current changes until `forgetAside`. No other changes may be set aside.
     func setAside() -> Changes {
         precondition(aside == nil, "one part is set aside at a time")
         let aside = changes
@@ -83,7 +83,7 @@ final class WriteBuffer: StoreReader {
         spare = written
     }
 
-    /// Of a group that was at rest.
+    /// Frees the unused memory of an idle group.
     func giveMemoryBack() {
         spare = Changes()
         if changes.isEmpty { changes = Changes() }

@@ -1,17 +1,17 @@
 package import Schema
 
-/// Also where Raft and the schema have names in common.
+/// A name that also works in files where Raft and the schema have conflicting names.
 package typealias CommandTrace = RequestTrace
 
-/// What a log entry asks of the state machine, as its bytes:
+/// A log entry's command for the state machine. Its layout:
 ///
 ///      0   1   format version of the cluster when the command was written
 ///      1   1   kind: 1 open a session, 2 a request, 3 renew a session, 4 an errand, 5 a mark; with
 ///              128 added if there is a trace
-///      2   8   time: nanoseconds since 1970, little-endian, as the leader believes it to be
+///      2   8   time: nanoseconds since 1970, little-endian, by the leader's clock
 ///     10   8   session, little-endian; 0 where one is opened
-///     18   8   number of the request within its session; of an errand or a mark, a time before which
-///              it is not done: the group's time moves on to it
+///     18   8   number of the request within its session; for an errand or a mark, the
+///              minimum to which the group's time advances
 ///
 /// then the optional trace of the request:
 ///
@@ -26,10 +26,10 @@ package struct Command: Equatable, Sendable {
         case openSession = 1
         case request = 2
         case renewSession = 3
-        /// An operation that the state machine does once, or that may be done twice: no session
-        /// remembers it.
+        /// An operation without a session. It is safe to repeat, or the state machine itself
+        /// detects repeats.
         case errand = 4
-        /// Does nothing but move the group's time on. Answered with its index and that time.
+        /// Only advances the group's time. The answer has the entry's index and that time.
         case mark = 5
     }
 
@@ -39,7 +39,7 @@ package struct Command: Equatable, Sendable {
     package var number: UInt64
     package var operation: ArraySlice<UInt8>
     package var trace: CommandTrace?
-    /// Of the cluster (`FormatVersions`).
+    /// The cluster's format version (`FormatVersions`).
     package var version: UInt8
 
     package static let headerByteCount = 26
@@ -61,7 +61,7 @@ package struct Command: Equatable, Sendable {
         self.version = version
     }
 
-    /// What the group's time is at least, once this is done.
+    /// The lower bound for the group's time after this command.
     package var timeMin: UInt64 {
         switch kind {
         case .errand, .mark: max(time, number)
@@ -85,10 +85,10 @@ package struct Command: Equatable, Sendable {
         return bytes
     }
 
-    /// Of an encoded command.
+    /// The format version of an encoded command.
     static func version(of bytes: [UInt8]) -> UInt8 { bytes.first ?? 0 }
 
-    /// Nil if the bytes are no command.
+    /// Nil if the bytes aren't a valid command.
     package init?(_ bytes: [UInt8]) {
         guard bytes.count >= Self.headerByteCount, bytes[0] > 0,
             let kind = Kind(rawValue: bytes[1] & ~Self.traceFlag)
@@ -124,7 +124,7 @@ extension [UInt8] {
         }
     }
 
-    /// In this order numbers sort as bytes.
+    /// Big-endian bytes sort in the same order as their numbers.
     mutating func append(bigEndian number: UInt64) {
         for shift in stride(from: 56, through: 0, by: -8) {
             append(UInt8(truncatingIfNeeded: number >> UInt64(shift)))

@@ -1,8 +1,8 @@
 package import Raft
 package import Schema
 
-/// A group's message as it travels. Sender and receiver are those of the link: what a message says
-/// about them is never believed.
+/// The wire form of a group's message. Sender and receiver are taken from the link, never from the
+/// message.
 ///
 /// Payloads are shared with the entries they come from until they are encoded, and decoded ones are
 /// shared with the entries they become.
@@ -12,8 +12,8 @@ extension Raft.Message {
             group: group, incarnation: incarnation.rawValue, term: term.rawValue, body: body.wire)
     }
 
-    /// Nil for what is not between members (pieces of snapshots, digests), and for what no member
-    /// would say: the sender's bug, or damage that the transport let through.
+    /// Nil for messages that aren't for the core, such as snapshot pieces and digests. Also nil for
+    /// invalid messages, which come from a sender's bug or undetected damage in transit.
     package init?(_ wire: GroupMessage, from: NodeID, to: NodeID) {
         guard let body = Body(wire.body) else { return nil }
         self.init(
@@ -154,7 +154,8 @@ extension LogEntry {
     }
 }
 
-/// Nil unless every entry can be one of a log: terms that don't descend, in places that exist.
+/// Nil unless the entries are valid for a log: terms must not decrease, and indexes must be in
+/// range.
 private func entries(_ wire: [LogEntry], after previous: UInt64) -> Entries? {
     guard previous < UInt64(Int64.max) - UInt64(wire.count) else { return nil }
     var entries: [Raft.Entry] = []
@@ -173,7 +174,7 @@ private func entries(_ wire: [LogEntry], after previous: UInt64) -> Entries? {
 }
 
 extension Payload {
-    /// As it is sent, and as it lies in the journal.
+    /// The form that is sent to peers and stored in the journal.
     package var stored: (kind: LogEntryKind, bytes: [UInt8]) {
         switch self {
         case .empty: (.empty, [])
@@ -221,7 +222,7 @@ extension ProposalOutcome {
 }
 
 extension Raft.Refusal {
-    /// Nil for what only a change of the membership meets, which is never forwarded.
+    /// Nil for refusals of membership changes, which are never forwarded.
     fileprivate var wire: ProposalRefused? {
         switch self {
         case .notLeader(let leader):
