@@ -4,23 +4,23 @@ internal import KeyValue
 internal import Replication
 package import Schema
 
-// The bytes of files. A backup needs the chunks to which its states refer, and those that its logs name. These are
-// the chunks of all files as they were at any moment from its earliest to its cut.
+// The contents of files. A backup needs every chunk that its states or its logs refer to. That
+// covers all files at any moment between the backup's earliest time and its cut.
 extension BackupArchive {
-    /// All chunks that a backup needs, in the store or not.
+    /// All chunks that a backup needs, whether or not they are in the store.
     package func chunks(of manifest: BackupManifest) throws(BackupError) -> Set<Digest> {
         var chunks = ChunkSet()
         try add(manifest, to: &chunks)
         return chunks.ids
     }
 
-    /// Those that uploads had named, and whose bytes were still to come.
+    /// Chunks that uploads had named, but whose bytes hadn't arrived yet.
     package func absentChunks(of manifest: BackupManifest) throws(BackupError) -> Set<Digest> {
         guard let absent = manifest.absent else { return [] }
         return Set(Digest.split(try blob(absent.sum.array)))
     }
 
-    /// Notes them in a manifest.
+    /// Records the absent chunks in a manifest.
     package func note(
         absent chunks: [Digest], in manifest: inout BackupManifest
     ) throws(BackupError) {
@@ -30,7 +30,7 @@ extension BackupArchive {
         manifest.absent = BackupBlob(sum: FixedBytes { sum[$0] }, byteCount: UInt64(bytes.count))
     }
 
-    /// Chunks of several backups, each blob of which is read once.
+    /// Collects the chunks of several backups, and reads each shared blob only once.
     struct ChunkSet {
         var ids: Set<Digest> = []
         fileprivate var blobs: Set<[UInt8]> = []
@@ -64,7 +64,7 @@ extension Digest {
 
     package var array: [UInt8] { withBytes { [UInt8](copying: $0) } }
 
-    /// Of 32 bytes each.
+    /// Splits concatenated digests of 32 bytes each.
     fileprivate static func split(_ bytes: [UInt8]) -> [Digest] {
         stride(from: 0, through: bytes.count - byteCount, by: byteCount).map { start in
             Digest(bytes: .init { bytes[start + $0] })

@@ -1,7 +1,8 @@
 package import Schema
 
 extension BackupArchive {
-    /// Begins the next backup of these groups: with states, or the log of the last one carried on.
+    /// Begins the next backup of these groups. It copies their states, or with `isLogOnly`
+    /// continues the last backup's logs.
     package func next(
         of cluster: FixedBytes<16>, _ groups: [UInt64], isLogOnly: Bool, made: UInt64
     ) throws -> BackupRun {
@@ -13,7 +14,7 @@ extension BackupArchive {
         guard isLogOnly else {
             var previous: [UInt64: [BackupBlock]] = [:]
             for group in last?.groups ?? [] {
-                // What is damaged is fetched anew.
+                // If a list is damaged, the group's blocks are fetched again.
                 previous[group.group] = try? blocks(of: group)
             }
             return BackupRun(
@@ -26,7 +27,7 @@ extension BackupArchive {
         return try BackupRun(continuing: last, groups: groups, made: made)
     }
 
-    /// Whether all blobs of a group are there; they are not read.
+    /// Whether all blobs of a group exist. Their contents aren't verified.
     private func has(_ group: BackupGroup, _ stored: Set<[UInt8]>) throws(BackupError) -> Bool {
         guard
             (group.lists + group.logs + group.chunks).allSatisfy({ stored.contains($0.sum.array) })

@@ -2,8 +2,8 @@ package import Replication
 package import Schema
 
 extension BackupArchive {
-    /// The backup that leads to a time: the first whose cut is not before it, and whose states are
-    /// not after it.
+    /// The first backup that can restore `time`: its cut isn't earlier, and its states aren't
+    /// later.
     package func backup(for time: UInt64) throws(BackupError) -> Entry {
         let backups = try list().backups
         let fit = backups.first { backup in
@@ -18,8 +18,8 @@ extension BackupArchive {
             })
     }
 
-    /// The same for a time that is written to the second, as `BackupTime.text` does: all of that second
-    /// is meant, as far as there is a backup of it.
+    /// Like `backup(for:)`, for a time in whole seconds as `BackupTime.text` writes it. Chooses the
+    /// end of that second, or the latest moment in it that a backup covers.
     package func backup(forSecond start: UInt64) throws(BackupError) -> (Entry, time: UInt64) {
         let end = start + 999_999_999
         let backups = try list().backups
@@ -30,7 +30,7 @@ extension BackupArchive {
         return (last, last.manifest.time)
     }
 
-    /// Makes the state of a group as it was at `time`, on the store's lane.
+    /// Restores a group's state as it was at `time`. Runs on the store's lane.
     package func restore(
         _ group: BackupGroup, at time: UInt64, into applier: isolated Applier
     ) throws {
@@ -50,17 +50,17 @@ extension BackupArchive {
 }
 
 extension BackupManifest {
-    /// From here on, and to its cut, any time can be restored.
+    /// The earliest time that can be restored. So can any later time up to the cut.
     package var earliest: UInt64 { groups.map(\.state.time).max() ?? time }
 
-    /// Of all that it names.
+    /// The total size of the states, lists and logs that the manifest names.
     package var byteCount: UInt64 {
         groups.reduce(0) { sum, group in
             (group.lists + group.logs).reduce(sum + group.stateByteCount) { $0 + $1.byteCount }
         }
     }
 
-    /// One of the two carries on the log of the other.
+    /// Whether both backups start from the same states, so that one continues the other's logs.
     func goesBack(with other: BackupManifest) -> Bool {
         groups.elementsEqual(other.groups) { $0.group == $1.group && $0.state == $1.state }
     }

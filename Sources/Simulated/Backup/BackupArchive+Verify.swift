@@ -1,9 +1,9 @@
 internal import Replication
 internal import Schema
 
-/// What a backup holds, read back.
+/// A problem that was found while verifying a backup.
 package struct BackupFinding: Sendable, Hashable, CustomStringConvertible {
-    /// Nil for the bytes of files.
+    /// Nil if the problem is in the contents of files.
     package let group: UInt64?
     package let reason: String
 
@@ -25,8 +25,9 @@ package struct BackupVerdict: Sendable {
 }
 
 extension BackupArchive {
-    /// Reads all of a backup: each blob by its sum, each state by its digest, each log for gaps.
-    /// With `settingAside`, damaged blobs are renamed, so that the next backup stores them again.
+    /// Checks a whole backup: each blob against its checksum, each state against its digest, and
+    /// each log for gaps. With `settingAside`, damaged blobs are renamed, so that the next backup
+    /// stores them again.
     package func verify(
         _ name: String, settingAside: Bool = false
     ) throws(BackupError) -> BackupVerdict {
@@ -36,7 +37,7 @@ extension BackupArchive {
             try verifyState(of: group, settingAside, &verdict)
             try verifyLog(of: group, settingAside, &verdict)
         }
-        // States and logs say which chunks there have to be.
+        // Only intact states and logs can say which chunks must exist.
         if verdict.findings.isEmpty { try verifyChunks(of: manifest, settingAside, &verdict) }
         return verdict
     }
@@ -121,7 +122,7 @@ extension BackupArchive {
     ) throws(BackupError) {
         guard case .damaged(let what) = error else { throw error }
         verdict.findings.append(BackupFinding(group: group, reason: what))
-        // One that is missing is aside already.
+        // A missing blob can't be renamed, and needn't be.
         if settingAside { do throws(BackupError) { try setAside(sum) } catch {} }
     }
 }

@@ -9,8 +9,8 @@ package import World
 ///     backups/20261121T201503.000000000Z   SHA-256 of what follows (32) | BackupManifest
 ///     blobs/ab/ab…                         named by the SHA-256 of its bytes
 ///
-/// A backup is named by its cut. Blobs are blocks of states, lists of these, pieces of logs, and the chunks of
-/// files, which have the same names in the cluster. Backups share equal blobs.
+/// A backup is named by its cut. Blobs are blocks of states, lists of these, pieces of logs, and
+/// the chunks of files, which have the same names in the cluster. Backups share equal blobs.
 ///
 /// 1. A manifest is written after all of its blobs and chunks are durable.
 /// 2. A blob is removed after all manifests that name it. Blobs without a manifest are left over
@@ -38,7 +38,8 @@ package struct BackupArchive: Sendable {
         try stored { () throws(FileError) in try store.names(in: Self.backups).isEmpty }
     }
 
-    /// The earliest first, and the names of those that can't be read. Also while others write.
+    /// Lists the backups, earliest first, and the names of unreadable ones. Safe while another
+    /// process writes.
     package func list() throws(BackupError) -> (backups: [Entry], damaged: [String]) {
         var backups: [Entry] = []
         var damaged: [String] = []
@@ -71,7 +72,7 @@ package struct BackupArchive: Sendable {
         return manifest
     }
 
-    /// (1). Returns its name.
+    /// Writes the manifest after its blobs are durable (1). Returns the backup's name.
     package func publish(_ manifest: BackupManifest) throws(BackupError) -> String {
         let content = encoded(manifest)
         let name = BackupTime.name(of: manifest.time)
@@ -94,7 +95,7 @@ package struct BackupArchive: Sendable {
         return newest
     }
 
-    /// Whether it can be read or not. Its blobs go with the next sweep.
+    /// Removes a backup, even an unreadable one. The next sweep removes its blobs.
     package func remove(_ name: String) throws(BackupError) {
         let path = "\(Self.backups)/\(name)"
         let isRemoved = try stored { () throws(FileError) -> Bool in
@@ -125,8 +126,8 @@ package struct BackupArchive: Sendable {
         return names
     }
 
-    /// (2). Removes blobs without a backup that names them, and returns their count. Also returns
-    /// unreadable backups: these may name any blob, so then nothing is removed.
+    /// Removes the blobs that no backup names (2), and returns their count. Also returns unreadable
+    /// backups. These may name any blob, so nothing is removed if there are any.
     package func sweep() throws(BackupError) -> (count: Int, damaged: [String]) {
         try stored { () throws(FileError) in try store.sweep() }
         var (backups, damaged) = try list()
@@ -178,14 +179,14 @@ package struct BackupArchive: Sendable {
             })
     }
 
-    /// Returns its name.
+    /// Stores a blob, and returns its name.
     package func put(_ bytes: [UInt8]) throws(BackupError) -> [UInt8] {
         let sum = Backup.sum(of: bytes)
         try stored { () throws(FileError) in try store.write(path(of: sum), bytes) }
         return sum
     }
 
-    /// (3).
+    /// Reads a blob, and checks it against its name (3).
     package func blob(_ sum: [UInt8]) throws(BackupError) -> [UInt8] {
         var found: [UInt8]?
         let isThere = try read(path(of: sum)) { bytes in
@@ -198,8 +199,8 @@ package struct BackupArchive: Sendable {
         return found
     }
 
-    /// Reads what is not whole, or can't be read, once more: networks and memory fail as disks do.
-    /// False if it is not there.
+    /// Reads an object, and retries once if it is damaged or unreadable, because the fault may be
+    /// in the network or in memory. Returns false if the object doesn't exist.
     private func read(
         _ path: String, until isWhole: ([UInt8]) -> Bool
     ) throws(BackupError) -> Bool {
@@ -229,14 +230,14 @@ package struct BackupArchive: Sendable {
         return log
     }
 
-    /// Of a group's state, in the order of their keys.
+    /// The blocks of a group's state, in key order.
     package func blocks(of group: BackupGroup) throws(BackupError) -> [BackupBlock] {
         var blocks: [BackupBlock] = []
         for list in group.lists { blocks += try self.list(list.sum.array) }
         return blocks
     }
 
-    /// So that the next backup stores it anew.
+    /// Renames a damaged blob, so that the next backup stores it again.
     package func setAside(_ sum: [UInt8]) throws(BackupError) {
         let path = path(of: sum)
         try stored { () throws(FileError) in try store.rename(path, to: path + Self.aside) }

@@ -2,8 +2,8 @@ package import Schema
 
 /// The members of each group, in the order in which a backup asks them.
 ///
-/// Followers come first, because they have less to do. Among followers, the one that is first for
-/// the fewest other groups comes first, because it keeps the exported states of all these groups.
+/// Followers come first, because they have less to do. A group's first member holds its exported
+/// state. To spread that load, a follower is preferred if it is first for fewer other groups.
 package struct BackupMembers<Member: Hashable & Sendable>: Sendable {
     private var members: [UInt64: [Member]] = [:]
 
@@ -22,7 +22,7 @@ package struct BackupMembers<Member: Hashable & Sendable>: Sendable {
         }
     }
 
-    /// Where the group's state is held.
+    /// The member that holds the group's exported state.
     package func first(of group: UInt64) -> Member? { members[group]?.first }
 
     /// Reads the log from the first member that still has it. A member that received a snapshot

@@ -36,24 +36,24 @@ package import Schema
 /// backups is restored. Both parts are **incremental**: blocks of states are named by their sums,
 /// and only missing ones are fetched; a backup that only continues the log fetches no state.
 ///
-/// The bytes of files are not asked for here. `BackupArchive.chunks` says which ones the manifest needs, and the
-/// caller copies those that the store lacks before it publishes the manifest.
+/// The bytes of files are not asked for here. `BackupArchive.chunks` says which ones the manifest
+/// needs, and the caller copies those that the store lacks before it publishes the manifest.
 ///
 /// The caller stores the blobs of an effect before it asks the questions beside them. A question
 /// may be asked again, except for a page: if a page fails, the run is over, and the next run finds
 /// the stored blobs.
 package struct BackupRun: Sendable {
     package enum Ask: Equatable, Sendable {
-        /// Holds the group's state at some member that is not far behind.
+        /// Captures the group's state on a member that isn't far behind.
         case open(group: UInt64)
         case mark(group: UInt64, after: UInt64)
         case log(group: UInt64, first: UInt64, through: UInt64)
-        /// Where the state is held.
+        /// Goes to the member that holds the state.
         case page(group: UInt64, ExportPage)
-        /// All that there are, no earlier than now.
+        /// Asks for the current list of all groups. The answer must not be stale.
         case groups
 
-        /// Nil if it is about all of them.
+        /// Nil if the question concerns all groups.
         package var group: UInt64? {
             switch self {
             case .groups: nil
@@ -74,7 +74,7 @@ package struct BackupRun: Sendable {
     package struct Effects: Sendable {
         package var blobs: [[UInt8]] = []
         package var asks: [Ask] = []
-        /// Done, once all blobs are durable.
+        /// Set when the run is complete. Publish it once all blobs are durable.
         package var manifest: BackupManifest?
         package var failure: Failure?
 
@@ -82,15 +82,15 @@ package struct BackupRun: Sendable {
     }
 
     package enum Failure: Error, Equatable, Sendable, CustomStringConvertible {
-        /// The log does not go on where the last backup ended, or that has lost a part.
+        /// The log no longer reaches back to the last backup, or that backup has lost a part.
         case needsStates(group: UInt64)
-        /// The log was cut before it was read, or is not applied where it is read.
+        /// The log was truncated before it was read, or the member hasn't applied it in time.
         case tooSlow(group: UInt64)
         case groupsChanged
-        /// By a recovery.
+        /// A recovery has changed the log.
         case logChanged(group: UInt64)
         case damagedOnTheWay(group: UInt64)
-        /// Whoever held it does not have what the replicas agreed on.
+        /// The exported state doesn't match the digest that the replicas agreed on.
         case damagedState(group: UInt64)
 
         package var description: String {
@@ -115,16 +115,16 @@ package struct BackupRun: Sendable {
 
     private struct Part: Sendable {
         var state: ExportedState?
-        /// What the store may have of the state, in the order of its keys.
+        /// The state's blocks that the store may already have, in key order.
         var blocksKnown: [BackupBlock] = []
         var time: UInt64?
         var markIndex: UInt64?
         var record: BackupGroup?
         var blocks: [BackupBlock] = []
         var digest = StateDigest()
-        /// What the record ends with is known to be in the log.
+        /// The record's last entry is known to be in the group's log.
         var isJoined = false
-        /// Answers in a row that brought nothing of the log.
+        /// Consecutive answers without log entries.
         var emptyCount = 0
         var isLogDone = false
         var isStateDone = false
@@ -141,16 +141,17 @@ package struct BackupRun: Sendable {
     private var phase = Phase.opening
     private var cut: UInt64 = 0
 
-    /// Of the blocks that a node is told are known with one question.
+    /// The limit for the known blocks that one page request lists.
     private static let knownCountMax = 512
     private static let listCountMax = 4096
-    /// How long to wait before a log is asked for that brought nothing: it is not applied there yet.
+    /// The wait before asking again after an empty answer, which means that the member hasn't
+    /// applied the entries yet.
     package static let pause = Duration.milliseconds(50)
-    /// Ten seconds of it. A member that was cut off may never go on.
+    /// Ten seconds of pauses. A member that is cut off may never catch up.
     private static let emptyCountMax = 200
 
-    /// With states: `previous` says what blocks each group had in the backup before. `made` is the
-    /// caller's date.
+    /// Begins a backup with states. `previous` has each group's blocks from the previous backup.
+    /// `made` is the caller's date.
     package init(
         cluster: FixedBytes<16>, groups: [UInt64], previous: [UInt64: [BackupBlock]],
         stored: Set<[UInt8]>, made: UInt64
@@ -164,7 +165,7 @@ package struct BackupRun: Sendable {
         }
     }
 
-    /// Carries on the logs of `previous`.
+    /// Begins a backup that continues the logs of `previous`.
     package init(
         continuing previous: BackupManifest, groups: [UInt64], made: UInt64
     ) throws(Failure) {
@@ -227,9 +228,9 @@ package struct BackupRun: Sendable {
             phase = .fencing
             effects.asks += groups.map { .mark(group: $0, after: cut + 1) }
         case .fencing:
-            // A late answer to the first question.
+            // Ignores a late answer to the first mark.
             guard mark.time > cut, parts[group]?.markIndex == nil else { return }
-            // (6). What was there before the mark is not any more.
+            // (6). The log has lost entries that it had before the mark.
             guard let through = parts[group]?.record?.through, mark.index > through else {
                 return end(
                     isLogOnly ? .needsStates(group: group) : .logChanged(group: group), &effects)
@@ -242,7 +243,7 @@ package struct BackupRun: Sendable {
         }
     }
 
-    /// (5).
+    /// Checks that the list of groups hasn't changed (5).
     private mutating func take(_ groups: [UInt64], into effects: inout Effects) {
         guard phase == .counting else { return }
         guard groups.sorted() == self.groups else { return end(.groupsChanged, &effects) }
@@ -256,7 +257,8 @@ package struct BackupRun: Sendable {
         guard let part = parts[group], let record = part.record, let last = part.markIndex else {
             preconditionFailure("a group is marked before its log is read")
         }
-        // At first with the entry that is there already, whose term shows whether it is the same log.
+        // The first request includes the last stored entry, whose term shows whether the log is the
+        // same.
         let first = part.isJoined ? record.through + 1 : record.through
         effects.asks.append(.log(group: group, first: first, through: last))
     }
@@ -282,7 +284,7 @@ package struct BackupRun: Sendable {
         part.emptyCount = 0
         var entries = log.entries[...]
         if !part.isJoined {
-            // A node that went back in time may be as far again, in the same term.
+            // A node that was rolled back may have reached the same index again, in the same term.
             let isSame = record.throughSum.map { $0 == Self.fixedSum(of: first.payload) } ?? true
             guard first.term == record.throughTerm, isSame else {
                 return end(.needsStates(group: group), &effects)
@@ -408,7 +410,7 @@ package struct BackupRun: Sendable {
 }
 
 extension Array {
-    /// The first place where `belongs` holds, if it does from some place on.
+    /// The first index at which `belongs` holds. It must also hold for all later elements.
     fileprivate func partitioningIndex(where belongs: (Element) -> Bool) -> Int {
         var (low, high) = (0, count)
         while low < high {

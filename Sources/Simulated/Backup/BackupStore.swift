@@ -1,24 +1,24 @@
 internal import KeyValue
 package import World
 
-/// Where backups lie: objects with names, as in a folder or an S3-compatible store. Whoever writes is
-/// alone. All of it blocks.
+/// Stores backups as named objects, as in a folder or an S3-compatible store. There is only one
+/// writer at a time. All calls block.
 package protocol BackupStore: Sendable {
     /// The objects whose names begin with `folder/`, sorted.
     func names(in folder: String) throws(FileError) -> [String]
-    /// An error of the kind `notFound` where there is none.
+    /// Throws a `notFound` error if the object doesn't exist.
     func read(_ name: String) throws(FileError) -> [UInt8]
-    /// Whole or not at all, in the place of what had the name; durable after `sync`.
+    /// Atomically creates or replaces an object. It is durable after `sync`.
     func write(_ name: String, _ bytes: [UInt8]) throws(FileError)
     func rename(_ name: String, to other: String) throws(FileError)
     func remove(_ name: String) throws(FileError)
     func sync() throws(FileError)
-    /// Clears away what an interrupted `write` has left.
+    /// Removes the leftovers of interrupted writes.
     func sweep() throws(FileError)
 }
 
-/// Backups in a folder. An object is written under another name first, and synced before it gets its
-/// own: what has its name is whole.
+/// Stores backups in a folder. An object is written under a temporary name, synced, and then
+/// renamed. So an object with its final name is complete.
 package struct FolderStore: BackupStore {
     private let files: any FileSystem
 
@@ -41,7 +41,7 @@ package struct FolderStore: BackupStore {
         }
         for name in found {
             let path = "\(folder)/\(name)"
-            // Blobs are in folders of two digits.
+            // Blobs are in folders whose names have two digits.
             if name.utf8.count == 2 { names += try list(path) } else { names.append(path) }
         }
         return names
@@ -72,7 +72,7 @@ package struct FolderStore: BackupStore {
             try file.syncData()
             try files.rename(draft, to: name)
         } catch {
-            // A full disk has use for the room.
+            // Frees the space, in case the disk is full.
             do throws(FileError) { try files.remove(draft) } catch {}
             throw error
         }

@@ -1,6 +1,6 @@
-/// Times of groups, which are nanoseconds since 1970, as people write them.
+/// Converts between group times, in nanoseconds since 1970, and readable text.
 package enum BackupTime {
-    /// `20261121T201503.123456789Z`: the order of names is that of times.
+    /// `20261121T201503.123456789Z`. Names sort in the order of their times.
     package static func name(of time: UInt64) -> String {
         let (date, clock) = parts(time)
         return digits(date.year, 4) + digits(date.month, 2) + digits(date.day, 2) + "T"
@@ -16,7 +16,7 @@ package enum BackupTime {
             + digits(clock % 60, 2) + "Z"
     }
 
-    /// What either gives, with or without the parts of a second.
+    /// Parses the output of `name` or `text`, with or without a fraction of a second.
     package static func parse(_ text: String) -> UInt64? {
         guard text.last == "Z" else { return nil }
         let halves = text.dropLast().split(separator: ".", omittingEmptySubsequences: false)
@@ -56,7 +56,7 @@ package enum BackupTime {
         return (date(seconds / 86_400), seconds % 86_400)
     }
 
-    /// In the calendar that begins its years in March, so that the leap day is the last.
+    /// Counts years from March, so that the leap day is the last day of a year.
     private static func daysSince1970(_ year: Int, _ month: Int, _ day: Int) -> Int {
         let year = month <= 2 ? year - 1 : year
         let month = (month + 9) % 12

@@ -3,8 +3,8 @@ package import Drive
 package import KeyValue
 package import Replication
 
-/// What each group of a cluster replicates: the control group the tables of the cluster, a shard the
-/// drives of its slots, and one group beyond all of their numbers the engine's own map.
+/// Chooses each group's state machine. The control group has the cluster's tables, and a shard has
+/// the drives of its slots. One more group, numbered above all shards, has the engine's own map.
 package struct GroupMachines: StateMachine {
     package static let control: UInt64 = 0
     /// The shard that a cluster begins with.
@@ -15,10 +15,10 @@ package struct GroupMachines: StateMachine {
     /// Whether the group is a shard.
     package static func hasDrives(_ group: UInt64) -> Bool { group != control && group != map }
 
-    /// With what the keys begin by which a shard refers to chunks. The chunk's id follows.
+    /// The prefix of the keys by which a shard refers to chunks. The chunk's ID follows it.
     package static let referencePrefix = Drive.referencePrefix
 
-    /// 32 bytes for each chunk that a command of the group names.
+    /// The IDs of the chunks that a command of the group names, 32 bytes each.
     package static func chunks(in operation: ArraySlice<UInt8>, of group: UInt64) -> [UInt8] {
         hasDrives(group) ? Drive.chunks(in: operation) : []
     }

@@ -1,7 +1,8 @@
 package import World
 
-/// When a node renews its certificate: after two thirds of its life, so that a third is left if that fails.
-/// Also while the certificate isn't valid yet, because it was made while a clock was ahead.
+/// Says when a node renews its certificate: after two thirds of its lifetime, which leaves a third
+/// for retries. A certificate that isn't valid yet is also renewed, because it was issued while a
+/// clock was ahead.
 package struct CertificateAge: Equatable, Sendable {
     package let begin: WallTime
     package let renewal: WallTime
@@ -20,8 +21,8 @@ package struct CertificateAge: Equatable, Sendable {
     package func isDue(at date: WallTime) -> Bool { date < begin || date >= renewal }
 }
 
-/// Decides when a node asks for a new certificate, again and again until it has one. Attempts that fail become
-/// as frequent as the time that is left demands, and no more than one a second.
+/// Schedules a node's requests for a new certificate until it has one. The less time is left, the
+/// more often it retries, but at most once a second.
 package struct CertificateRenewal: Sendable {
     package var age: CertificateAge
     private var next = Instant(nanoseconds: 0)

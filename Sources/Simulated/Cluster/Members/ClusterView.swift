@@ -11,9 +11,9 @@ package struct ClusterView: Equatable, Sendable {
         package var id: NodeID
         package var state: NodeState
         package var hostsGroups: Bool
-        /// Nil: it is a zone of its own.
+        /// Nil if the node is a zone of its own.
         package var zone: String?
-        /// It was not heard for a moment.
+        /// The node has been silent for at least a short time.
         package var isAway = false
         /// Silent for so long that the node counts as lost.
         package var isLost = false
@@ -30,24 +30,24 @@ package struct ClusterView: Equatable, Sendable {
             self.isLost = isLost
         }
 
-        /// Is to be in groups.
+        /// The node should be a member of groups.
         var isFit: Bool { state == .joining || state == .active }
 
-        /// Has something to do with groups.
+        /// The node should be in groups, or may still be.
         var isHere: Bool { isFit || state == .draining }
     }
 
     /// A group that this node leads.
     package struct Group: Equatable, Sendable {
         package var number: UInt64
-        /// Where it is going, or is.
+        /// The target of the running membership change, or else the current membership.
         package var voters: NodeSet
         package var learners: NodeSet
-        /// Votes in it now.
+        /// The current voters.
         package var present: NodeSet
-        /// The latest step is committed, and isn't a joint one: another may be planned.
+        /// A new step may be planned, because the latest one is committed and isn't joint.
         package var takesPlans: Bool
-        /// What a plan has to name.
+        /// The membership index that a plan must name.
         package var plannedOn: LogIndex
         /// Voters that may lack a part of the leader's log.
         package var behind: NodeSet
@@ -66,12 +66,12 @@ package struct ClusterView: Equatable, Sendable {
         }
     }
 
-    /// Whose view it is.
+    /// The node that has this view.
     package var own: NodeID
     package var nodes: [Node]
-    /// As the control group has written down who votes in each of its shards.
+    /// The voters of each shard, as the control group has recorded them.
     package var members: [UInt64: NodeSet]
-    /// Where the shards' own logs have these memberships.
+    /// The indexes of these memberships in the shards' own logs.
     package var membershipIndexes: [UInt64: LogIndex] = [:]
     /// Which nodes an operator has chosen for shards.
     package var homes: [UInt64: NodeSet] = [:]
@@ -81,10 +81,10 @@ package struct ClusterView: Equatable, Sendable {
     /// New shards, which get drives only after all members have joined.
     package var starting: Set<UInt64>
     package var led: [Group]
-    /// Nodes that vote in the control group, and in a shard, at most.
+    /// The maximum number of voters in the control group, and in a shard.
     package var voterCountMax = MembershipPlanner.voterCountMax
     package var shardVoterCountMax = MembershipPlanner.voterCountMax
-    /// Members of one group, at most.
+    /// The maximum number of members in one group.
     package var memberCountMax = Int(ControlLimits().presentNodeCountMax) + 2
 
     package init(

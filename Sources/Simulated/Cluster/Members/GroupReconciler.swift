@@ -4,7 +4,7 @@ internal import Replication
 package import Schema
 package import World
 
-/// The control group's tables of nodes and shards, and the settings that decide who is where.
+/// The control group's tables of nodes and shards, and the settings for placing replicas.
 package struct ClusterMap: Equatable, Sendable {
     package var nodes: [ClusterNodeItem] = []
     package var shards: [UInt64: ShardRow] = [:]
@@ -34,29 +34,29 @@ package struct ClusterMap: Equatable, Sendable {
 ///    lost, no other creates it: there would be two groups with the same number.
 /// 3. A replica is removed after `leftTime` without a table, a leader or a command that needs it,
 ///    or after `safeTime` if the whole shard is gone. If its own log says that it votes, the tables
-///    have to name a later membership without it: a leader that was cut off may not have recorded the
-///    latest one yet, and the group may need this vote.
+///    must name a later membership without it. A leader that was cut off may not have recorded the
+///    latest membership yet, and the group may need this vote.
 /// 4. A command names the revision that the decision is based on, so a late one is refused.
 /// 5. A step isn't repeated while it is under way.
 /// 6. A leaving node has `leaveTime` to remove its replicas before it is declared drained. After
 ///    that it can't read the tables. A node that is unreachable is declared drained at once.
 package struct GroupReconciler: Sendable {
     package struct Settings: Sendable {
-        /// Groups that the control group has no row of, on the nodes that vote in it.
+        /// Groups without a row in the control group. They run on the control group's voters.
         package var unlisted: [UInt64] = []
         package var voterCountMax = MembershipPlanner.voterCountMax
-        /// Instead of what the cluster's settings say.
+        /// Overrides the cluster's setting.
         package var lostTime: Duration?
-        /// Without a message, until others go ahead of a node.
+        /// The silence after which other nodes are preferred to a node.
         package var awayTime: Duration = .seconds(2)
         /// Several elections long.
         package var leftTime: Duration = .seconds(3)
         package var leaveTime: Duration = .seconds(6)
-        /// Longer than anything may be under way that counts on a shard.
+        /// Longer than any operation that relies on a shard can take.
         package var safeTime: Duration = .seconds(60)
         /// The formats that this node speaks.
         package var versions: ClosedRange<UInt32>
-        /// Where others reach this node; none: as the control group has them.
+        /// This node's addresses. If empty, the control group keeps the addresses that it has.
         package var addresses: [NodeAddress] = []
 
         package init(versions: ClosedRange<UInt32>) {
@@ -64,15 +64,15 @@ package struct GroupReconciler: Sendable {
         }
     }
 
-    /// What a node knows by itself.
+    /// The node's local knowledge, apart from the control group's tables.
     package struct View: Sendable {
         package struct Replica: Sendable {
-            /// It knows of a leader.
             package var hasLeader: Bool
-            /// As its log has it, joint halves and learners included.
+            /// The members according to the replica's log, including learners and both joint
+            /// halves.
             package var members: NodeSet
             package var membershipIndex: LogIndex
-            /// If it leads.
+            /// Nil unless the replica is the leader.
             package var led: ClusterView.Group?
 
             package init(
@@ -87,7 +87,7 @@ package struct GroupReconciler: Sendable {
         }
 
         package var now: Instant
-        /// By the replica of the control group.
+        /// The applied index of this node's replica of the control group.
         package var applied: LogIndex
         /// Nodes to which there is a link.
         package var reached: NodeSet
@@ -105,7 +105,7 @@ package struct GroupReconciler: Sendable {
 
     package enum Input: Sendable {
         case look(View)
-        /// Nil if there was no answer; so below.
+        /// In this case and the next two, nil means that there was no answer.
         case nodes(NodesAnswer?)
         case shards(ShardsAnswer?)
         case settings(SettingsAnswer?)
@@ -113,7 +113,8 @@ package struct GroupReconciler: Sendable {
     }
 
     package enum Step: Equatable, Sendable {
-        /// The first replica of a group, or one that hears the rest from the group's leader.
+        /// Founds the group if `isFirst`. Otherwise creates an empty replica, which the leader
+        /// fills.
         case create(UInt64, isFirst: Bool)
         case clear(UInt64)
         case change(group: UInt64, to: NodeSet, learners: NodeSet, plannedOn: LogIndex)
@@ -129,17 +130,17 @@ package struct GroupReconciler: Sendable {
     }
 
     static let pageCountMax: UInt32 = 1000
-    /// Tables that were read longer ago say nothing about now.
+    /// Tables older than this count as stale.
     static let freshTime: Duration = .seconds(2)
 
     package let own: NodeID
     package let incarnation: Incarnation
     package var settings: Settings
-    /// As it was read last; nil before that.
+    /// The tables as last read. Nil before the first read.
     package private(set) var map: ClusterMap?
-    /// Groups that this node is to have replicas of, as of the last look, and whether it votes there.
+    /// The groups that this node should have, as of the last look, and whether it votes in each.
     package private(set) var home: [UInt64: Bool] = [:]
-    /// Who is to vote where, as of the last look.
+    /// The desired voters of each group, as of the last look.
     private(set) var assignment: VoterAssignment?
     private var reading: ClusterMap?
     private var readingSince = Instant(nanoseconds: 0)
@@ -148,12 +149,12 @@ package struct GroupReconciler: Sendable {
     private var seen = LogIndex.zero
     /// The tables came in since the last look.
     private var isNews = false
-    /// (3) asks for them.
+    /// Rule (3) needs freshly read tables.
     private var needsMap = false
     private var heard: [NodeID: Instant] = [:]
-    /// Since when nothing speaks for a replica.
+    /// Since when each replica has been unneeded.
     private var idle: [UInt64: Instant] = [:]
-    /// Since when a node that goes votes nowhere.
+    /// Since when each leaving node has had no vote in any group.
     private var gone: [NodeID: Instant] = [:]
     private var underWay: [Step] = []
 
@@ -240,7 +241,7 @@ package struct GroupReconciler: Sendable {
         }
     }
 
-    /// (6).
+    /// Whether a leaving node still has time to remove its replicas (6).
     private mutating func isLeaving(
         _ node: NodeID, _ cluster: ClusterView, at now: Instant
     ) -> Bool {
@@ -250,7 +251,7 @@ package struct GroupReconciler: Sendable {
         return !isAway && now - since < settings.leaveTime
     }
 
-    /// What was noted about nodes that are no longer about to go.
+    /// Drops the records of nodes that are no longer leaving, or no longer listed.
     private mutating func forget(_ map: ClusterMap, _ planned: [MembershipStep]) {
         for node in gone.keys.sorted() where !planned.contains(.declareDrained(node)) {
             gone[node] = nil
@@ -258,12 +259,12 @@ package struct GroupReconciler: Sendable {
         for node in heard.keys.sorted() where map.node(node) == nil { heard[node] = nil }
     }
 
-    /// (2).
+    /// Whether this node's store founds the shard (2).
     private func isFirst(of shard: ShardRow) -> Bool {
         shard.state == .starting && shard.founder == incarnation.rawValue
     }
 
-    /// Nodes whose silence has lasted so long that other nodes take over their work.
+    /// Nodes that have been silent for `lostTime`. Other nodes take over their work.
     package func lostNodes(at now: Instant) -> Set<UInt64> {
         guard let lostTime = settings.lostTime ?? map?.lostTime else { return [] }
         return Set(
@@ -276,7 +277,7 @@ package struct GroupReconciler: Sendable {
             var node = ClusterView.Node(item)
             guard node.id != own else { return node }
             let heard = heard[node.id] ?? view.now
-            self.heard[node.id] = heard  // since this node looks
+            self.heard[node.id] = heard  // silence counts from the first look
             node.isLost = view.now - heard >= lostTime
             node.isAway = node.isLost || view.now - heard >= settings.awayTime
             return node
@@ -298,12 +299,12 @@ package struct GroupReconciler: Sendable {
         return cluster
     }
 
-    /// Of a shard that is no more there is nothing to plan.
+    /// False for a removed shard, which needs no plan.
     private func isListed(_ group: UInt64, _ map: ClusterMap) -> Bool {
         map.shards[group] != nil || settings.unlisted.contains(group)
     }
 
-    /// What the cluster knows of this node is what the node knows.
+    /// Reports this node's incarnation, versions and addresses if its row is out of date.
     private func report(_ row: ClusterNodeRow, into steps: inout [Step]) {
         guard !isKnown(by: row) else { return }
         steps.append(
@@ -324,10 +325,10 @@ package struct GroupReconciler: Sendable {
             && (settings.addresses.isEmpty || row.addresses == settings.addresses)
     }
 
-    /// Whether the cluster knows where this node is, and what it speaks.
+    /// Whether this node's row has its current incarnation, versions and addresses.
     package var isKnown: Bool { map?.node(own).map(isKnown) ?? false }
 
-    /// (3).
+    /// Removes replicas that are no longer needed (3).
     private mutating func clearAway(_ map: ClusterMap, _ view: View, into steps: inout [Step]) {
         let members = map.members
         for group in view.replicas.keys.sorted() {
@@ -422,8 +423,8 @@ extension ClusterView.Node {
 }
 
 extension ClusterView.Group {
-    /// Nil unless this member leads it. `reached` are the nodes to which there is a link: a quiet
-    /// leader does not notice that one has ended.
+    /// Nil unless this member leads the group. `reached` has the nodes with an open link, because a
+    /// quiet leader doesn't notice that a link has closed.
     init?(_ status: GroupStatus, reached: NodeSet) {
         guard status.role == .leader else { return nil }
         let configuration = status.membership.configuration

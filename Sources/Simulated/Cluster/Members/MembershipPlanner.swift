@@ -1,18 +1,18 @@
 package import Raft
 
-/// One step that brings the groups nearer to what the node table says.
+/// One step that brings the groups closer to the node table.
 package enum MembershipStep: Equatable, Sendable {
-    /// At this node, which leads the group.
+    /// Changes the membership of a group that this node leads.
     case change(group: UInt64, to: NodeSet, learners: NodeSet = [], plannedOn: LogIndex)
-    /// Of the lead, by this node, which is to leave the group: to whoever of these is fittest.
+    /// Transfers leadership to the best of these nodes, because this node is leaving the group.
     case handOver(group: UInt64, to: NodeSet)
-    /// Write down who votes in a shard, and where its log says so.
+    /// Records a shard's voters, and the index of that membership in the shard's log.
     case note(shard: UInt64, NodeSet, at: LogIndex)
-    /// A new shard may have drives.
+    /// Lets a new shard take drives.
     case serve(shard: UInt64)
-    /// A newcomer is in every group that it is to be in.
+    /// Activates a new node that has joined all its groups.
     case activate(NodeID)
-    /// A node that is to go votes in no group any more.
+    /// Marks a leaving node as drained, because it no longer votes in any group.
     case declareDrained(NodeID)
 }
 
@@ -32,7 +32,7 @@ package enum MembershipStep: Equatable, Sendable {
 /// 4. A leaving node hands over leadership before it is removed.
 /// 5. An unreachable new member is replaced by another node, if there is one.
 package enum MembershipPlanner {
-    /// Seven survive the loss of three; more would only slow each write.
+    /// Seven voters survive the loss of three. More would only slow each write.
     package static let voterCountMax = 7
 
     package static func steps(_ view: ClusterView, controlGroup: UInt64) -> [MembershipStep] {
@@ -96,7 +96,7 @@ package enum MembershipPlanner {
         var readers: NodeSet = []
         let away: NodeSet
         let behind: NodeSet
-        /// Who leads, and does not take itself out.
+        /// The leader, which never removes itself.
         let own: NodeID
 
         func hasMajority(of voters: NodeSet) -> Bool {
@@ -104,7 +104,7 @@ package enum MembershipPlanner {
         }
     }
 
-    /// (2). Nil if the group is there, or on its way.
+    /// The group's next membership (2). Nil if the group has reached the goal or is on its way.
     private static func next(
         _ group: ClusterView.Group, towards goal: Goal
     ) -> (voters: NodeSet, learners: NodeSet)? {
@@ -117,7 +117,7 @@ package enum MembershipPlanner {
             let isWanted = underway.isSubset(of: goal.voters)
             let isHeard = underway.intersection(goal.away).isEmpty
             if isWanted && (isHeard || newcomers.isEmpty) { return nil }  // (5)
-            // (2). One that is to go, and is made a voter again, is better than an empty seat.
+            // (2). Making a leaving node a voter again is better than having too few voters.
             if newcomers.isEmpty {
                 let isFull = goal.voters.isSubset(of: group.present)
                 return isHeard && !isFull ? nil : plan(group.present)
@@ -125,11 +125,11 @@ package enum MembershipPlanner {
         }
         let isOneTooMany = group.present.count > goal.voters.count
         let leavers = group.present.subtracting(goal.voters).subtracting([goal.own])
-        // The dead first: as long as they are counted, fewer of the others may fail.
+        // Unreachable voters go first: while they count, fewer of the others may fail.
         let dead = leavers.intersection(goal.away)
         for leaver in Array(dead) + leavers.subtracting(dead) where isOneTooMany {
             let left = group.present.subtracting([leaver])
-            // (3). Nobody is missed who is not heard anyway.
+            // (3). Removing an unreachable voter costs nothing.
             if goal.hasMajority(of: left) || goal.away.contains(leaver) { return plan(left) }
         }
         if let newcomer = newcomers.first { return plan(group.present.union([newcomer])) }

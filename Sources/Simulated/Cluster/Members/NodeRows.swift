@@ -17,7 +17,7 @@ extension NodeAddress {
 }
 
 extension ClusterNodeRow {
-    /// By their order in `addresses`.
+    /// The position in `addresses` determines an address's purpose.
     package var addressForNodes: Endpoint? { addresses.first?.endpoint }
     package var addressForClients: Endpoint? { addresses.dropFirst().first?.endpoint }
     package var addressForChunks: Endpoint? { addresses.dropFirst(2).first?.endpoint }
@@ -25,7 +25,7 @@ extension ClusterNodeRow {
 }
 
 extension FormatVersions {
-    /// As the node has told last.
+    /// The versions that the node last reported.
     package init(_ row: ClusterNodeRow) {
         self.init(row.versionMin...Swift.max(row.versionMin, row.versionMax))
     }

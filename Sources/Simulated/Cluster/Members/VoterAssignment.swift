@@ -1,19 +1,20 @@
 package import Raft
 
-/// Which nodes should vote in which group, computed from the node table and the present voters. Leaders
-/// that read the same tables get the same result.
+/// Which nodes should vote in which group, computed from the node table and the present voters.
+/// Leaders that read the same tables get the same result.
 ///
 /// 1. Present voters stay, unless a rule below says otherwise.
-/// 2. A new voter comes from the zone that has the fewest voters of the group. Among several such nodes
-///    it is the one with the fewest groups.
+/// 2. A new voter comes from the zone that has the fewest voters of the group. Among several such
+///    nodes it is the one with the fewest groups.
 /// 3. A lost node stays a voter until another node can replace it: a group with fewer voters would
 ///    survive no more failures.
-/// 4. A voter is exchanged if that spreads the group over zones more evenly, or if the other node has
-///    at least two groups fewer. So no exchange is ever reversed.
-/// 5. Nodes that an operator has chosen for a group come first, as long as they are fit and not lost.
+/// 4. A voter is exchanged if that spreads the group over zones more evenly, or if the other node
+///    has at least two groups fewer. So no exchange is ever reversed.
+/// 5. Nodes that an operator has chosen for a group come first, as long as they are fit and not
+///    lost.
 ///
-/// Only shards count as load: the control group, and groups that it doesn't list, are on every node or
-/// on the first few.
+/// Only shards count as load: the control group, and groups that it doesn't list, are on every node
+/// or on the first few.
 package struct VoterAssignment {
     private let nodes: [NodeID: ClusterView.Node]
     /// How many shards each node has.
@@ -29,7 +30,7 @@ package struct VoterAssignment {
         nodes = Dictionary(view.nodes.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
         control = voters(
             from: view.members[controlGroup] ?? [], countMax: view.voterCountMax, isLoad: false)
-        // Nodes that are drained come first: they need the group's tables most.
+        // Draining nodes come first: they need the group's tables most.
         let others = view.nodes.filter { $0.isHere && !control.contains($0.id) }
             .sorted { ($0.isFit ? 1 : 0, $0.id) < ($1.isFit ? 1 : 0, $1.id) }
         let countMax = max(0, view.memberCountMax - control.count - 2)
@@ -64,12 +65,12 @@ package struct VoterAssignment {
             take(best, &assigned, isLoad)
         }
         if isLoad, assigned.count == countMax { exchange(&assigned, except: chosen, for: well) }
-        // (3)
+        // Lost voters stay until they can be replaced (3).
         let lost = present.intersection(NodeSet(fit.map(\.id))).subtracting(well)
         return assigned.union(NodeSet(lost.prefix(countMax - assigned.count)))
     }
 
-    /// (4).
+    /// Exchanges one voter if that improves the spread over zones or the load (4).
     private mutating func exchange(
         _ assigned: inout NodeSet, except chosen: NodeSet, for well: NodeSet
     ) {
@@ -97,13 +98,13 @@ package struct VoterAssignment {
 
     private func load(of node: NodeID) -> Int { loads[node] ?? 0 }
 
-    /// How many others of the group are in its zone.
+    /// The number of the group's other voters in the node's zone.
     private func crowd(_ node: NodeID, in assigned: NodeSet) -> Int {
         guard let zone = nodes[node]?.zone else { return 0 }
         return assigned.count { $0 != node && nodes[$0]?.zone == zone }
     }
 
-    /// (2).
+    /// The best new voter (2).
     private func best(of others: NodeSet, for assigned: NodeSet) -> NodeID? {
         others.min { rank($0, in: assigned) < rank($1, in: assigned) }
     }

@@ -7,7 +7,7 @@ package protocol ControlAsking: Sendable {
 }
 
 extension ControlAsking {
-    /// By way of `read`, which takes a query to the group and brings what it says.
+    /// Asks through `read`, which sends a query to the group and returns its answer.
     package func ask(
         _ question: ControlQueryQuestion, through read: ([UInt8]) async throws -> [UInt8]
     ) async throws -> ControlQueryAnswerAnswer {
@@ -40,7 +40,7 @@ extension ControlAsking {
 }
 
 extension ControlAsking {
-    /// Groups of people, not of replicas.
+    /// All user groups.
     package func allGroups() async throws -> [GroupItem] {
         var groups: [GroupItem] = []
         while case .groups(let page) = try await ask(

@@ -2,9 +2,9 @@ internal import KeyValue
 internal import Schema
 internal import Synchronization
 
-/// Notifies listeners that a drive has changed. The state machines of this node's shards report each
-/// change, so idle listeners cause no requests. Changes in other shards come from their leaders
-/// (`ClusterTasks+News`).
+/// Notifies listeners that a drive has changed. The state machines of this node's shards report
+/// each change, so idle listeners cause no requests. Changes in other shards come from their
+/// leaders (`ClusterTasks+News`).
 package final class DriveWatch: Sendable {
     private struct State {
         var listeners: [UInt64: [UInt64: @Sendable () -> Void]] = [:]
@@ -20,7 +20,7 @@ package final class DriveWatch: Sendable {
 
     package init() {}
 
-    /// On the lane that applies commands.
+    /// Called on the lane that applies commands.
     func changed(_ drive: UInt64, in shard: UInt64) {
         state.withLock { state in
             guard state.changed[shard]?.count ?? 0 < Self.changedCountMax else { return }
@@ -49,7 +49,7 @@ package final class DriveWatch: Sendable {
         while let drive = reader.fixed() { tellListeners(of: drive) }
     }
 
-    /// For when any drive may have changed unnoticed.
+    /// Called when any drive may have changed unnoticed.
     package func tellAllListeners() {
         for drive in state.withLock({ $0.listeners.keys.sorted() }) { tellListeners(of: drive) }
     }
@@ -67,7 +67,7 @@ package final class DriveWatch: Sendable {
         }
     }
 
-    /// Ends when it is released.
+    /// A subscription that ends when it is released.
     package final class Listening: Sendable {
         private let watch: DriveWatch
         private let drive: UInt64

@@ -3,7 +3,7 @@ internal import Requests
 package import Schema
 package import World
 
-/// What gateways ask. Refusals by the drive or the control group are in the answers.
+/// Requests of gateways. A refusal by the drive or the control group is returned in the answer.
 extension LocalClient {
     package func command(
         drive: UInt64, _ body: DriveCommandBody, until deadline: Instant, id: UInt128? = nil,
@@ -15,7 +15,7 @@ extension LocalClient {
             bytes(await ask(.drive(drive), until: deadline, id: id) { _ in command }))
     }
 
-    /// Grants and links count as expired by the date on which the nodes agree.
+    /// Grants and links expire according to the cluster's date.
     package func query(
         drive: UInt64, by actor: Schema.Actor, _ question: DriveQueryQuestion,
         until deadline: Instant
@@ -61,7 +61,7 @@ extension LocalClient {
         return try message(bytes, ControlQueryAnswer.self).answer
     }
 
-    /// What people write may be past a limit.
+    /// Encoding can fail, because user input may exceed a limit.
     private func bytes(of message: some Message) throws(Failure) -> [UInt8] {
         do throws(SchemaError) { return try message.encoded() } catch {
             throw .notDone(.malformed, "\(error)")
@@ -81,7 +81,8 @@ extension LocalClient {
 }
 
 extension ReplicaHost {
-    /// Nanoseconds since 1970, at least of what this node has seen done.
+    /// The cluster's date in nanoseconds since 1970, but no earlier than any group time that this
+    /// node has seen.
     fileprivate var timeAgreed: UInt64 {
         max(timeSeen, UInt64(max(0, date?.nanosecondsSince1970 ?? 0)))
     }

@@ -7,8 +7,8 @@ package import World
 /// Asks the cluster's groups from within a node's process.
 ///
 /// Any number of tasks may ask at a time, from any thread. A request waits for its own group only.
-/// `GroupClient` has the rules; among them what an `id` is for, and that a failure tells "not done"
-/// from "unknown". A cancelled task gets its failure at once.
+/// `GroupClient` explains the purpose of an `id`, and how a failure distinguishes "not done" from
+/// "unknown". A cancelled task gets its failure at once.
 ///
 /// `@unchecked Sendable`: all variables belong to the host's lane.
 package final class LocalClient: RequestClient, @unchecked Sendable {
@@ -19,7 +19,7 @@ package final class LocalClient: RequestClient, @unchecked Sendable {
     private var effects = GroupClient.Effects()
     private var callers: [UInt64: @Sendable (ClientAnswerBody) -> Void] = [:]
     private var timer: (any LaneTimer)?
-    /// For which `timer` is armed.
+    /// The time for which `timer` is armed.
     private var due: Duration?
 
     package init(on host: isolated ReplicaHost, slots: SlotMap, seed: UInt64) {
@@ -28,7 +28,7 @@ package final class LocalClient: RequestClient, @unchecked Sendable {
         requests = GroupClient(slots: slots, seed: seed)
     }
 
-    /// The host has failed, and answers nobody any more.
+    /// Fails all requests, because the host has failed and no longer answers.
     package func end(_ failure: Failure) {
         host.enter { [self] _ in step(.end(failure)) }
     }
@@ -54,7 +54,7 @@ package final class LocalClient: RequestClient, @unchecked Sendable {
         try await bytes(ask(.group(group), until: deadline) { _ in .read(query) })
     }
 
-    /// Returns once the group has taken in an entry, and so has a leader.
+    /// Returns once the group has accepted an entry, which shows that it has a leader.
     package func mark(group: UInt64, until deadline: Instant) async throws(Failure) {
         _ = try await time(of: group, until: deadline)
     }
@@ -77,7 +77,7 @@ package final class LocalClient: RequestClient, @unchecked Sendable {
         }
     }
 
-    /// `question` is made on the host's lane.
+    /// `question` is called on the host's lane.
     func ask(
         _ target: GroupClient.Target, until deadline: Instant, id: UInt128? = nil,
         _ question: @escaping @Sendable (isolated ReplicaHost) -> GroupClient.Question
@@ -90,7 +90,7 @@ package final class LocalClient: RequestClient, @unchecked Sendable {
                         continuation.resume(returning: $0)
                     }
                 }
-                // If that was before, its handler came too early.
+                // If the task was already cancelled, the handler ran before the request existed.
                 if Task.isCancelled { cancel(caller) }
             }
         } onCancel: {

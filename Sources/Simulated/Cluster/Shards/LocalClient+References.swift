@@ -2,10 +2,10 @@ internal import Replication
 package import Schema
 package import World
 
-// What the storage of chunks asks all shards.
+// Queries that the chunk storage sends to all shards.
 extension LocalClient {
-    /// Whether drives refer to the chunks, whose ids have 32 bytes each (`ReferenceSurvey`). Nil if that
-    /// isn't known. `table` is given where no control group knows the shards.
+    /// Whether drives refer to each chunk (`ReferenceSurvey`), or nil if that is unknown. Chunk IDs
+    /// have 32 bytes. Pass `table` if no control group knows the shards.
     package func areReferenced(
         _ chunks: [[UInt8]], isOfFiles: Bool = false, by table: SlotsAnswer? = nil,
         until deadline: Instant
@@ -55,8 +55,9 @@ extension LocalClient {
         return bytes.flatMap { decoded(ShardQueryAnswer.self, $0)?.answer }
     }
 
-    /// Some names of chunks that versions or uploads refer to, in the order of the names and after `last`.
-    /// Empty at the end; nil if a shard doesn't answer. May lack chunks of a drive that moves meanwhile.
+    /// The next page of chunks that versions or uploads refer to, sorted by name and after `last`.
+    /// Empty at the end; nil if a shard doesn't answer. May miss chunks of a drive that moves
+    /// meanwhile.
     package func referencedChunks(
         after last: FixedBytes<32>?, by table: SlotsAnswer? = nil, until deadline: Instant
     ) async -> [[UInt8]]? {
@@ -73,7 +74,8 @@ extension LocalClient {
                 Array(answer.chunks[$0..<($0 + 32)])
             }
             names.formUnion(found)
-            // Other shards may have more names up to there, but not this one.
+            // The result ends at the earliest end of any shard's page, because that shard may have
+            // more names after it.
             if let last = found.last, end.map({ last.lexicographicallyPrecedes($0) }) ?? true {
                 end = last
             }
@@ -82,8 +84,8 @@ extension LocalClient {
             .filter { name in end.map { !$0.lexicographicallyPrecedes(name) } ?? true }
     }
 
-    /// The earliest and the latest of the shards' clocks, in nanoseconds since 1970. Nil if one of them
-    /// doesn't answer.
+    /// The earliest and the latest of the shards' clocks, in nanoseconds since 1970. Nil if one of
+    /// them doesn't answer.
     package func shardTimes(
         by table: SlotsAnswer? = nil, until deadline: Instant
     ) async -> ClosedRange<UInt64>? {

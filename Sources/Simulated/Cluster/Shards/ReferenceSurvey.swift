@@ -1,19 +1,19 @@
 package import Schema
 
-/// Asks all shards whether they refer to certain chunks, before those are deleted. The caller sends the
-/// questions, which all need linearizable answers:
+/// Asks all shards whether they refer to certain chunks, before those are deleted. The caller sends
+/// the questions, which all need linearizable answers:
 ///
 ///     slot table → references, of each shard in the table → slot table
 ///
-/// 1. A chunk is unreferenced only if every shard in the table says so, and if the table is the same
-///    after the last answer as before the first question. Otherwise a slot may have moved from a shard
-///    that had not been asked to one that had already answered (`SlotTransaction`).
+/// 1. A chunk is unreferenced only if every shard in the table says so, and if the table is the
+///    same after the last answer as before the first question. Otherwise a slot may have moved from
+///    a shard that had not been asked to one that had already answered (`SlotTransaction`).
 /// 2. If the table has changed, all shards are asked again, at most `roundCountMax` times.
 /// 3. Without an answer to one question, the result is unknown.
 package struct ReferenceSurvey {
     package enum Input: Sendable {
         case begin
-        /// Nil if there was no answer; likewise below.
+        /// In this case and the next, nil means that there was no answer.
         case table(SlotsAnswer?)
         case references(shard: UInt64, ReferencesAnswer?)
     }
@@ -65,7 +65,7 @@ package struct ReferenceSurvey {
         }
     }
 
-    /// (1).
+    /// Finishes if the slot table is unchanged (1). Otherwise asks all its shards (2).
     private mutating func take(_ answer: SlotsAnswer, into effects: inout Effects) {
         if answer.epoch == epoch {
             effects.outcome = .areReferenced(areReferenced)

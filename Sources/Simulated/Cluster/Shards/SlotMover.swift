@@ -1,16 +1,18 @@
 package import Schema
 
-/// Moves slots from shard to shard, as the control group has planned (`Transaction+Moves`). A round first
-/// advances all moves that have begun as far as possible, then begins planned ones. The steps of a move:
+/// Moves slots from shard to shard, as the control group has planned (`Transaction+Moves`). A round
+/// first advances all moves that have begun as far as possible, then begins planned ones. The steps
+/// of a move:
 ///
 ///     leave, take in → copy, piece by piece → freeze → copy the rest → switch the table
 ///         → serve, hand over → clear                  or, if aborted:  keep, give up → clear
 ///
-/// 1. The control group decides whether a move goes on. It records a step after the shards have done it,
-///    with two exceptions: it records the beginning and the switch before the shards know of them.
+/// 1. The control group decides whether a move goes on. It records a step after the shards have
+///    done it, with two exceptions: it records the beginning and the switch before the shards know
+///    of them.
 /// 2. Each move has one question under way, and at most `moveCountMax` moves are in progress.
-/// 3. After a failure a move waits for the next round. So does a copy after `pieceCountMax` pieces, so
-///    that an abort is noticed.
+/// 3. After a failure a move waits for the next round. So does a copy after `pieceCountMax` pieces,
+///    so that an abort is noticed.
 ///
 /// Nothing is kept between rounds. A new leader asks the shards for the state of each move. If two
 /// leaders drive the same move, the later question finds its step done or is refused.
@@ -30,7 +32,7 @@ package struct SlotMover {
 
     package struct Ask: Equatable, Sendable {
         package enum Question: Equatable, Sendable {
-            /// For the control group; all others are for the shard.
+            /// Goes to the control group. All other questions go to a shard.
             case advance(AdvanceMove)
             case step(StepSlot)
             case copy(ImportRows)
@@ -52,7 +54,7 @@ package struct SlotMover {
 
     private struct Work {
         let item: MoveItem
-        /// In the control group's table.
+        /// The move's state in the control group's table.
         var state: MoveState
         /// How far the destination's copy is; nil before its first answer.
         var position: SlotPosition?
@@ -230,7 +232,7 @@ package struct SlotMover {
         case (.takeIn, .importing) where isOurs:
             works[move]?.position = slot.position
             export(move, into: &effects)
-        // Left from an earlier move.
+        // The destination still has rows from an earlier move.
         case (.takeIn, .clearing): clearCopy(move, into: &effects)
         case (.freeze, .frozen) where isOurs: advance(move, to: .frozen, into: &effects)
         // The slot may have left again in a later move.

@@ -29,8 +29,8 @@ extension ClusterTasks: HostHooks, RequestClient {
 
     private var tick: Int { host.assumeIsolated { $0.tick } }
 
-    /// What counts is the group's own time. Once clocks that were ahead are put right, the date lags
-    /// behind it, perhaps for hours.
+    /// Tasks use the group's own time, not the date. After clocks that were ahead are corrected,
+    /// the date may lag behind the group's time for hours.
     func time(of group: UInt64) -> UInt64 { host.assumeIsolated { $0.time(of: group) } }
 
     private func begin() {
@@ -73,7 +73,7 @@ extension ClusterTasks: HostHooks, RequestClient {
         ask(Asked(group: group, leadership: leadership, question: question))
     }
 
-    /// For the reconciler.
+    /// Sends a question of the reconciler to the control group.
     func ask(_ question: ReconcilerQuestion) {
         ask(Asked(group: GroupMachines.control, leadership: 0, question: .reconciler(question)))
     }

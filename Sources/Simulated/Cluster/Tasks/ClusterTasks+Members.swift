@@ -35,7 +35,7 @@ extension ClusterTasks {
         host.assumeIsolated { $0.carryOut(step, whenDone: whenDone) }
     }
 
-    /// The reconciler decides anew about a refused step at its next look.
+    /// The reconciler reconsiders a refused step at its next look.
     private func ended(_ step: GroupReconciler.Step, _ error: GroupError?) {
         if error == nil { tell(step) }
         self.step(.ended(step))

@@ -2,11 +2,13 @@ package import Raft
 internal import Replication
 package import Schema
 
-// Telling nodes outside a shard which of its drives have changed, for the listeners of their `DriveWatch`.
+// Tells nodes outside a shard which of its drives have changed, for the listeners of their
+// `DriveWatch`.
 //
-// 1. The leader sends news at once, but at most once a tick. Further changes wait for the next tick.
-// 2. A node may have missed news after a change of the leader, of its link or of the membership. It is
-//    then told that any drive may have changed.
+// 1. The leader sends news at once, but at most once a tick. Further changes wait for the next
+//    tick.
+// 2. A node may have missed news after a change of the leader, of its link or of the membership. It
+//    is then told that any drive may have changed.
 extension ClusterTasks {
     struct News {
         /// For each shard led here, the nodes that have missed no news.

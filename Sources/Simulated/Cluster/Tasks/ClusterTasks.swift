@@ -5,23 +5,24 @@ package import Requests
 internal import Schema
 internal import World
 
-/// The background tasks of a node. For each group that it leads, the node sweeps expired rows, brings the
-/// shard's deliveries to other drives, and drives slot moves. Whether it leads a group or not, it carries
-/// out the steps of its `GroupReconciler`.
+/// The background tasks of a node. For each group that it leads, the node sweeps expired rows,
+/// brings the shard's deliveries to other drives, and drives slot moves. Whether it leads a group
+/// or not, it carries out the steps of its `GroupReconciler`.
 ///
-/// 1. A group is checked after entries were applied, after a change of its leader, when a sweep is due,
-///    and some time after a failure. A quiet group is left alone.
+/// 1. A group is checked after entries were applied, after a change of its leader, when a sweep is
+///    due, and some time after a failure. A quiet group is left alone.
 /// 2. Every task is an operation that may be done twice. A former leader may still work on one, so
 ///    nothing depends on a single leader.
-/// 3. Other groups are asked through this node's own replicas or through a peer (`ReplicaHost.ask`).
+/// 3. Other groups are asked through this node's own replicas or through a peer
+///    (`ReplicaHost.ask`).
 /// 4. A request without an answer by its deadline has failed.
 ///
 /// The actor runs on the lane of the node's `ReplicaHost`, which calls it (`HostHooks`).
 package actor ClusterTasks {
     /// The tasks of a group that this node leads.
     struct Led {
-        /// A new number each time that the node becomes the leader: answers to earlier questions are
-        /// ignored.
+        /// A new number each time that the node becomes the leader: answers to earlier questions
+        /// are ignored.
         let leadership: UInt64
         var outbox = OutboxDelivery()
         var mover = SlotMover()
@@ -31,7 +32,7 @@ package actor ClusterTasks {
         var isStale = false
         var isSweeping = false
         var sweepCount = 0
-        /// In the group's time; nil if nothing is known to expire.
+        /// When the next sweep is due, in the group's time. Nil if nothing is known to expire.
         var sweepDue: UInt64?
         /// No sweep begins before this tick.
         var sweepTick = 0
@@ -72,13 +73,13 @@ package actor ClusterTasks {
         package init() {}
     }
 
-    /// Owns this actor.
+    /// The host owns this actor.
     unowned let host: ReplicaHost
     /// Which shard has which drive. Nil in a cluster without drives, where leaders have no tasks.
     var slots: SlotMap?
     /// Nil if an operator decides about memberships.
     package internal(set) var reconciler: GroupReconciler?
-    /// Nil where nobody listens for changes of drives.
+    /// Nil if nothing listens for changes of drives.
     let watch: DriveWatch?
     var news = News()
     var led: [UInt64: Led] = [:]
@@ -86,7 +87,7 @@ package actor ClusterTasks {
     var due: Set<UInt64> = []
     /// Groups to check again after a failure, and when.
     var again: [UInt64: Int] = [:]
-    /// By ticket.
+    /// Pending questions, by ticket.
     var asked: [UInt64: Asked] = [:]
     var isLookingForSlots = false
     /// When due groups are checked next.
@@ -97,10 +98,10 @@ package actor ClusterTasks {
     static let lookTicks = 4
     /// Ticks between a failure and the next attempt: a second.
     static let pauseTicks = 20
-    /// Ticks until a sweep that met contradictory rows is repeated: some minutes, because each attempt
-    /// is an entry of the log.
+    /// Ticks until a sweep that met contradictory rows is repeated: some minutes, because each
+    /// attempt is an entry of the log.
     static let inconsistencyPauseTicks = 10_000
-    /// Sweeps of one group in a row.
+    /// The limit for consecutive sweeps of one group.
     static let sweepCountMax = 100
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
@@ -129,7 +130,7 @@ package actor ClusterTasks {
         return figures
     }
 
-    /// For tickets and leaderships.
+    /// A new number for a ticket or a leadership.
     func drawNumber() -> UInt64 {
         numberLast += 1
         return numberLast
@@ -180,7 +181,8 @@ extension GroupRequest {
             encoded(ControlCommand(actor: 0, body: body)))
     }
 
-    /// What a task of `group` asks. `byteCountMax` bounds a piece of a slot's copy.
+    /// The request for a question of one of `group`'s tasks. `byteCountMax` bounds a piece of a
+    /// slot's copy.
     init(
         _ question: ClusterTasks.Question, for group: UInt64, _ slots: SlotMap?, byteCountMax: Int
     ) {
