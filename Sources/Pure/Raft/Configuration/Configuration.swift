@@ -1,4 +1,4 @@
-/// Who belongs to a group and who decides in it.
+/// The voters and learners of a group.
 ///
 /// While `outgoing` is not empty the configuration is **joint** (section 6 of the Raft paper,
 /// C-old,new): votes, commits and reads need a majority of `incoming` and one of `outgoing`.
@@ -12,14 +12,14 @@
 ///    has no voters at all.
 package struct Configuration: Hashable, Sendable {
     package let quorum: JointMajority
-    /// Receive the log, count in no quorum.
+    /// Members that receive the log but count in no quorum.
     package let learners: NodeSet
-    /// Become learners when the joint state is left.
+    /// Voters that become learners when the joint state is left.
     package let learnersNext: NodeSet
     /// The leader leaves the joint state by itself as soon as it is committed.
     package let autoLeave: Bool
 
-    /// Before the first member.
+    /// The configuration before the first member is added.
     package static let empty = Configuration(
         uncheckedIncoming: [], outgoing: [], learners: [], learnersNext: [], autoLeave: false)
 
@@ -34,7 +34,7 @@ package struct Configuration: Hashable, Sendable {
         if let flaw { throw flaw }
     }
 
-    /// For configurations that a change has made: a flaw there is our bug.
+    /// For configurations that result from a change. An invalid one is a bug.
     init(
         changedIncoming incoming: NodeSet, outgoing: NodeSet, learners: NodeSet,
         learnersNext: NodeSet, autoLeave: Bool
@@ -75,7 +75,7 @@ extension Configuration {
     /// The half that is being left; empty unless joint.
     package var outgoing: Majority { quorum.outgoing }
 
-    /// Of both halves.
+    /// The voters of both halves.
     package var voters: NodeSet { quorum.voters }
 
     /// Everyone who receives the log. `learnersNext` are among the outgoing voters.

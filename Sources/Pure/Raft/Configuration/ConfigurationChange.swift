@@ -6,15 +6,15 @@
 /// changes in 2015; `ConcurrentChangesSlowTests` shows it.
 package struct ConfigurationChange: Hashable, Sendable {
     package let configuration: Configuration
-    /// Members whose progress starts anew. Among them are those removed and added again by the same
-    /// change: what was known about the old member's log says nothing about the new one's.
+    /// Members whose progress is reset. This includes members that the same change removes and adds
+    /// again, because the old progress says nothing about the new log.
     package let started: NodeSet
     /// Members whose progress is forgotten.
     package let dropped: NodeSet
 }
 
-/// What a change does to one member. Each is idempotent: adding a voter that votes already, or
-/// removing a stranger, changes nothing.
+/// A change to one member. Each is idempotent: adding an existing voter, or removing a non-member,
+/// changes nothing.
 package enum MemberChange: Hashable, Sendable {
     /// Also promotes a learner, which keeps its progress.
     case addVoter(NodeID)
@@ -40,8 +40,8 @@ extension Configuration {
         return draft.change(autoLeave: false)
     }
 
-    /// Goes from `(1 2 3)` to `(…)&&(1 2 3)`: the changes apply to the incoming half, and the
-    /// present voters keep their say until `leavingJoint`.
+    /// Goes from `(1 2 3)` to `(…)&&(1 2 3)`. The changes apply to the incoming half, and the
+    /// current voters keep their vote until `leavingJoint`.
     package func enteringJoint(
         _ changes: [MemberChange], autoLeave: Bool
     ) throws(ConfigurationChangeError) -> ConfigurationChange {
@@ -54,7 +54,7 @@ extension Configuration {
         return draft.change(autoLeave: autoLeave)
     }
 
-    /// Goes from `(4 5)&&(1 2 3)` to `(4 5)`; outgoing voters that were to become learners do.
+    /// Goes from `(4 5)&&(1 2 3)` to `(4 5)`. The members in `learnersNext` become learners.
     package func leavingJoint() throws(ConfigurationChangeError) -> ConfigurationChange {
         guard isJoint else { throw .notJoint(self) }
         var draft = Draft(of: self)
@@ -99,7 +99,7 @@ private struct Draft {
         case .addLearner(let id):
             if !isTracked(id) { started.insert(id) }
             remove(id)
-            // Who votes in the outgoing half can't learn at the same time.
+            // A voter in the outgoing half can't be a learner at the same time.
             if outgoing.contains(id) { learnersNext.insert(id) } else { learners.insert(id) }
         case .remove(let id):
             remove(id)
@@ -127,7 +127,7 @@ private struct Draft {
     }
 }
 
-/// Why a change is refused. Nothing has happened.
+/// The reason why a change was refused. The configuration is unchanged.
 package enum ConfigurationChangeError: Error, Hashable, Sendable {
     case joint(Configuration)
     case notJoint(Configuration)

@@ -5,10 +5,10 @@
 package struct LogIndex: Hashable, Sendable, CustomStringConvertible {
     package let rawValue: UInt64
 
-    /// Before the first entry: what a member that has nothing acknowledges.
+    /// The index before the first entry. A member with an empty log acknowledges it.
     package static let zero = LogIndex(0)
 
-    /// Past every entry: what an empty majority commits, since it asks nobody.
+    /// An index past every entry. An empty majority commits it, since it needs no acknowledgement.
     package static let max = LogIndex(.max)
 
     package init(_ rawValue: UInt64) {
@@ -41,7 +41,8 @@ package struct LogIndex: Hashable, Sendable, CustomStringConvertible {
 
 /// `for index in first...last` walks a stretch of the log.
 extension LogIndex: Strideable {
-    // Both stated, because Strideable's own go through `distance`, which traps across 2^63.
+    // Both operators are explicit, because Strideable's defaults use `distance`, which traps across
+    // 2^63.
     package static func == (left: LogIndex, right: LogIndex) -> Bool {
         left.rawValue == right.rawValue
     }

@@ -9,7 +9,7 @@ package struct Majority: Hashable, Sendable {
         self.voters = voters
     }
 
-    /// How many must agree; of none, none.
+    /// The number of voters that must agree; 0 if there are no voters.
     package var quorumCount: Int { voters.isEmpty ? 0 : voters.count / 2 + 1 }
 
     /// The highest index that a quorum has acknowledged. `acknowledged` answers `.zero` for a voter

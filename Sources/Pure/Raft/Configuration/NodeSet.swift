@@ -1,5 +1,5 @@
-/// Some members, in ascending order, each once. The order is why this is no `Set`: whoever walks
-/// it walks it the same way on every replica and in every replay.
+/// A set of members in ascending order. Unlike `Set`, it iterates in the same order on every
+/// replica and in every replay.
 package struct NodeSet: Hashable, Sendable {
     private var ids: [NodeID] = []
 

@@ -1,10 +1,11 @@
-/// What a leader has to remember beside its peers. Made anew for each term as leader.
+/// The leader's state, apart from its peers' progress. It is reset whenever a member becomes
+/// leader.
 struct Leadership: Hashable, Sendable {
     /// Index of the leader's first entry. Nothing is known to be committed until this one is.
     var termStart = LogIndex.zero
     var ticks = 0
 
-    /// The latest round of heartbeats, and when the ones that may still matter were sent.
+    /// The latest heartbeat round. `rounds` has the send times of rounds that may still matter.
     var round: UInt64 = 0
     var rounds: [Round] = []
     struct Round: Hashable, Sendable {
@@ -23,9 +24,9 @@ struct Leadership: Hashable, Sendable {
         let byteCount: Int
     }
 
-    /// Something may have to be done about the membership.
+    /// The membership may need its next step.
     var checksMembership = true
-    /// The last index as of the latest two moments at which newcomers were measured.
+    /// The log's last index at the two latest times when newcomers were measured.
     var lastBefore = LogIndex.zero
     var lastNow = LogIndex.zero
 
@@ -35,7 +36,8 @@ struct Leadership: Hashable, Sendable {
         var elapsedTicks = 0
         var isTargetTold = false
     }
-    /// In this term some member was told to campaign, and may do so at any time: no lease holds.
+    /// No lease is valid, because a member was asked to campaign in this term and may do so at any
+    /// time.
     var isLeaseVoid = false
 
     mutating func noteUncommitted(through last: LogIndex, byteCount: Int) {

@@ -1,8 +1,8 @@
 /// Commit and apply.
 extension Replica {
-    /// Commits what a quorum of each half holds durably. Only at an entry of this term: an entry of
-    /// an older one can be on a quorum and still be replaced (figure 8 of the Raft paper), and is
-    /// committed along with the first entry of this term.
+    /// Commits the entries that are durable on a quorum of each half, but only up to an entry of
+    /// this term. An older entry can be on a quorum and still be replaced (figure 8 of the Raft
+    /// paper). It is committed along with the first entry of this term.
     mutating func advanceCommit(_ effects: inout Effects) {
         let index = quorumDurable
         guard index > commit, log.term(at: index) == term else { return }
@@ -11,8 +11,8 @@ extension Replica {
         idleTicks = 0
     }
 
-    /// The highest index that a quorum of each half has acknowledged as durable: this member by
-    /// its own completed writes, others by admitted stores.
+    /// The highest index that is durable on a quorum of each half. The leader counts its own
+    /// completed writes, and acknowledgements from admitted stores.
     var quorumDurable: LogIndex {
         let membership = membership
         let own = log.durable
@@ -36,13 +36,13 @@ extension Replica {
 
     // MARK: Apply
 
-    /// Hands out what is committed and durable here, up to a bound. Not durable: the state must
-    /// never get ahead of the log that explains it.
+    /// Hands out entries that are committed and locally durable, up to a bound. They must be
+    /// durable, because the state must never get ahead of the log.
     mutating func handOut(_ effects: inout Effects) {
         guard incoming?.isInstalling != true, !awaitsLogReadToApply else { return }
         let limit = min(commit, log.durable)
         if isWitness {
-            // Nothing to apply, and no state that could fall behind the log.
+            // A witness has nothing to apply, and no state that could fall behind the log.
             lacksState = lacksState || handedOut < limit
             handedOut = max(handedOut, limit)
             applied = max(applied, limit)
@@ -50,7 +50,8 @@ extension Replica {
             return
         }
         guard !lacksState else {
-            // As a full member it would need what only a snapshot to an empty store brings.
+            // A former witness lacks the state. It can only get it from a snapshot into an empty
+            // store.
             if membership[id] != nil, !isRebuildNeeded { needRebuild(at: limit, &effects) }
             return
         }

@@ -1,8 +1,8 @@
 /// Elections: Raft paper section 5.2, pre-vote (dissertation 9.6) and check-quorum always on.
 ///
-/// A member that misses its leader first asks whether it would be elected (pre-vote). That raises
-/// no term, so a member that was cut off and returns, or that only some members can hear, disturbs
-/// nobody. Members that hear a leader refuse both kinds of vote.
+/// A member that misses its leader first asks whether it would be elected (pre-vote). A pre-vote
+/// raises no term. So a member that returns from a partition, or is only partly reachable, doesn't
+/// disrupt the group. Members that hear a leader refuse both kinds of vote.
 ///
 /// - follower: hears a leader or waits for one. Leads to preCandidate on a timeout.
 /// - preCandidate: has asked. Leads to candidate with a quorum, back to follower without.
@@ -11,7 +11,8 @@
 extension Replica {
     mutating func tickElection(_ effects: inout Effects) {
         electionElapsedTicks += 1
-        // A full or stalled disk: after all others, but not never. Better than no leader at all.
+        // A member with a full or stalled disk campaigns after all others. It is still better than
+        // no leader.
         let handicapTicks = isDiskFit ? 0 : 2 * settings.electionTicks
         guard electionElapsedTicks >= electionTimeoutTicks + handicapTicks else { return }
         electionElapsedTicks = 0
@@ -27,7 +28,7 @@ extension Replica {
     private mutating func searchLeader(_ effects: inout Effects) {
         guard membership[id] != nil || membership.members.isEmpty else { return }
         searchCount += 1
-        // Less and less often: nobody may be left who would answer, or take it in.
+        // Back off, because there may be no member left to answer or to admit this one.
         guard searchCount.nonzeroBitCount == 1 || searchCount % 64 == 0 else { return }
         let voters = Array(configuration.voters)
         requestVotes(
@@ -35,14 +36,15 @@ extension Replica {
             &effects)
     }
 
-    /// For `Input.campaign`: at once, but not against a lease that this member may have granted.
+    /// Handles `Input.campaign`: campaigns at once, unless this member may have granted a lease.
     mutating func campaignWhenAsked(_ effects: inout Effects) {
         guard role != .leader, mayCampaign else { return }
         guard !settings.usesLeases || leaderSilentTicks >= settings.electionTicks else { return }
         startPreVote(&effects)
     }
 
-    /// For the leader's `campaignNow`: without a pre-vote, since nobody misses the leader yet.
+    /// Handles the leader's `campaignNow`. Skips the pre-vote, because the other members still hear
+    /// the leader.
     mutating func campaignForTransfer(_ message: Message, _ effects: inout Effects) {
         guard message.term == term, message.from == leader, role != .leader, mayCampaign else {
             return
@@ -63,8 +65,8 @@ extension Replica {
             && incoming?.isInstalling != true
     }
 
-    /// Between one and two election timeouts; later for lower priorities, so that the preferred
-    /// member is mostly first, and any other still gets its turn.
+    /// Draws between one and two election timeouts, plus a delay for lower priorities. So the
+    /// preferred member usually campaigns first, and every other member still gets its turn.
     mutating func drawElectionTimeout() {
         let highest = membership.members.map(\.priority).max() ?? 0
         let steps = Int(highest) - Int(membership[id]?.priority ?? highest)
@@ -73,20 +75,22 @@ extension Replica {
             least + draws.next(below: spread) + steps * settings.priorityDelayTicks
     }
 
-    /// Twice as long with each round that elected nobody: two may have split the votes, or the disks
-    /// take longer for a vote than a round lasts.
+    /// The shortened timeout after the leader's link closed. It doubles with each failed round: the
+    /// votes may have split, or writing a vote may take longer than a round.
     private var hurriedTicks: (least: Int, spread: Int)? {
         guard let rounds = hurriedRounds else { return nil }
         let least = settings.lostLeaderTicks << min(rounds, 8)
         return least < settings.electionTicks ? (least, 2 * least) : nil
     }
 
-    /// The link to the leader's node has ended. When a process dies, all its links end at once, so
-    /// its members learn of it before they would notice the silence. Members that have lost their
-    /// link too vote for this one. Members that still hear the leader refuse, and one heartbeat
-    /// ends the hurry.
+    /// Shortens the election timeout, because the link to the leader's node has closed.
     ///
-    /// Leases forbid this: they rest on votes that are refused for as long as a lease may last.
+    /// When a process dies, all its links close at once, long before its silence would be noticed.
+    /// Members that also lost their link vote for this one. Members that still hear the leader
+    /// refuse, and one heartbeat restores the normal timeout.
+    ///
+    /// Leases forbid this, because they rely on votes being refused for as long as a lease may
+    /// last.
     mutating func missLeader() {
         guard !settings.usesLeases, hurriedRounds == nil else { return }
         hurriedRounds = 0
@@ -95,7 +99,7 @@ extension Replica {
         drawElectionTimeout()
     }
 
-    /// The leader is there, or another is.
+    /// Restores the normal election timeout, because a leader was heard.
     mutating func endHurry() {
         guard hurriedRounds != nil else { return }
         hurriedRounds = nil
@@ -124,8 +128,8 @@ extension Replica {
         noteRole(&effects)
         startRound()
         let own = VoteAnswer(isPreVote: false, campaignTerm: term, round: round, isGranted: true)
-        // The others may be asked while this member's own vote is being written: theirs bind them
-        // whether or not it is still there to count them.
+        // Votes may be requested while this member's own vote is being written. The other votes are
+        // binding even if this member crashes before it counts them.
         requestVotes(
             of: configuration.voters, isPreVote: false, isTransfer: isTransfer, &effects)
         sendWhenDurable(.voteAnswer(own), to: id, &effects)
@@ -155,7 +159,7 @@ extension Replica {
     mutating func answerVote(
         _ request: VoteRequest, of message: Message, _ effects: inout Effects
     ) {
-        if isQuiescent { wake(&effects) }  // someone misses the leader: look after it too
+        if isQuiescent { wake(&effects) }  // the sender misses the leader, so check it too
         guard !abstains(from: request) else { return }
         func answer(_ isGranted: Bool) -> Message.Body {
             .voteAnswer(
@@ -163,8 +167,8 @@ extension Replica {
                     isPreVote: request.isPreVote, campaignTerm: request.campaignTerm,
                     round: request.round, isGranted: isGranted))
         }
-        // Stickiness, of both kinds of vote: this is what a lease rests on. The leader that asked
-        // for a transfer has given up its lease.
+        // Leader stickiness applies to votes and pre-votes, and leases depend on it. A leader that
+        // asked for a transfer has given up its lease.
         let hearsLeader = role == .leader || leaderSilentTicks < settings.electionTicks
         if hearsLeader && !request.isTransfer {
             return send(answer(false), to: message.from, &effects)
@@ -178,8 +182,8 @@ extension Replica {
         if request.campaignTerm > term {
             becomeFollower(request.campaignTerm, leader: nil, &effects)
         }
-        // A vote for whom it was given to in this term already is given again: its first answer may
-        // be lost. It was durable, or is about to be: the answer waits either way.
+        // A vote is granted again to the same candidate in this term, because the first answer may
+        // be lost. The answer always waits until the vote is durable.
         let isFree = vote == nil || vote == message.from
         let isGranted =
             request.campaignTerm == term && isFree && isUpToDate
@@ -199,13 +203,12 @@ extension Replica {
     mutating func count(
         _ answer: VoteAnswer, of message: Message, _ effects: inout Effects
     ) {
-        // Any difference makes it an answer to something else: a round of before, or a candidacy
-        // that is over.
+        // Ignore answers to an earlier round, or to a candidacy that is over.
         guard answer.round == round,
             role == (answer.isPreVote ? .preCandidate : .candidate),
             answer.campaignTerm == (answer.isPreVote ? term.next : term)
         else { return }
-        // A store that is not the voter's has forgotten what the voter promised.
+        // A store that the group hasn't admitted has forgotten the voter's promises.
         guard message.from == id || membership.admits(message.from, message.incarnation) else {
             return
         }
@@ -215,8 +218,8 @@ extension Replica {
         case .pending: break
         case .lost: becomeFollower(term, leader: nil, &effects)
         case .won where answer.isPreVote: startVote(isTransfer: false, &effects)
-        // Not before its own vote is durable, even if the others suffice: a leader that loses its
-        // term in a crash could be elected in it a second time.
+        // Don't lead before this member's own vote is durable, even if the other votes suffice. A
+        // leader that loses its term in a crash could be elected twice in that term.
         case .won where ballot(of: id) == nil: break
         case .won: becomeLeader(&effects)
         }
@@ -231,7 +234,8 @@ extension Replica {
     // MARK: Leading
 
     mutating func becomeLeader(_ effects: inout Effects) {
-        // The leader's first entry: commits everything before it, and tells where commit stands.
+        // The leader's first entry commits all earlier entries, and so establishes the commit
+        // index.
         lead(with: .empty, &effects)
     }
 
@@ -271,14 +275,14 @@ extension Replica {
         isQuiescent = false
     }
 
-    /// Leaves the term without a leader, for a reason of its own.
+    /// Steps down voluntarily, which leaves the term without a leader.
     mutating func giveUp(_ reason: Notice.GiveUp, _ effects: inout Effects) {
         effects.notices.append(.leadershipGivenUp(reason))
         becomeFollower(term, leader: nil, &effects)
         drawElectionTimeout()
     }
 
-    /// Of members whose word counts, this leader has lately heard enough in each half.
+    /// Whether the leader has recently heard a quorum of trusted voters in each half.
     func hearsQuorum(of configuration: Configuration) -> Bool {
         let membership = membership
         let limit = settings.electionTicks

@@ -1,7 +1,7 @@
 /// The follower's side of replication: the consistency check of the Raft paper's section 5.3, and
 /// acknowledgements of what is durable.
 extension Replica {
-    /// A message of this term's leader. Returns false if it must not be acted on.
+    /// Handles a message from this term's leader. Returns false if the message must be ignored.
     mutating func hear(_ message: Message, _ effects: inout Effects) -> Bool {
         guard termLeader == nil || termLeader == message.from else {
             fail("members \(termLeader ?? id) and \(message.from) both lead term \(term)")
@@ -27,7 +27,7 @@ extension Replica {
     mutating func follow(_ append: Append, of message: Message, _ effects: inout Effects) {
         guard isWellFormed(append, term: message.term) else { return }
         guard hear(message, &effects) else { return }
-        // The log is about to begin anew: nothing can be appended to it meanwhile.
+        // Nothing can be appended while the log is about to be replaced.
         guard incoming?.isInstalling != true, !isRebuildNeeded else { return }
         leaderRound = max(leaderRound, append.round)
         let end = append.previousIndex + append.entries.count
@@ -42,12 +42,13 @@ extension Replica {
                 return diverged(at: overlap, theirs: theirs, &effects)
             }
             if isFenced, overlap < log.base.index {
-                // A leader that an operator appointed may have another entry there. The state that
-                // was built from ours can't be compared.
+                // A leader that an operator appointed may have a different entry there. The state
+                // that was built from this member's entry can't be compared with it.
                 return needRebuild(at: overlap, &effects)
             }
             if end <= commit {
-                // Old news. Everything committed here is the leader's too; go on from there.
+                // The append is stale. The leader has every entry committed here, so continue from
+                // there.
                 verified = max(verified, isFenced ? overlap : commit)
                 return owe(for: append)
             }
@@ -61,7 +62,7 @@ extension Replica {
     }
 
     private func isWellFormed(_ append: Append, term: Term) -> Bool {
-        // No log is as long: arithmetic on what a peer says must not trap.
+        // No real log is this long, and arithmetic on a peer's values must not trap.
         guard append.previousIndex.rawValue < .max / 2 else { return false }
         var index = append.previousIndex
         var last = append.previousTerm
@@ -73,10 +74,10 @@ extension Replica {
         return last <= term
     }
 
-    /// Keeps the part of the append after `known` that is new here, in place of what contradicts it.
+    /// Stores the new entries of the append after `known`, and replaces conflicting entries.
     private mutating func store(_ append: Append, from known: LogIndex, _ effects: inout Effects) {
         guard let last = append.entries.last, last.index > known else { return }
-        // Equal term at equal index: all before it is equal as well, and nothing is new.
+        // If index and term match, all earlier entries match too, and nothing is new.
         if log.contains(last.index, last.term) { return }
         var entries = append.entries.dropFirst(known - append.previousIndex)
         while let entry = entries.first, log.contains(entry.index, entry.term) {
@@ -107,7 +108,8 @@ extension Replica {
         guard term.epoch > ours.epoch else {
             return fail("entry \(index) is committed with term \(ours), the leader's has \(theirs)")
         }
-        // The operator gave up what this member had committed. Its state can't be taken back.
+        // The operator's recovery dropped entries that this member had committed. Its state can't
+        // be rolled back.
         needRebuild(at: index, &effects)
     }
 
@@ -129,12 +131,13 @@ extension Replica {
 
     // MARK: Acknowledging
 
-    /// An append that brings nothing new is not answered again: the next heartbeat is.
+    /// Schedules an acknowledgement. An append that brings nothing new isn't acknowledged again;
+    /// the next heartbeat is.
     private mutating func owe(for append: Append) {
         let match = min(verified, log.durable)
         let told = Acknowledged(match: match, round: leaderRound)
         if append.entries.isEmpty && acknowledged == told { return }
-        // What is being written is acknowledged once it is durable.
+        // Entries that are being written are acknowledged once they are durable.
         if verified <= log.durable || match > acknowledged.match || append.entries.isEmpty {
             owesAcknowledgement = true
         }

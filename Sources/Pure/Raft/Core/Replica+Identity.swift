@@ -1,17 +1,17 @@
-/// Members whose disk is not the one they had.
+/// Members whose disk was wiped or rolled back.
 ///
 /// A **wiped** disk has a new incarnation. The membership names the admitted incarnation, so votes
 /// and acknowledgements from a wiped disk never count.
 ///
-/// A **rolled back** disk has the old incarnation. Its leader notices that the member answers a
-/// heartbeat with less than it had acknowledged before that heartbeat was sent. Neither the member
-/// nor anybody else could notice: a disk that goes back in time while its leader fails is two
-/// failures at once.
+/// A **rolled back** disk has the old incarnation. The leader notices that the member answers a
+/// heartbeat with less than it had acknowledged before that heartbeat was sent. No other member can
+/// notice this, not even the affected one. A rollback while the leader fails counts as two failures
+/// at once.
 ///
 /// In both cases the leader makes the member a learner. It becomes a voter again when it has caught
 /// up.
 extension Replica {
-    /// Any answer names its store. Another one than before starts from nothing.
+    /// Checks the incarnation in an answer. If the peer has a new store, its progress is reset.
     mutating func meetStore(
         of place: Int, _ incarnation: Incarnation, _ effects: inout Effects
     ) {

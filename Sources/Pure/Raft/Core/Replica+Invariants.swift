@@ -1,7 +1,8 @@
-/// What must never be, looked at after every step. A few comparisons: cheap enough for release.
+/// The invariant checks that run after every step. They are a few comparisons, cheap enough for
+/// release builds.
 ///
-/// (2) is checked where leaders are heard, (3) where the log is truncated and replaced, (5) in
-/// `advanceCommit`, which commits by nothing but (5), and (6) where memberships are appended.
+/// The others are checked elsewhere: (2) when a leader is heard, (3) when the log is truncated or
+/// replaced, and (6) when a membership is appended. `advanceCommit` follows (5) directly.
 extension Replica {
     mutating func checkInvariants() {
         if term < termBefore { fail("the term went back from \(termBefore)") }

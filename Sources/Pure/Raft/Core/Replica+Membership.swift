@@ -8,7 +8,7 @@
 /// 2. when all of them have kept up for a while, the joint configuration is entered;
 /// 3. when that is committed, it is left. Removed members hear of that in their last message.
 ///
-/// The same steps make a learner of a voter that has lost its disk, and a voter of it again.
+/// The same steps demote a voter that has lost its disk to a learner, and promote it again.
 extension Replica {
     mutating func changeMembership(
         _ id: ProposalID, _ plan: MembershipPlan, _ effects: inout Effects
@@ -65,7 +65,7 @@ extension Replica {
         return nil
     }
 
-    /// What the plan says about members, and what is known about the stores of those that stay.
+    /// The plan's members, with the known incarnations of the members that stay.
     private func describe(_ plan: MembershipPlan) -> [Member] {
         let planned = (plan.voters + plan.learners).map { member in
             var member = member
@@ -81,7 +81,7 @@ extension Replica {
 
     // MARK: The walk
 
-    /// The next step towards the target, if the last one is committed.
+    /// Takes the next step towards the target, if the previous step is committed.
     mutating func continueMembership(_ effects: inout Effects) {
         guard leadership.checksMembership, membershipIndex <= commit,
             commit >= leadership.termStart, leadership.transfer == nil
@@ -102,8 +102,9 @@ extension Replica {
         endProbation(&effects)
     }
 
-    /// Whoever has kept up for long enough since its promotion is a newcomer no more, and keeps its
-    /// vote through whatever outage comes. Written down, or each new leader would start to doubt.
+    /// Ends the probation of newcomers that have kept up long enough since their promotion. They
+    /// then keep their vote through any outage. This is recorded in the log, or each new leader
+    /// would restart the probation.
     private mutating func endProbation(_ effects: inout Effects) {
         let described = membership.members.map { member in
             var member = member
@@ -121,7 +122,8 @@ extension Replica {
         return peers[place].keptUpTicks >= settings.putBackTicks
     }
 
-    /// Enters the joint configuration that leads to the target; if no voter changes, the target.
+    /// Enters the joint configuration that leads to the target. If no voter changes, enters the
+    /// target directly.
     private mutating func advance(
         to target: Membership.Target, described: [Member], _ effects: inout Effects
     ) {
@@ -161,7 +163,7 @@ extension Replica {
 
     private mutating func leaveJoint(_ effects: inout Effects) {
         let configuration = configuration
-        // Who was demoted for a lost disk is a learner now, whatever store it has.
+        // A member that was demoted for a lost disk is now a learner, so any store is accepted.
         let described = membership.members.map { member in
             var member = member
             if member.incarnation == .void {
@@ -175,8 +177,8 @@ extension Replica {
             described: described, target: membership.target, &effects)
     }
 
-    /// Makes a learner of a voter. The target still lists it as a voter, so it becomes one again by
-    /// itself.
+    /// Demotes a voter to a learner. The target still lists the member as a voter, so it is
+    /// promoted again automatically.
     ///
     /// Returns false, and does nothing, if the group can't commit that. The entry alone would keep
     /// the voter out of later elections, and a group that needs its vote would never have a leader
@@ -195,9 +197,10 @@ extension Replica {
         let described = membership.members.map { member in
             var member = member
             if member.id == lost {
-                // The old half of the joint configuration still counts the member. If it has lost its
-                // store, no store may vote there: neither the lost nor the new one has all promises.
-                // A member that is only slow keeps its vote: of two voters, one can't decide alone.
+                // The outgoing half of the joint configuration still counts the member. If it has
+                // lost its store, no store may vote for it: neither the old nor the new one has all
+                // its promises. A member that is only slow keeps its vote, because one of two
+                // voters can't decide alone.
                 if hasLostItsStore { member.incarnation = .void }
                 member.isNewcomer = false
             }
@@ -211,7 +214,7 @@ extension Replica {
         return true
     }
 
-    /// The new configuration is committed, and this leader is no voter in it.
+    /// Steps down, because the committed configuration no longer has this leader as a voter.
     private mutating func leaveRemoved(_ effects: inout Effects) {
         if let successor = bestSuccessor {
             send(.campaignNow, to: successor, &effects)
@@ -219,9 +222,9 @@ extension Replica {
         giveUp(.removed, &effects)
     }
 
-    /// A removed follower ends when its leader has told it that the removal is committed. Its
-    /// callers would otherwise wait for a leader that no longer talks to it. Entries alone don't
-    /// end it: the old configuration may still need its acknowledgements for them.
+    /// Stops a removed follower once its leader reports that the removal is committed. Its callers
+    /// would otherwise wait for a leader that no longer contacts it. Receiving the entries isn't
+    /// enough, because the old configuration may still need its acknowledgements.
     mutating func endIfRemoved(_ effects: inout Effects) {
         let configuration = configuration
         guard leader != nil, membershipIndex <= commit,
@@ -259,7 +262,7 @@ extension Replica {
         trackMembers()
         leadership.checksMembership = true
         effects.notices.append(.membershipChanged(membershipIndex))
-        // Its newcomers should hear of their leader at once.
+        // Contact the newcomers at once, so that they learn their leader.
         startHeartbeatRound(&effects)
     }
 

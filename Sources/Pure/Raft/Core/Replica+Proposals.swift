@@ -1,4 +1,4 @@
-/// Commands on their way into the log, and what their proposers are told.
+/// Proposals that are not yet committed, and the answers to their proposers.
 struct Proposals: Hashable, Sendable {
     /// Appended here or at the leader, and not yet committed.
     fileprivate var appended: [Appended] = []
@@ -19,7 +19,7 @@ struct Proposals: Hashable, Sendable {
     var awaitsAnswers: Bool { !forwarded.isEmpty }
 
     mutating func noteCommitted(through index: LogIndex) {
-        // Mostly all or a long prefix goes: one shift is enough.
+        // Usually all or a long prefix is removed, so one shift is enough.
         let kept = appended.firstIndex { $0.last > index } ?? appended.count
         if kept > 0 { appended.removeFirst(kept) }
     }
@@ -79,7 +79,8 @@ extension Replica {
         return .appended(first, term)
     }
 
-    /// An entry of the leader's own making. Not refused by any limit: there are few.
+    /// Appends an entry that the leader itself creates. No limit applies, because such entries are
+    /// rare.
     mutating func appendOwn(_ payload: Payload, _ effects: inout Effects) {
         append([Entry(index: log.last + 1, term: term, payload: payload)], &effects)
     }
@@ -134,7 +135,7 @@ extension Replica {
         if case .appended(let first, _) = outcome {
             let last = first + forwarded.count - 1
             guard last > commit else {
-                // It may already have been handed out, before its place was known.
+                // The entry may have been handed out before this member learned its index.
                 effects.answers.append(ProposalAnswer(id: id, outcome: .unknown))
                 return
             }
@@ -155,8 +156,8 @@ extension Replica {
         }
     }
 
-    /// The leadership that took them is over. What is committed already has been answered by being
-    /// applied; the rest may come to be committed by a later leader, or not.
+    /// Fails pending proposals when the leadership that accepted them ends. Committed proposals are
+    /// answered by being applied. A later leader may or may not commit the rest.
     mutating func loseProposals(_ effects: inout Effects) {
         for lost in proposals.appended {
             effects.answers.append(ProposalAnswer(id: lost.id, outcome: .unknown))

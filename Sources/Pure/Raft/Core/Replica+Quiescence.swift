@@ -1,6 +1,6 @@
-/// Idle groups: when everything is replicated, committed, applied and acknowledged everywhere, the
-/// leader asks all to go quiet, and nobody counts ticks until something happens. A node that hosts
-/// thousands of groups then spends nothing on the idle ones.
+/// Idle groups. When everything is replicated, committed, applied and acknowledged everywhere, the
+/// leader asks all members to become quiescent. They then count no ticks until something happens.
+/// So a node that hosts thousands of groups spends nothing on the idle ones.
 ///
 /// Safe in any interleaving, because quiet members only *wait*: one that missed the request times
 /// out and asks for votes, which wakes the others. The caller wakes a group whose leader's node it
@@ -13,7 +13,7 @@ extension Replica {
         startHeartbeatRound(&effects, asksQuiescence: true)
         isQuiescent = true
         releaseBuilt(&effects)
-        // Its clock stands still from here on, and a lease must not stand still with it.
+        // The leader's clock stops now, so drop the lease, which would otherwise never expire.
         leadership.leaseStartTick = nil
         leadership.rounds.removeAll(keepingCapacity: true)
         effects.notices.append(.quiesced)
@@ -35,14 +35,15 @@ extension Replica {
     mutating func followIntoQuiescence(_ heartbeat: Heartbeat, _ effects: inout Effects) {
         guard settings.quiescenceTicks > 0, heartbeat.commit == log.last, commit == log.last,
             log.durable == log.last, verified == log.last, readers.isEmpty, incoming == nil,
-            !proposals.awaitsAnswers  // which are given up by the clock
+            !proposals.awaitsAnswers  // forwarded proposals need ticks to time out
         else { return }
         isQuiescent = true
         releaseBuilt(&effects)
         effects.notices.append(.quiesced)
     }
 
-    /// Everybody has everything, and the clock by which it would be released stands still.
+    /// Releases the built snapshot. No member needs it, and its timeout doesn't run in a quiescent
+    /// group.
     private mutating func releaseBuilt(_ effects: inout Effects) {
         guard let built else { return }
         self.built = nil

@@ -15,22 +15,23 @@ struct Readers: Hashable, Sendable {
         case remote(NodeID, attempt: UInt64)
     }
 
-    /// Not yet in a round, or in an attempt.
+    /// Reads that are not yet part of a round or an attempt.
     fileprivate var waiting: [Reader] = []
-    /// In a round at the leader.
+    /// Reads that wait for the leader's current heartbeat round.
     fileprivate var confirming: [Reader] = []
     fileprivate var round: UInt64 = 0
     fileprivate var index = LogIndex.zero
-    /// Forwarded by a follower, which asks under a number of its own for each attempt. It starts at
-    /// random, so that no answer to a former life's attempt fits.
+    /// Reads that this follower has forwarded to the leader. Each attempt has its own number.
+    /// Numbers start at random, so that answers from before a restart don't match.
     fileprivate var asked: [Reader] = []
     fileprivate var attempt: UInt64
-    /// The first attempt for what is `asked` now. An answer to any attempt since will do: a round
-    /// trip longer than the time between attempts would otherwise never end.
+    /// The first attempt for the reads in `asked`. An answer to this or any later attempt is
+    /// accepted. Otherwise reads would never finish if a round trip took longer than the retry
+    /// interval.
     fileprivate var attemptFirst: UInt64 = 0
     fileprivate var attemptTicks = 0
-    /// Confirmed, and ahead of what is applied here. Indexes ascend at a leader; a follower's
-    /// answers may come from two leaders, so they need not.
+    /// Confirmed reads whose index is not applied yet. Indexes ascend at a leader. At a follower
+    /// they may not, because the answers can come from two leaders.
     fileprivate var unapplied: [Unapplied] = []
     fileprivate struct Unapplied: Hashable, Sendable {
         let id: ReadID
@@ -53,7 +54,7 @@ extension Replica {
                 ReadAnswer(
                     id: id, outcome: .overloaded(countMax: settings.pendingReadCountMax)))
         }
-        // Without the state there is nothing to read from, however far it is "applied".
+        // A member without the state can't serve reads, whatever its applied index is.
         guard leader != nil, holdsState else {
             return effects.reads.append(ReadAnswer(id: id, outcome: .refused(leader: leader)))
         }
@@ -73,7 +74,7 @@ extension Replica {
 
     /// Moves reads on as far as they can go.
     mutating func serveReads(_ effects: inout Effects) {
-        // Made one since they were asked.
+        // This member may have become a witness since the reads arrived.
         if isWitness && !readers.isEmpty { refuseReads(&effects) }
         guard !readers.waiting.isEmpty || !readers.confirming.isEmpty else { return }
         guard role == .leader else { return askLeader(&effects) }
@@ -118,7 +119,7 @@ extension Replica {
         }.rawValue
     }
 
-    /// Answers whatever is applied by now.
+    /// Answers the confirmed reads whose index is now applied.
     mutating func releaseReads(_ effects: inout Effects) {
         guard !readers.unapplied.isEmpty else { return }
         let applied = applied
@@ -144,7 +145,7 @@ extension Replica {
         return leaseClock - start < settings.leaseTicks
     }
 
-    /// Ticks, whether this member was there or not.
+    /// Ticks since the start, including the ticks that the caller missed.
     var leaseClock: Int { now + lateTicks }
 
     // MARK: At a follower
@@ -182,11 +183,11 @@ extension Replica {
     mutating func tickReads(_ effects: inout Effects) {
         guard !readers.asked.isEmpty, let leader, leader != id else { return }
         readers.attemptTicks += 1
-        // The question or its answer was lost: again, as another attempt.
+        // The request or its answer was lost, so retry as a new attempt.
         if readers.attemptTicks >= max(2, settings.electionTicks / 2) { ask(leader, &effects) }
     }
 
-    /// There is another leader, or none: whoever waits for a confirmation asks again.
+    /// Refuses pending reads after the leader has changed or is lost, so that their callers retry.
     mutating func refuseReads(_ effects: inout Effects) {
         for reader in readers.waiting + readers.confirming + readers.asked {
             switch reader {
@@ -196,7 +197,8 @@ extension Replica {
                 send(.readAnswer(attempt: attempt, index: nil), to: member, &effects)
             }
         }
-        // Confirmed ones too: a member that was removed hears no more, and would wait for ever.
+        // Refuse confirmed reads too: a removed member gets no more entries, so they would wait
+        // forever.
         for read in readers.unapplied {
             effects.reads.append(ReadAnswer(id: read.id, outcome: .refused(leader: nil)))
         }

@@ -1,4 +1,4 @@
-/// Going on after a quorum is lost for good. Never automatic, since acknowledged entries may be
+/// Recovery after a quorum is permanently lost. Never automatic, since acknowledged entries may be
 /// lost.
 ///
 /// The operator collects `recoveryReport` from every survivor and sees which entries are at risk
@@ -25,7 +25,8 @@ extension Replica {
             damagedThrough: loss.through, leader: leaderHeard)
     }
 
-    /// A leader that this member hears has a quorum, even if this member reaches nobody else.
+    /// The leader that this member hears. Such a leader has a quorum, even if this member reaches
+    /// no other.
     private var leaderHeard: NodeID? {
         role == .follower && leaderSilentTicks < settings.electionTicks ? leader : nil
     }
@@ -49,8 +50,8 @@ extension Replica {
         appointment = Appointment(term: term, membership: membership, report: report)
     }
 
-    /// Leads once the appointment's term is durable. Not before: were it lost in a crash, a second appointment
-    /// of the same epoch could fill the same places of the log with something else.
+    /// Starts to lead once the appointment's term is durable. If a crash lost the term, a second
+    /// appointment in the same epoch could write different entries at the same indexes.
     mutating func leadAsAppointed(_ effects: inout Effects) {
         guard let appointment, isHardStateDurable else { return }
         self.appointment = nil

@@ -14,7 +14,7 @@ extension Replica {
         peers.removeAll { membership[$0.id] == nil }
         for member in membership.members where member.id != id && place(of: member.id) == nil {
             var peer = Progress(id: member.id, isWitness: member.isWitness, next: log.last + 1)
-            // Until it is heard: an answer from another store changes it.
+            // Assume the admitted incarnation until an answer names another one.
             peer.incarnation = member.incarnation
             peers.append(peer)
         }
@@ -23,10 +23,10 @@ extension Replica {
 
     // MARK: Sending
 
-    /// Sends what this member lacks, as far as its window reaches.
+    /// Sends the entries that this member lacks, as far as its window allows.
     ///
-    /// Hot. Reads single fields: a copy of a peer would share its window's storage, and make the
-    /// next change to it copy that.
+    /// Hot. Reads single fields, because a copy of a peer would share its window's storage, and the
+    /// next change would then copy that storage.
     mutating func send(to place: Int, _ effects: inout Effects) {
         while peers[place].mayReceive(settings) {
             let next = peers[place].next
@@ -35,7 +35,8 @@ extension Replica {
                 return needSnapshot(place, reaching: next, &effects)
             }
             guard next <= log.last else {
-                // Nothing new but the commit index, or the question whether the logs agree.
+                // There are no new entries. Send an empty append to update the commit index, or as
+                // a probe.
                 let sent = peers[place].commitSent
                 if peers[place].mode == .probe || (sent < commit && sent < peers[place].match) {
                     append([], byteCount: 0, after: previous, previousTerm, to: place, &effects)
@@ -50,7 +51,7 @@ extension Replica {
         }
     }
 
-    /// How far is committed, to a member that is about to be none.
+    /// Sends the commit index to a member that is about to be removed.
     mutating func sendLast(to place: Int, _ effects: inout Effects) {
         let previous = peers[place].next - 1
         guard peers[place].mode == .replicate, let term = log.term(at: previous) else { return }
@@ -76,7 +77,7 @@ extension Replica {
         }
     }
 
-    /// What a witness gets: everything but commands.
+    /// The entries without their commands, as a witness receives them.
     private static func withheld(_ entries: Entries) -> Entries {
         Entries(
             entries.map { entry in
@@ -94,7 +95,7 @@ extension Replica {
                 byteCountMax: settings.messageByteCountMax))
     }
 
-    /// Entries read for a slow member: sent, not kept.
+    /// Sends entries that were read from disk for a slow member, without caching them.
     mutating func logReadToSend(
         _ read: LogRead, to member: NodeID, _ entries: Entries, _ effects: inout Effects
     ) {
@@ -104,7 +105,8 @@ extension Replica {
         peers[place].awaitsLogRead = false
         guard peers[place].next == read.first, peers[place].mayReceive(settings) else { return }
         guard isCurrent(entries, from: read.first) else {
-            // Compacted while it was read, or unreadable here: the snapshot has it too.
+            // The entries were compacted during the read, or are unreadable. A snapshot covers
+            // them.
             return needSnapshot(place, reaching: read.first, &effects)
         }
         guard let previousTerm = log.term(at: read.first - 1) else {
@@ -118,7 +120,7 @@ extension Replica {
             entries, byteCount: byteCount, after: read.first - 1, previousTerm, to: place, &effects)
     }
 
-    /// Whether entries from the disk are still this log's.
+    /// Whether entries that were read from disk still match this log.
     func isCurrent(_ entries: Entries, from first: LogIndex) -> Bool {
         guard !entries.isEmpty else { return false }
         var expected = first
@@ -131,7 +133,7 @@ extension Replica {
         return true
     }
 
-    /// Heartbeats to all, as a new round.
+    /// Starts a new round by sending heartbeats to all peers.
     mutating func startHeartbeatRound(_ effects: inout Effects, asksQuiescence: Bool = false) {
         leadership.round += 1
         noteRound()
@@ -149,7 +151,7 @@ extension Replica {
         }
     }
 
-    /// For leases: when a round was sent. The first of each tick will do.
+    /// Records when a round was sent, for leases. The first round of each tick is enough.
     private mutating func noteRound() {
         guard settings.usesLeases, leadership.rounds.last?.sentAtTick != leaseClock else { return }
         let oldest = leaseClock - settings.electionTicks
@@ -165,13 +167,14 @@ extension Replica {
     ) {
         guard role == .leader, let place = place(of: message.from) else { return }
         meetStore(of: place, message.incarnation, &effects)
-        // Later than what this leader ever sent: not an answer to it.
+        // Ignore an answer that is ahead of everything that this leader has sent.
         guard max(answer.match, answer.received) <= log.last,
             answer.round <= leadership.round
         else { return }
         peers[place].silentTicks = 0
         peers[place].diskProbeAgeTicks = answer.diskProbeAgeTicks
-        // A stale rejection must not repeat the probe, or the two would chase each other.
+        // A stale rejection must not repeat the probe, or probes and rejections would trigger each
+        // other.
         if answer.rejection == nil { peers[place].isPaused = false }
         let round = max(peers[place].roundAcknowledged, answer.round)
         peers[place].roundAcknowledged = round
@@ -191,8 +194,8 @@ extension Replica {
         if isQuiescent && peers[place].match < log.last { wake(&effects) }
     }
 
-    /// Compares an answer with what its member had been sent, and had acknowledged, before the
-    /// round that it answers.
+    /// Detects losses: compares an answer with what the member was sent, and had acknowledged,
+    /// before the answered round.
     private mutating func noteLoss(
         _ answer: Acknowledgement, _ place: Int, _ effects: inout Effects
     ) {
@@ -202,22 +205,22 @@ extension Replica {
             return noteRollback(place, durable: answer.durable, &effects)
         }
         guard peers[place].mode == .replicate, answer.received < checkpoint.sent else { return }
-        // Something got lost on the way, or the member has restarted and verifies anew.
+        // A message was lost, or the member has restarted and verifies its log again.
         let match = peers[place].match
         if answer.received >= match {
             peers[place].replicate(from: answer.received + 1)
         } else {
             peers[place].probe(from: match + 1)
         }
-        // What is sent again must not look lost to answers under way.
+        // Answers that are still in flight must not make the resent entries look lost.
         peers[place].checkpoint.round = leadership.round + 1
         peers[place].checkpoint.sent = .zero
     }
 
-    /// An append did not fit: look for where the logs agree, a term at a time.
+    /// Handles a rejected append: searches for the index where the logs agree, one term at a time.
     private mutating func stepBack(_ place: Int, _ rejection: Acknowledgement.Rejection) {
         let peer = peers[place]
-        // Of something older than what the member has acknowledged since: stale.
+        // A rejection is stale if the member has since acknowledged that index.
         guard rejection.previousIndex > peer.match, rejection.previousIndex <= log.last else {
             return
         }
@@ -242,7 +245,7 @@ extension Replica {
         guard role == .leader, let place = place(of: member), peers[place].mode == .replicate
         else { return }
         peers[place].probe(from: peers[place].match + 1)
-        // Not before it is heard again: until then a heartbeat is enough.
+        // Pause appends until the member answers again. Heartbeats are enough until then.
         peers[place].isPaused = true
     }
 
@@ -271,7 +274,7 @@ extension Replica {
         return isCopied || leadership.ticks >= settings.electionTicks ? isCopied : nil
     }
 
-    /// Ticks that this leader keeps for each peer.
+    /// Advances the leader's timers for each peer.
     mutating func tickPeers(_ effects: inout Effects) {
         for place in peers.indices { tickOffer(place, &effects) }
         judgeNewcomers()
@@ -280,10 +283,10 @@ extension Replica {
 
 package struct MemberStatus: Hashable, Sendable {
     package let id: NodeID
-    /// Durable there.
+    /// The last matching index that is durable on the member.
     package let match: LogIndex
     package let silentTicks: Int
-    /// For how long it has kept up.
+    /// Ticks for which the member has kept up.
     package let keptUpTicks: Int
     package let needsSnapshot: Bool
     package let isDistrusted: Bool

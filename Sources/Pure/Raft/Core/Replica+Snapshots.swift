@@ -5,12 +5,12 @@
 /// member that has the snapshot. Compaction waits for it, up to a bound; the log doesn't.
 struct IncomingSnapshot: Hashable, Sendable {
     var description: SnapshotDescription
-    /// Whom the next piece is asked from.
+    /// The member that is asked for the next piece.
     var source: NodeID
     var byteCountStored: UInt64
     /// Ticks since the last progress.
     var ticks = 0
-    /// Complete, and on its way into the state.
+    /// The snapshot is complete and is being installed.
     var isInstalling = false
 }
 
@@ -44,7 +44,7 @@ extension Replica {
         if hasManyTerms { kept = max(kept, log.terms.index(leaving: settings.keptTermCount)) }
         let through = disk.takesWrites ? min(flushed, kept, stragglerIndex) : flushed
         guard through > log.base.index, let base = log.base(at: through) else { return }
-        // Not worth a write otherwise.
+        // Skip compactions that free too little to be worth a write.
         guard
             !disk.takesWrites || hasManyTerms
                 || log.byteCount - log.byteCount(after: through) >= share.keptByteCount / 16
@@ -53,7 +53,8 @@ extension Replica {
         write(base: base, &effects)
     }
 
-    /// No reachable member needs the log before this index, or there is too much of it.
+    /// The index through which the log can be compacted for reachable members, or must be because
+    /// too much is kept for them.
     ///
     /// A member that receives a snapshot needs the entries after it. They have a bound of their
     /// own: with a shorter log, a busy group would compact past each snapshot before it is built,
@@ -76,7 +77,7 @@ extension Replica {
 
     // MARK: Giving
 
-    /// This member needs an entry that is no longer there.
+    /// Switches a peer to snapshot mode, because it needs an entry that is no longer available.
     mutating func needSnapshot(
         _ place: Int, reaching index: LogIndex, _ effects: inout Effects
     ) {
@@ -90,8 +91,8 @@ extension Replica {
 
     private mutating func offerSnapshot(_ place: Int, _ effects: inout Effects) {
         if peers[place].isWitness {
-            // Has no state to replace: where the log begins is all it needs. The base has to say that
-            // it is a witness, or it would miss the state.
+            // A witness has no state to replace, and only needs to know where the log begins. The
+            // base must list it as a witness, or it would expect the state.
             guard let base = log.base(at: applied),
                 base.membership[peers[place].id]?.isWitness == true
             else { return }
@@ -114,12 +115,12 @@ extension Replica {
     ) {
         guard buildingFrom != nil else { return }
         buildingFrom = nil
-        guard let byteCount else { return }  // asked for again with the next offer
+        guard let byteCount else { return }  // the next offer builds it again
         guard let base = log.base(at: index), index <= applied else {
             guard index < log.base.index else {
                 return fail("a snapshot of \(index) was built, and \(applied) is applied")
             }
-            return  // compacted beyond it meanwhile
+            return  // the log was compacted past it meanwhile
         }
         if let built { effects.snapshots.append(.release(built.description.id)) }
         built = BuiltSnapshot(description: SnapshotDescription(base: base, byteCount: byteCount))
@@ -129,7 +130,7 @@ extension Replica {
         }
     }
 
-    /// Else it would be offered for ever, and never be had.
+    /// Forgets an unreadable snapshot, which would otherwise be offered forever.
     mutating func snapshotLost(_ id: SnapshotID) {
         if built?.description.id == id { built = nil }
     }
@@ -144,7 +145,7 @@ extension Replica {
         offerSnapshot(place, &effects)
     }
 
-    /// Any member that still has the snapshot serves it, whoever leads.
+    /// Any member that still has the snapshot serves it, not only the leader.
     mutating func servePull(
         _ id: SnapshotID, offset: UInt64, to member: NodeID, _ effects: inout Effects
     ) {
@@ -159,13 +160,13 @@ extension Replica {
 
     // MARK: Taking
 
-    /// What the next piece has to be, if a snapshot is coming in.
+    /// The snapshot and offset of the next expected piece, if a snapshot is being received.
     package var awaitedPiece: (id: SnapshotID, offset: UInt64)? {
         guard let incoming, !incoming.isInstalling else { return nil }
         return (incoming.description.id, incoming.byteCountStored)
     }
 
-    /// Of a snapshot that is coming in, what is not there yet.
+    /// The bytes of the incoming snapshot that are still missing.
     package var awaitedByteCount: UInt64 {
         incoming.map { $0.description.byteCount - $0.byteCountStored } ?? 0
     }
@@ -173,19 +174,20 @@ extension Replica {
     mutating func consider(
         _ snapshot: SnapshotDescription, of message: Message, _ effects: inout Effects
     ) {
-        // The offer is the leader's; so it counts as hearing it.
+        // Only the leader sends offers, so an offer counts as hearing the leader.
         guard snapshot.base.index.rawValue < .max / 2, hear(message, &effects),
             incoming?.isInstalling != true, !isRebuildNeeded
         else {
             return
         }
-        // Nothing but a place in the log: for witnesses only.
+        // An empty snapshot is only a log position, which is valid only for witnesses.
         guard snapshot.byteCount > 0 || snapshot.base.membership[self.id]?.isWitness == true else {
             return
         }
         let id = snapshot.id
         if id.index <= commit || log.contains(id.index, id.term) {
-            // The log reaches as far already, and agrees: what the leader has applied is committed.
+            // The log already has the snapshot's last entry. The leader has applied it, so it is
+            // committed.
             if log.contains(id.index, id.term) {
                 verified = max(verified, id.index)
                 commitFollowing(id.index)
@@ -200,8 +202,8 @@ extension Replica {
                 self.incoming?.source = message.from
                 return
             }
-            // The transfer may finish while it makes progress. The log or another snapshot has the
-            // rest.
+            // Let the current transfer finish while it makes progress. The log or another snapshot
+            // supplies the rest.
             guard incoming.ticks >= 2 * settings.snapshotRetryTicks else { return }
             discardIncoming(&effects)
         }
@@ -269,8 +271,9 @@ extension Replica {
         guard base.index > handedOut else {
             return fail("snapshot \(id) was installed under \(handedOut), which is handed out")
         }
-        // An entry of that index and term: the tail after it is as good as before. Anything else,
-        // the same index with another term included: the log contradicts what is committed.
+        // If the log has an entry with that index and term, the entries after it stay valid.
+        // Otherwise the log contradicts committed entries, also if it has the index with another
+        // term.
         let keepsTail = log.contains(base.index, base.term)
         if !keepsTail, commit > base.index {
             return fail("snapshot \(id) replaces the log, and \(commit) is committed")
@@ -303,7 +306,7 @@ extension Replica {
         if incoming.description.id.index <= commit { return discardIncoming(&effects) }
         self.incoming?.ticks += 1
         guard (incoming.ticks + 1) % settings.snapshotRetryTicks == 0 else { return }
-        // Silent for long: the leader may have it too.
+        // If the source has been silent for long, ask the leader, which may have the snapshot too.
         let isLost = incoming.ticks >= settings.snapshotRetryTicks
         let source = isLost ? (leader ?? incoming.source) : incoming.source
         guard source != id else { return }

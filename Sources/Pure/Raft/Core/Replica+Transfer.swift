@@ -1,8 +1,9 @@
 /// Handing leadership over: dissertation section 3.10.
 ///
-/// The target is told to campaign only when it has acknowledged the leader's whole log as durable,
-/// so it can win at once. Proposals are refused meanwhile, or the log would never stand still. From
-/// the moment the target is told, this term has no lease: the target may win at any time.
+/// The leader asks the target to campaign only after the target has acknowledged the whole log as
+/// durable. So the target can win at once. Proposals are refused meanwhile, or the log would keep
+/// growing. Once the target is asked, this term has no lease, because the target may win at any
+/// time.
 extension Replica {
     mutating func startTransfer(to wanted: NodeID?, _ effects: inout Effects) {
         guard role == .leader, let target = wanted ?? bestSuccessor, mayLead(target) else {
@@ -17,7 +18,7 @@ extension Replica {
         leadership.transfer = Leadership.Transfer(target: target)
     }
 
-    /// Tells the target as soon as it has everything.
+    /// Asks the target to campaign as soon as it has the whole log.
     mutating func continueTransfer(_ effects: inout Effects) {
         guard let transfer = leadership.transfer, !transfer.isTargetTold else { return }
         guard let place = place(of: transfer.target), mayLead(transfer.target) else {
@@ -38,7 +39,8 @@ extension Replica {
                 if isDiskStalled { return giveUp(.diskStalled, &effects) }
             }
         } else if !isDiskFit {
-            // On probation there is time: a try that fails keeps callers waiting.
+            // A disk on probation isn't urgent, so attempts are paced: each failed one keeps
+            // callers waiting.
             let isDue = !disk.isOnProbation || isDiskStalled || isTransferPaced
             if let successor = bestSuccessor {
                 guard isDue else { return }
@@ -67,7 +69,7 @@ extension Replica {
         effects.notices.append(.transferEnded(to: transfer.target, succeeded: succeeded))
     }
 
-    /// Someone leads after this member handed over: was it the one?
+    /// Checks whether the new leader is the member that this one handed over to.
     mutating func noteSuccessor(_ effects: inout Effects) {
         guard let leader, let target = handedTo else { return }
         handedTo = nil
@@ -82,16 +84,16 @@ extension Replica {
         return peers[place].counts(in: membership)
     }
 
-    /// None whose disk was bad when this leader last heard of it.
+    /// The best successor, excluding members whose disk was last reported as bad.
     var bestSuccessor: NodeID? {
         let unfit = peers.filter { $0.diskProbeAgeTicks >= settings.diskStallTicks }
         return bestSuccessor(avoiding: NodeSet(unfit.map(\.id)))
     }
 
-    /// Of the members that could lead now: the most preferred, then the one that has the most.
+    /// Among the members that could lead now, picks the highest priority, then the longest log.
     ///
-    /// The caller says whose disks are bad. A quiet leader hears nothing of the other disks, so what
-    /// it heard last may be wrong by now.
+    /// The caller names the members with bad disks. A quiescent leader gets no disk reports, so its
+    /// own information may be out of date.
     package func bestSuccessor(avoiding unfit: NodeSet) -> NodeID? {
         var best: (id: NodeID, priority: UInt8, match: LogIndex)?
         for peer in peers where mayLead(peer.id) && !unfit.contains(peer.id) {

@@ -1,4 +1,4 @@
-// What this member writes down, what may be said once that is durable, and how its disk does.
+// This member's writes, the messages that wait until they are durable, and the disk's health.
 extension Replica {
     mutating func write(
         base: LogBase? = nil, truncateFrom: LogIndex? = nil, entries: Entries = [],
@@ -18,7 +18,7 @@ extension Replica {
             hardStateChanged = false
             hardStateWrite = writeLast
         }
-        // Always along: it costs little, and keeps the commit hint fresh.
+        // Every write includes the hard state: it costs little, and keeps the commit hint fresh.
         write.hardState = HardState(term: term, vote: vote, commit: commit)
         log.wrote(writeLast, atTick: now)
         effects.writes.append(write)
@@ -30,15 +30,15 @@ extension Replica {
 
     var isHardStateDurable: Bool { !hardStateChanged && hardStateWrite <= writePromised }
 
-    /// Sends once term and vote, as they are now, are durable; at once if they are.
+    /// Sends the message as soon as the current term and vote are durable.
     mutating func sendWhenDurable(
         _ body: Message.Body, to other: NodeID, _ effects: inout Effects
     ) {
         let message = message(body, to: other)
         if isHardStateDurable && other != id { return effects.messages.append(message) }
         writeHardState(&effects)
-        // Only votes wait here, and only the latest to each member is of use: a stalled disk under a
-        // shower of requests holds no more than that.
+        // Only votes wait here, and only the latest one to each member matters. This bounds the
+        // queue when many requests arrive while the disk is stalled.
         held.removeAll { $0.message.to == other }
         held.append(Held(after: hardStateWrite, message: message))
     }
@@ -62,7 +62,7 @@ extension Replica {
         writePromised = number
         while let first = held.first, first.after <= number {
             held.removeFirst()
-            // A promise made in an older term is of use to nobody.
+            // A vote from an older term is useless.
             guard first.message.term == term else { continue }
             if first.message.to != id {
                 effects.messages.append(first.message)
@@ -78,20 +78,22 @@ extension Replica {
         max(disk.probeAgeTicks, log.oldestOutstandingTick.map { now - $0 } ?? 0)
     }
 
-    /// The same for others to know; a disk that is full, or on probation, counts as stalled.
+    /// The stall time that is reported to other members. A disk that is full or on probation counts
+    /// as stalled.
     var diskStallTicks: Int {
         disk.takesWrites && !disk.isOnProbation
             ? silentDiskTicks : max(silentDiskTicks, settings.diskStallTicks)
     }
 
-    /// Can't write, so it can't lead: better nobody for a moment. A full disk still serves reads.
+    /// Whether the disk has stalled. Such a member can't lead, even if the group then briefly has
+    /// no leader. A full disk doesn't count, because it still serves reads.
     var isDiskStalled: Bool {
         disk.takesWrites && silentDiskTicks >= settings.diskStallTicks
     }
 
-    /// As it was told last.
+    /// Whether the disk takes writes, according to the last `Input.disk`.
     package var takesWrites: Bool { disk.takesWrites }
 
-    /// Whether others should rather lead than this member.
+    /// Whether the disk is healthy enough to lead. If not, other members are preferred.
     var isDiskFit: Bool { diskStallTicks < settings.diskStallTicks }
 }

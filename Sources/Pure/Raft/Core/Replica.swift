@@ -2,41 +2,41 @@
 ///
 /// # The caller's manual
 ///
-/// Make a `Replica` from a `Restart`, which says what the store holds. Then feed `step` with
-/// everything that happens, one input at a time, and carry out what it puts into `Effects`. Several
-/// steps may fill one `Effects` before it is carried out. The core never waits: while a write, an
-/// apply or a read from disk is under way, go on stepping.
+/// Make a `Replica` from a `Restart`, which describes the store's contents. Then pass every event
+/// to `step`, one input at a time, and carry out the resulting `Effects`. Several steps may fill
+/// one `Effects` before it is carried out. The core never waits: keep stepping while a write, an
+/// apply or a read from disk is under way.
 ///
 /// **What to do with effects, in this order:**
 /// 1. `violation`: stop this member and report it. Nothing else is in the effects.
 /// 2. `writes`: hand them to the journal, in order. Each is atomic, and none may become durable
-///    before those with lower numbers. When a write is durable (after the fsync), put in
-///    `persisted(number)`; the last number of a batch stands for all before it. Where entries find
-///    no room, term and vote may be made durable alone: `promised(number)`.
-/// 3. `messages`: send them, at once and beside the writes. Nothing in them waits for a write:
-///    votes and acknowledgements stay inside the core until their write is `persisted`. Loss,
-///    doubling and reordering are harmless. Requests (`propose`) that the network doubles are
-///    doubled in the log; the state machine's request ids take care of that.
-/// 4. `applies`: apply them in order, in another queue; entries of all kinds come, so that indexes
-///    have no gaps. Put in `applied(index)` for what is done.
-///    `SnapshotStep.install` belongs into the same queue, after the applies before it.
-/// 5. `logReads`, `snapshots`: in any order, beside everything else.
-/// 6. `answers`, `reads`: tell whoever asked. A `ready` read may be answered from the applied state
-///    at once.
+///    before those with lower numbers. When a write is durable (after the fsync), pass
+///    `persisted(number)`; the last number of a batch stands for all earlier ones. If the entries
+///    don't fit on the disk, make term and vote durable alone and pass `promised(number)`.
+/// 3. `messages`: send them at once, in parallel with the writes. Votes and acknowledgements stay
+///    inside the core until their write is `persisted`, so no message has to wait. Loss,
+///    duplication and reordering are harmless. A duplicated `propose` request appears twice in the
+///    log; the state machine detects that by its request id.
+/// 4. `applies`: apply them in order, in another queue. They include entries of all kinds, so
+///    indexes have no gaps. Pass `applied(index)` for finished entries. `SnapshotStep.install` goes
+///    into the same queue, after the earlier applies.
+/// 5. `logReads`, `snapshots`: in any order, in parallel with everything else.
+/// 6. `answers`, `reads`: pass them to the callers. A `ready` read may be answered from the applied
+///    state at once.
 ///
-/// **Completions** may come at any time later, but in order: `persisted` numbers and `applied`
-/// indexes ascend. A completion for something that has become void in the meantime is ignored.
+/// **Completions** may come at any later time, but in order: `persisted` numbers and `applied`
+/// indexes ascend. A completion for work that has become obsolete is ignored.
 ///
-/// **After a crash** whatever was written and not persisted may be there, in part or not at all,
-/// as long as a write is atomic and those before it are there. Make the `Restart` from that, with a
-/// new seed.
+/// **After a crash** the store may hold all, some or none of the writes that were not persisted.
+/// Each write must be atomic, and all writes before it must be present. Make the `Restart` from the
+/// store, with a new seed.
 ///
-/// **State machine.** Make its flushed state durable on its own, with its index, term and
-/// membership; say so by `flushed(index)`, and the core compacts the log (a `Write` with a `base`).
+/// **State machine.** Flush its state separately from the log, with its index, term and membership.
+/// Then pass `flushed(index)`, and the core compacts the log (a `Write` with a `base`).
 ///
-/// **Time.** `tick` at equal intervals. A quiet group (`isQuiescent`) needs no ticks. Report disk
-/// probes by `disk`, more often than `diskStallTicks`: a member whose disk has not answered for as
-/// long, neither a probe nor a write, does not lead.
+/// **Time.** Pass `tick` at equal intervals. A quiescent group (`isQuiescent`) needs no ticks.
+/// Report disk probes with `disk`, more often than `diskStallTicks`. A member does not lead if its
+/// disk has answered neither a probe nor a write for that long.
 ///
 /// # Where things are
 ///
@@ -95,8 +95,9 @@
 ///
 /// # Invariants
 ///
-/// Checked after every step, in every build; a broken one is reported as a `violation` and freezes
-/// the core, since a trap would take the node's other groups with it and tell a simulator nothing.
+/// They are checked after every step, in every build. A broken invariant is reported as a
+/// `violation` and freezes the core. A trap would also stop the node's other groups, and would tell
+/// a simulator nothing.
 /// 1. Term and commit index never go back.
 /// 2. One leader per term.
 /// 3. Nothing at or below the commit index is truncated.
@@ -115,7 +116,7 @@ package struct Replica: Hashable, Sendable {
     package internal(set) var term: Term
     package internal(set) var vote: NodeID?
     var hardStateChanged = false
-    /// The log begins after the state, and the store does not know it yet: the next write says so.
+    /// The log now begins after the applied state, and the next write must record that base.
     var owesBase = false
     /// The write that made, or will make, `term` and `vote` durable.
     var hardStateWrite = WriteNumber(0)
@@ -124,15 +125,15 @@ package struct Replica: Hashable, Sendable {
     // MARK: Progress of this member
 
     package internal(set) var role = Role.follower
-    /// Whom this member follows; itself when it leads. Nil when it hears nobody.
+    /// The leader that this member follows, or itself when it leads. Nil when it hears no leader.
     package internal(set) var leader: NodeID?
-    /// Who has been seen to lead this term, for (2). Forgotten with the term only.
+    /// The member that was seen to lead this term, for (2). Reset only when the term changes.
     var termLeader: NodeID?
     package internal(set) var commit: LogIndex
-    /// Through here entries have been given out to be applied.
+    /// The last index that was handed out to be applied.
     var handedOut: LogIndex
     package internal(set) var applied: LogIndex
-    /// Through here the state machine is durable.
+    /// The last index that is durable in the state machine.
     var flushed: LogIndex
     var applying: [Applying] = []
     var applyingByteCount = 0
@@ -145,9 +146,9 @@ package struct Replica: Hashable, Sendable {
 
     var writeLast = WriteNumber(0)
     var writePersisted = WriteNumber(0)
-    /// Through here term and vote are durable. Never behind `writePersisted`.
+    /// The last write whose term and vote are durable. Never behind `writePersisted`.
     package internal(set) var writePromised = WriteNumber(0)
-    /// Answers that promise something, until it is durable.
+    /// Answers that wait until their term and vote are durable.
     var held: [Held] = []
 
     struct Held: Hashable, Sendable {
@@ -159,7 +160,7 @@ package struct Replica: Hashable, Sendable {
 
     /// Ticks since the start.
     var now = 0
-    /// Those that passed without being given; for leases only.
+    /// Ticks that the caller missed (`Input.late`). Only leases count them.
     var lateTicks = 0
     var draws: Draws
     var disk = DiskHealth(probeAgeTicks: 0)
@@ -169,19 +170,20 @@ package struct Replica: Hashable, Sendable {
     /// Ticks since this member last had a reason not to campaign.
     var electionElapsedTicks = 0
     var electionTimeoutTicks = 0
-    /// Ticks since a leader was heard. Votes are refused until it reaches `electionTicks`; with
-    /// leases it starts from zero, because a former life may have promised a leader not to vote.
+    /// Ticks since a leader was heard. Votes are refused until it reaches `electionTicks`. With
+    /// leases it starts at zero, because the member may have granted a lease before its restart.
     var leaderSilentTicks: Int
-    /// Rounds since the link to the leader ended; nil while a leader is heard, or only silent.
+    /// Election rounds since the link to the leader closed. Nil while a leader is heard or merely
+    /// silent.
     var hurriedRounds: Int?
-    /// The latest attempt to be elected. Starts at random, so that no answer to a former life's
-    /// attempt fits.
+    /// Numbers the latest election attempt. Starts at random, so that answers from before a restart
+    /// don't match.
     var round: UInt64
     var ballots: [Ballot] = []
-    /// How often this member has asked for a leader that it can't replace.
+    /// How often this member has searched for a leader while it may not campaign itself.
     var searchCount = 0
     let acquaintances: [NodeID]
-    /// The operator's word to lead a new epoch, until that is durable.
+    /// The operator's appointment to lead a new epoch, kept until its term is durable.
     var appointment: Appointment?
 
     struct Ballot: Hashable, Sendable {
@@ -191,13 +193,13 @@ package struct Replica: Hashable, Sendable {
 
     // MARK: Following
 
-    /// The log is known to be equal to this term's leader's up to here.
+    /// The last index that is known to match the log of this term's leader.
     var verified: LogIndex
-    /// The latest heartbeat round seen of this term's leader.
+    /// The latest heartbeat round received from this term's leader.
     var leaderRound: UInt64 = 0
     var owesAcknowledgement = false
     var rejectionOwed: Acknowledgement.Rejection?
-    /// What this term's leader was told last.
+    /// The last acknowledgement that was sent to this term's leader.
     var acknowledged = Acknowledged()
 
     struct Acknowledged: Hashable, Sendable {
@@ -210,7 +212,7 @@ package struct Replica: Hashable, Sendable {
     /// The member was a witness and has no state for that time.
     var lacksState = false
     var incoming: IncomingSnapshot?
-    /// What was already stored of a snapshot before the start.
+    /// The part of a snapshot that was already stored before the restart.
     var stored: StoredSnapshot?
 
     struct StoredSnapshot: Hashable, Sendable {
@@ -232,11 +234,11 @@ package struct Replica: Hashable, Sendable {
 
     var peers: [Progress] = []
     var leadership = Leadership()
-    /// Whom this member told to campaign, until a leader shows.
+    /// The transfer target that this member asked to campaign, kept until a leader is known.
     var handedTo: NodeID?
 
     package internal(set) var violation: Violation?
-    /// As of the end of the last step, for (1).
+    /// The term and commit index at the end of the previous step, for (1).
     var termBefore: Term
     var commitBefore: LogIndex
 
@@ -279,7 +281,7 @@ package struct Replica: Hashable, Sendable {
         drawElectionTimeout()
     }
 
-    /// Takes one input and adds what is to be done about it to `effects`.
+    /// Processes one input and adds the resulting work to `effects`.
     package mutating func step(_ input: Input, into effects: inout Effects) {
         guard violation == nil else { return }
         let mark = effects.mark
@@ -323,7 +325,8 @@ package struct Replica: Hashable, Sendable {
         }
     }
 
-    /// What follows from any input: each part looks at the state and does what has become due.
+    /// Runs after every input: each part of the core checks the state and does the work that is
+    /// due.
     private mutating func settle(_ effects: inout Effects) {
         if role == .leader {
             advanceCommit(&effects)
@@ -333,7 +336,8 @@ package struct Replica: Hashable, Sendable {
             continueTransfer(&effects)
             for place in peers.indices { send(to: place, &effects) }
         }
-        // Whole again, and for good: a later term starts to verify anew, and that is no damage.
+        // Clear a repaired loss permanently. A later term restarts verification, which must not
+        // look like damage.
         if !lacksWhatItLost { loss = Loss() }
         writeHardState(&effects)
         if role != .leader { acknowledge(&effects) }
@@ -378,16 +382,16 @@ package struct Replica: Hashable, Sendable {
         }
     }
 
-    /// Compares terms before anything else. Returns whether the message is still of interest.
+    /// Compares terms before any other processing. Returns whether the message should be processed.
     private mutating func meet(_ message: Message, _ effects: inout Effects) -> Bool {
         if message.term > term {
             switch message.body {
             case .append, .heartbeat, .offerSnapshot:
                 becomeFollower(message.term, leader: message.from, &effects)
             case .acknowledge, .voteAnswer, .campaignNow:
-                // A refused pre-vote teaches the term like any other answer.
+                // A refused pre-vote updates the term like any other answer.
                 becomeFollower(message.term, leader: nil, &effects)
-            case .voteRequest, .pullSnapshot, .missSnapshot: break  // (they decide for themselves)
+            case .voteRequest, .pullSnapshot, .missSnapshot: break  // their handlers check the term
             case .readRequest, .readAnswer, .propose, .proposalAnswer: break
             }
             return true
@@ -396,16 +400,16 @@ package struct Replica: Hashable, Sendable {
         switch message.body {
         case .append, .heartbeat, .offerSnapshot:
             // Either that leader doesn't know that it was replaced, or this member raised its term
-            // in a campaign that it lost. The answer makes that leader step down, and all meet in a
-            // new term. It names this term, so it waits until the term is durable: the leader will
-            // ask again.
+            // in a failed campaign. The answer makes that leader step down, so a new election
+            // follows. The answer names this term, so it is sent only if the term is durable.
+            // Otherwise the leader will ask again.
             if isHardStateDurable {
                 send(.acknowledge(acknowledgement(rejection: nil)), to: message.from, &effects)
             }
             return false
         case .voteRequest, .pullSnapshot, .missSnapshot: return true
-        case .voteAnswer: return true  // a voter behind in terms; the round tells what it answers
-        case .readRequest, .propose: return true  // answered by whoever leads, in any term
+        case .voteAnswer: return true  // from an older term; its round identifies the request
+        case .readRequest, .propose: return true  // the leader answers these in any term
         case .acknowledge, .campaignNow, .readAnswer, .proposalAnswer: return false
         }
     }
@@ -415,18 +419,19 @@ package struct Replica: Hashable, Sendable {
 
 extension Replica {
     package var membership: Membership { log.membership.membership }
-    /// What a `MembershipPlan` must name.
+    /// The index that a `MembershipPlan` must name as `plannedOn`.
     package var membershipIndex: LogIndex { log.membership.index }
     package var lastIndex: LogIndex { log.last }
     package var lastTerm: Term { log.lastTerm }
     package var durableIndex: LogIndex { log.durable }
     package var baseIndex: LogIndex { log.base.index }
-    /// Of the entries held in memory.
+    /// The size of the entries held in memory.
     package var windowByteCount: Int { log.window.byteCount }
 
     package func term(at index: LogIndex) -> Term? { log.term(at: index) }
 
-    /// What a state flushed, or a snapshot built, at this index stores beside its data.
+    /// The metadata to store with a state that is flushed, or a snapshot that is built, at this
+    /// index.
     package func base(at index: LogIndex) -> LogBase? { log.base(at: index) }
 
     var configuration: Configuration { membership.configuration }
@@ -434,19 +439,20 @@ extension Replica {
     /// Votes, and holds neither commands nor state.
     package var isWitness: Bool { membership[id]?.isWitness ?? false }
 
-    /// A member with the state, as far as it knows.
+    /// Whether this member holds the state, according to its own membership.
     package var holdsState: Bool { membership[id]?.isWitness == false }
 
-    /// Knows of a newer epoch than its membership is of: it may have been left behind on purpose.
+    /// Whether the term has a newer epoch than the membership. A recovery may have excluded this
+    /// member.
     var isFenced: Bool { term.epoch > membership.epoch }
 
-    /// Neither votes nor refuses: it can't speak for its log.
+    /// Whether this member neither grants nor refuses votes, because its log can't be trusted.
     package var abstains: Bool {
         isFenced || isRebuildNeeded || lacksWhatItLost
     }
 
-    /// What was never committed does not come back: then a later term's entry says that nothing is
-    /// missing.
+    /// Whether lost entries are still missing. Uncommitted entries may never come back; an entry of
+    /// a later term then proves that nothing is missing.
     private var lacksWhatItLost: Bool {
         let reached = min(verified, log.durable)
         guard reached < loss.through else { return false }
@@ -455,7 +461,7 @@ extension Replica {
         return !loss.isCovered(byLogEndingAt: reached, term)
     }
 
-    /// Its store has become a voter by what is committed.
+    /// Whether the committed membership names this member's incarnation as a voter.
     private var isAdmittedByName: Bool {
         let committed = log.membership(asOf: commit).membership
         return committed[id]?.incarnation == incarnation && committed.admits(id, incarnation)
@@ -506,7 +512,7 @@ extension Replica {
         effects.notices.append(.roleChanged(role, term, leader: leader))
     }
 
-    /// The first violation counts: what follows it may be its consequence.
+    /// Only the first violation is kept, because later ones may be its consequences.
     mutating func fail(_ text: String) {
         if violation == nil {
             violation = Violation("member \(id) term \(term) \(role): \(text)")
@@ -515,7 +521,7 @@ extension Replica {
 }
 
 extension Effects {
-    /// How far each effect had come, to undo a step that broke an invariant.
+    /// The length of each list of effects, for undoing a step that broke an invariant.
     fileprivate struct Mark {
         let counts: [8 of Int]
     }

@@ -3,18 +3,19 @@
 /// Plain data. The caller empties and reuses one value, so a step allocates nothing for it; several
 /// steps may fill it before the caller acts on it.
 package struct Effects: Hashable, Sendable {
-    /// Each to be made durable, in order.
+    /// Writes to make durable, in order.
     package var writes: [Write] = []
-    /// To be sent at once. What must wait for a write stays inside the core until `persisted`.
+    /// Messages to send at once. A message that depends on a write stays in the core until
+    /// `persisted`.
     package var messages: [Message] = []
-    /// Committed, durable here, to be applied in order.
+    /// Entries to apply, in order. They are committed, and durable on this member.
     package var applies: [Entries] = []
-    /// To be answered by `Input.logRead`.
+    /// Reads from disk, each to be answered by `Input.logRead`.
     package var logReads: [LogRead] = []
     package var answers: [ProposalAnswer] = []
     package var reads: [ReadAnswer] = []
     package var snapshots: [SnapshotStep] = []
-    /// Nothing has to be done about these: for logs, metrics and tests.
+    /// Events for logs, metrics and tests. They need no action.
     package var notices: [Notice] = []
     /// An invariant is broken. The step had no other effects, and later steps have none at all.
     package var violation: Violation?
@@ -41,17 +42,17 @@ package struct Effects: Hashable, Sendable {
 }
 
 extension Array {
-    /// Most steps leave most effects empty, and `removeAll` takes its time also then.
+    /// Most steps leave most effects empty, and `removeAll` takes time even on an empty array.
     fileprivate mutating func clear() {
         if !isEmpty { removeAll(keepingCapacity: true) }
     }
 }
 
-/// One durable step of the log and the hard state: all of it or nothing, and nothing of it before
-/// the writes with lower numbers.
+/// One atomic change of the log and the hard state. No part of it may become durable before the
+/// writes with lower numbers.
 ///
-/// In this order: forget the log before `base`, forget `truncateFrom` and all after it, append
-/// `entries`, replace the hard state.
+/// Its parts apply in this order: remove the log before `base`, remove `truncateFrom` and all later
+/// entries, append `entries`, replace the hard state.
 package struct Write: Hashable, Sendable {
     package let number: WriteNumber
     /// The log now begins after this place. Must be durable as a whole, membership included; the
@@ -86,14 +87,14 @@ package struct ProposalAnswer: Hashable, Sendable {
 /// What became of a proposal. `appended` is followed by the application of its entries, or by
 /// `unknown`; the other two are final.
 package enum ProposalOutcome: Hashable, Sendable {
-    /// In the leader's log from this index on. It is done when the entry applied there has this
-    /// term. If that entry has another term it was not done there; nor anywhere, unless a message was
-    /// doubled on its way to the leader.
+    /// The proposal is in the leader's log from this index on. It has succeeded if the entry that
+    /// is applied at this index has this term. Otherwise it was not applied at all, unless a
+    /// message to the leader was duplicated.
     case appended(LogIndex, Term)
-    /// It is in no log and will never be done: safe to try again elsewhere.
+    /// The proposal is in no log and will never be applied. It is safe to retry elsewhere.
     case refused(Refusal)
-    /// The leadership that took it ended, or its answer was lost: it may or may not be done. Ask
-    /// again with the same request id.
+    /// The leader that accepted the proposal stepped down, or its answer was lost. The proposal may
+    /// or may not be applied. Retry with the same request id.
     case unknown
 }
 
@@ -113,7 +114,7 @@ package enum Refusal: Hashable, Sendable {
     case noVoters
     case voterAndLearner(NodeSet)
     case tooManyMembers(count: Int, countMax: Int)
-    /// Would leave witnesses only, and nobody with data.
+    /// The change would leave only witnesses, and no member with data.
     case onlyWitnesses
     /// A witness can't become a full member, or the reverse, in place: remove it first.
     case witnessChanged(NodeID)
@@ -130,26 +131,26 @@ package struct ReadAnswer: Hashable, Sendable {
 }
 
 package enum ReadOutcome: Hashable, Sendable {
-    /// What is applied here reflects every write acknowledged before the read was asked.
+    /// The applied state reflects every write that was acknowledged before the read arrived.
     case ready(LogIndex)
-    /// Try again, there if it names a leader.
+    /// The caller should retry, at `leader` if that is known.
     case refused(leader: NodeID?)
     case overloaded(countMax: Int)
 }
 
 /// Work with snapshots, whose bytes never pass through the core.
 package enum SnapshotStep: Hashable, Sendable {
-    /// Make one of the applied state, at least up to this index; answered by `snapshotBuilt`.
-    /// It stays readable until released.
+    /// Build a snapshot of the applied state, at least up to this index; answered by
+    /// `snapshotBuilt`. It stays readable until released.
     case build(atLeast: LogIndex)
-    /// Send up to so many bytes of a built snapshot from the offset.
+    /// Send up to `byteCountMax` bytes of a built snapshot, starting at `offset`.
     case send(SnapshotID, to: NodeID, offset: UInt64, byteCountMax: Int)
     case release(SnapshotID)
-    /// Replace the applied state by the stored snapshot once the applies before it are done, and
-    /// make that durable; answered by `snapshotInstalled`. One of no bytes is a witness's, and says
-    /// only where its log begins.
+    /// Replace the applied state by the stored snapshot after all earlier applies, and make that
+    /// durable; answered by `snapshotInstalled`. An empty snapshot is for a witness, and only sets
+    /// where its log begins.
     case install(SnapshotDescription)
-    /// Forget what is stored of an incoming snapshot.
+    /// Delete the stored part of an incoming snapshot.
     case discard(SnapshotID)
 }
 
@@ -157,8 +158,8 @@ package enum Notice: Hashable, Sendable {
     case roleChanged(Role, Term, leader: NodeID?)
     case membershipChanged(LogIndex)
     case transferEnded(to: NodeID, succeeded: Bool)
-    /// A voter's disk was wiped or rolled back; what it says counts no more until it has been made
-    /// a learner and has caught up.
+    /// A voter's disk was wiped or rolled back. Its votes and acknowledgements don't count until it
+    /// has become a learner and has caught up.
     case memberDistrusted(NodeID)
     /// This member's log contradicts what the group has committed in a newer epoch: its store must
     /// be wiped and rejoin under a new incarnation.
@@ -185,7 +186,7 @@ package enum Role: Hashable, Sendable {
     case leader
 }
 
-/// What a survivor knows, for the operator who decides about a lost quorum.
+/// The state of a surviving member, for the operator who decides about a lost quorum.
 package struct RecoveryReport: Hashable, Sendable {
     package let id: NodeID
     package let incarnation: Incarnation
@@ -195,14 +196,14 @@ package struct RecoveryReport: Hashable, Sendable {
     /// Known to be committed. Entries above it may or may not be.
     package let commit: LogIndex
     package let membership: Membership
-    /// Its vote counts nowhere: it can't speak for its log.
+    /// The member's vote doesn't count, because its log can't be trusted.
     package let abstains: Bool
-    /// It had entries through here, and may not be able to read them any more.
+    /// The member had entries through this index, and may no longer be able to read them.
     package let damagedThrough: LogIndex
-    /// Another that it heard within an election timeout.
+    /// Another member that was heard as leader within an election timeout.
     package let leader: NodeID?
 
-    /// In this log, not known to be committed: recovery commits them.
+    /// The entries in this log that are not known to be committed. Recovery commits them.
     package var atRisk: ClosedRange<LogIndex>? { commit < lastIndex ? commit + 1...lastIndex : nil }
 
     package init(
@@ -223,7 +224,7 @@ package struct RecoveryReport: Hashable, Sendable {
     }
 }
 
-/// A broken invariant: a bug of ours, or a store that lies.
+/// A broken invariant, caused by a bug or by a store that returns wrong data.
 package struct Violation: Error, Hashable, Sendable, CustomStringConvertible {
     package let description: String
 

@@ -1,4 +1,4 @@
-/// One place of the log, filled.
+/// One entry of the log.
 package struct Entry: Hashable, Sendable {
     package let index: LogIndex
     package let term: Term
@@ -16,13 +16,14 @@ package struct Entry: Hashable, Sendable {
     package var byteCount: Int { Self.overheadByteCount + payload.byteCount }
 }
 
-/// What an entry says. Eight bytes: an array of entries is one allocation plus one per command.
+/// The content of an entry. Takes eight bytes, so an array of entries needs one allocation plus one
+/// per command.
 package enum Payload: Hashable, Sendable {
     /// A new leader's first entry.
     case empty
     case command([UInt8])
     indirect case membership(Membership)
-    /// A command that this member, a witness, is not given.
+    /// Stands in for a command on a witness, which doesn't receive commands.
     case withheld
 
     package var byteCount: Int {

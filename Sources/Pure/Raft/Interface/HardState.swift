@@ -1,7 +1,7 @@
-/// What a member must find again after a crash, beside its log.
+/// The state that a member must keep across a crash, besides its log.
 package struct HardState: Hashable, Sendable {
     package var term: Term
-    /// Whom this member has voted for in `term`.
+    /// The candidate that this member has voted for in `term`.
     package var vote: NodeID?
     /// A hint that saves replaying after a restart; written only along with something else.
     package var commit: LogIndex
@@ -14,8 +14,8 @@ package struct HardState: Hashable, Sendable {
 }
 
 extension HardState {
-    /// As a write has it to which term and vote were made durable ahead (`Input.promised`), of this
-    /// write or a later one.
+    /// This state with the term and vote of `promised`, if those are newer. They were made durable
+    /// ahead of this write or a later one (`Input.promised`), and must not be undone.
     package func keeping(_ promised: HardState) -> HardState {
         guard promised.term > term || promised.term == term && vote == nil else { return self }
         return HardState(term: promised.term, vote: promised.vote, commit: commit)
@@ -33,7 +33,7 @@ extension HardState: CustomStringConvertible {
 package struct LogBase: Hashable, Sendable {
     package var index: LogIndex
     package var term: Term
-    /// As of `index`.
+    /// The membership as of `index`.
     package var membership: Membership
     package var membershipIndex: LogIndex
 
@@ -44,7 +44,7 @@ package struct LogBase: Hashable, Sendable {
         self.membershipIndex = membershipIndex
     }
 
-    /// A new group's, on each of its founders. On a member that joins later, `.empty`.
+    /// The base of a new group on each of its founders. A member that joins later passes `.empty`.
     package static func founding(_ membership: Membership) -> LogBase {
         LogBase(index: .zero, term: .zero, membership: membership, membershipIndex: .zero)
     }
@@ -54,8 +54,8 @@ extension LogBase: CustomStringConvertible {
     package var description: String { "after \(index)/\(term) with \(membership)" }
 }
 
-/// Names a snapshot: the state after applying the entry of that index and term. Equal replicas
-/// make equal snapshots, so it is the same bytes from whomever they come.
+/// Identifies a snapshot: the state after applying the entry with this index and term. Equal
+/// replicas build equal snapshots, so the bytes are the same from every member.
 package struct SnapshotID: Hashable, Sendable {
     package let index: LogIndex
     package let term: Term

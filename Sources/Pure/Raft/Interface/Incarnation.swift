@@ -1,10 +1,10 @@
-/// Names the life of one store: drawn at random when a member's disk is first written, and gone
-/// with it. A member that comes back under another incarnation has forgotten its votes and its
-/// acknowledgements, and is trusted with neither.
+/// Identifies the life of one store. It is drawn at random when a member's disk is first written,
+/// and is lost with the disk. A member that returns with another incarnation has forgotten its
+/// votes and acknowledgements, so neither counts.
 package struct Incarnation: Hashable, Comparable, Sendable {
     package let rawValue: UInt64
 
-    /// No store's: a member that is described with it is trusted under no incarnation.
+    /// Matches no store: a member with this value is not trusted under any incarnation.
     package static let void = Incarnation(0)
 
     package init(_ rawValue: UInt64) { self.rawValue = rawValue }

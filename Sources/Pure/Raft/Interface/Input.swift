@@ -1,9 +1,10 @@
-/// Everything that can happen to the core. Time is `tick`; nothing else passes it, but for leases.
+/// Every event that the core can receive. Time advances only by `tick`, except for leases, which
+/// also count `late`.
 package enum Input: Hashable, Sendable {
     case tick
-    /// The caller stood still, and this many ticks were not given. Leases count them; timeouts
-    /// don't, because this member could not have heard anybody. With `Settings.usesLeases` this
-    /// input comes before all others.
+    /// The caller was paused and missed this many ticks. Leases count them; timeouts don't, because
+    /// this member could not receive messages meanwhile. With `Settings.usesLeases` this input must
+    /// come before all others.
     case late(ticks: Int)
     case receive(Message)
 
@@ -12,7 +13,7 @@ package enum Input: Hashable, Sendable {
     /// Commands to append, all or none. The answer comes as `Effects.answers`.
     case propose(ProposalID, [[UInt8]])
     case changeMembership(ProposalID, MembershipPlan)
-    /// To the best member if nil. Ends with `Notice.transferEnded`.
+    /// Transfers leadership, to the best successor if nil. Ends with `Notice.transferEnded`.
     case transferLeadership(to: NodeID?)
     case read(ReadID)
 
@@ -20,12 +21,12 @@ package enum Input: Hashable, Sendable {
 
     /// This write and all before it are durable.
     case persisted(WriteNumber)
-    /// Of this write and all before it term and vote are durable, and the rest not yet: it finds no
-    /// room. So a member whose disk is full still votes, and follows.
+    /// The term and vote of this write and all earlier writes are durable. The rest is not, because
+    /// the disk has no room for it. So a member with a full disk can still vote and follow.
     case promised(WriteNumber)
     /// Everything handed out through this index is applied.
     case applied(LogIndex)
-    /// The state machine has made everything through this index durable: the log before it may go.
+    /// The state machine is durable through this index, so the log before it may be compacted.
     case flushed(LogIndex)
     /// Answers `Effects.logReads`; no entries if they can't be read any more.
     case logRead(LogRead, Entries)
@@ -43,14 +44,15 @@ package enum Input: Hashable, Sendable {
 
     // MARK: Surroundings
 
-    /// The connection broke: what is under way to this member is lost, and its process may have died.
+    /// The connection to this member broke. Messages in flight are lost, and its process may have
+    /// died.
     case unreachable(NodeID)
-    /// What the caller's probes of the disk say, as often as it likes. The age stands until the next
-    /// report or the next completed write.
+    /// The result of the caller's disk probes, at any interval. The probe age is valid until the
+    /// next report or the next completed write.
     case disk(DiskHealth)
     /// Limits of memory and disk for the group from now on. Without this input the settings apply.
     case share(Share)
-    /// A quiet group may have lost its leader's node: look after it again.
+    /// Wakes a quiescent group, because its leader's node may have failed.
     case wake
     /// Campaign without waiting for the timeout. For tests and for operators.
     case campaign
@@ -58,7 +60,7 @@ package enum Input: Hashable, Sendable {
     case recover(RecoveryPlan)
 }
 
-/// Names a batch of proposed commands to the member that it was proposed to. Never reused.
+/// Identifies a batch of commands at the member that it was proposed to. Never reused.
 package struct ProposalID: Hashable, Sendable, ExpressibleByIntegerLiteral, CustomStringConvertible
 {
     package let rawValue: UInt64
@@ -67,7 +69,7 @@ package struct ProposalID: Hashable, Sendable, ExpressibleByIntegerLiteral, Cust
     package var description: String { "p\(rawValue)" }
 }
 
-/// Names a read, or a batch of reads, to the member that it was asked of. Never reused.
+/// Identifies a read, or a batch of reads, at the member that received it. Never reused.
 package struct ReadID: Hashable, Sendable, ExpressibleByIntegerLiteral, CustomStringConvertible {
     package let rawValue: UInt64
     package init(_ rawValue: UInt64) { self.rawValue = rawValue }
@@ -75,8 +77,9 @@ package struct ReadID: Hashable, Sendable, ExpressibleByIntegerLiteral, CustomSt
     package var description: String { "r\(rawValue)" }
 }
 
-/// Counts the writes of one life of the core. An index can be written, truncated and written
-/// again; a number can't, so an old write's completion never vouches for a newer one's bytes.
+/// Numbers the writes since the core started. An index can be written, truncated and written again,
+/// but a number is used once. So the completion of an old write is never mistaken for that of a
+/// newer one.
 package struct WriteNumber: Hashable, Comparable, Sendable, ExpressibleByIntegerLiteral,
     CustomStringConvertible
 {
@@ -93,9 +96,9 @@ package struct WriteNumber: Hashable, Comparable, Sendable, ExpressibleByInteger
 package struct DiskHealth: Hashable, Sendable {
     /// Ticks since the last probe that succeeded.
     package var probeAgeTicks: Int
-    /// False when the disk is too full for a leader's intake.
+    /// False when the disk is too full for a leader to accept proposals.
     package var takesWrites: Bool
-    /// It works, and gave trouble lately: others should lead rather than this member.
+    /// The disk works but had problems recently, so other members are preferred as leader.
     package var isOnProbation: Bool
 
     package init(probeAgeTicks: Int, takesWrites: Bool = true, isOnProbation: Bool = false) {
@@ -105,7 +108,8 @@ package struct DiskHealth: Hashable, Sendable {
     }
 }
 
-/// Which members go on without the lost ones. Made from `Replica.recoveryReport`s of all survivors.
+/// The members that continue without the lost ones. Built from the `Replica.recoveryReport` of
+/// every survivor.
 package struct RecoveryPlan: Hashable, Sendable {
     package let voters: [Member]
     /// The epoch to write: one above the highest that any survivor reports.
@@ -117,7 +121,7 @@ package struct RecoveryPlan: Hashable, Sendable {
     }
 }
 
-/// Entries that are no longer in memory and are needed.
+/// A request to read entries that are no longer in memory.
 package struct LogRead: Hashable, Sendable {
     package enum Purpose: Hashable, Sendable {
         case apply

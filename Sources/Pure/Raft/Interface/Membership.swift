@@ -1,18 +1,18 @@
-/// Who belongs to the group, as an entry of the log says it: the configuration that decides
-/// quorums, what is known about each member, and where the configuration is going.
+/// The members of a group, as recorded in a log entry: the configuration that decides quorums, each
+/// member's properties, and the target configuration.
 package struct Membership: Hashable, Sendable {
     package let configuration: Configuration
     /// Exactly the configuration's members, in ascending order.
     package let members: [Member]
-    /// The configuration to reach once every newcomer in it has caught up; nil when it is reached,
-    /// and while the group is on its last, joint step to it.
+    /// The configuration to reach once all its newcomers have caught up. Nil when it is reached,
+    /// and during the final, joint step.
     package let target: Target?
-    /// Grows when an operator recovers the group from a lost quorum. A member whose term is of a
-    /// newer epoch than its membership has not yet heard who belongs to that epoch, and neither
-    /// votes nor campaigns.
+    /// Grows when an operator recovers the group from a lost quorum. A member whose term has a
+    /// newer epoch than its membership doesn't know that epoch's members yet. It neither votes nor
+    /// campaigns.
     package let epoch: UInt16
 
-    /// What each member is counted with in an entry's size, target included.
+    /// The bytes that each member adds to an entry's size, target included.
     package static let memberByteCount = 64
 
     package struct Target: Hashable, Sendable {
@@ -25,7 +25,7 @@ package struct Membership: Hashable, Sendable {
         }
     }
 
-    /// Before the first member.
+    /// The membership before the first member is added.
     package static let empty = Membership(configuration: .empty, members: [])
 
     package init(
@@ -53,8 +53,8 @@ package struct Membership: Hashable, Sendable {
         members.first { $0.id == id }
     }
 
-    /// Whether what this store says may count in a quorum: it belongs to a voter, and to the life
-    /// of that voter's disk that the group has admitted.
+    /// Whether this store counts in a quorum: the node is a voter, and the group has admitted this
+    /// incarnation.
     package func admits(_ id: NodeID, _ incarnation: Incarnation) -> Bool {
         guard configuration.isVoter(id), let member = self[id] else { return false }
         return member.incarnation == nil || member.incarnation == incarnation
@@ -69,16 +69,17 @@ package struct Membership: Hashable, Sendable {
 /// What the group knows about one member, beside whether it votes.
 package struct Member: Hashable, Sendable {
     package let id: NodeID
-    /// The store whose votes and acknowledgements count. Nil only before the member was first
-    /// heard, for a learner, or for a founder of a group that names no incarnations, whose wiped
-    /// disk then goes unnoticed. A promotion always names it.
+    /// The store whose votes and acknowledgements count. A promotion always sets it.
+    ///
+    /// It is nil only before the member was first heard, for a learner, or for a founder of a group
+    /// without incarnations. In the last case a wiped disk goes unnoticed.
     package var incarnation: Incarnation?
     /// Votes, and holds terms and indexes but no commands. Never leads.
     package var isWitness: Bool
-    /// Who of several would be leader: the higher, the sooner it campaigns, and a leader hands over
-    /// to a healthy member above it. 0 never leads.
+    /// The preference for this member as leader. A higher priority campaigns sooner, and a leader
+    /// hands over to a healthy member with a higher one. Priority 0 never leads.
     package var priority: UInt8
-    /// Promoted from learner by the leader, which puts it back if it falls behind again.
+    /// The leader has promoted this member from learner, and demotes it if it falls behind again.
     package var isNewcomer: Bool
 
     package init(
@@ -93,8 +94,8 @@ package struct Member: Hashable, Sendable {
     }
 }
 
-/// A membership that an operator, or the control plane, wants. Names the whole target, not a
-/// difference, and the configuration it was planned on: if that has moved, it is refused.
+/// A membership that an operator or the control plane requests. The plan names the whole target,
+/// not a difference. It is refused if the configuration has changed since it was planned.
 package struct MembershipPlan: Hashable, Sendable {
     /// Index of the latest membership entry that the planner saw.
     package let plannedOn: LogIndex

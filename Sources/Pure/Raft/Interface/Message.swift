@@ -1,11 +1,11 @@
-/// What one member says to another. Messages may be lost, doubled, delayed and reordered; each
-/// part of the core says why that harms nothing.
+/// A message between two members. Messages may be lost, duplicated, delayed and reordered; each
+/// part of the core explains why that is harmless.
 package struct Message: Hashable, Sendable {
     package let from: NodeID
     package let to: NodeID
-    /// Of the sender's store.
+    /// The incarnation of the sender's store.
     package let incarnation: Incarnation
-    /// The sender's own, whatever the message is about.
+    /// The sender's current term, in every kind of message.
     package let term: Term
     package let body: Body
 
@@ -25,12 +25,12 @@ package struct Message: Hashable, Sendable {
         /// Answers appends and heartbeats alike.
         case acknowledge(Acknowledgement)
         case offerSnapshot(SnapshotDescription)
-        /// Asks whoever has the snapshot for a piece of it. The piece itself travels outside the
-        /// core.
+        /// Asks a member that has the snapshot for a piece of it. The piece itself travels outside
+        /// the core.
         case pullSnapshot(SnapshotID, offset: UInt64)
-        /// "I don't have that snapshot (any more)."
+        /// The sender doesn't have that snapshot, or no longer has it.
         case missSnapshot(SnapshotID)
-        /// The leader to its successor: campaign now.
+        /// The leader tells its successor to campaign at once.
         case campaignNow
         case readRequest(attempt: UInt64)
         /// The index at which reads of that attempt are linearizable; nil if the sender can't say.
@@ -41,15 +41,15 @@ package struct Message: Hashable, Sendable {
 }
 
 package struct VoteRequest: Hashable, Sendable {
-    /// Asks whether the sender would win, and moves nobody's term.
+    /// Asks whether the sender would win, without changing any member's term.
     package let isPreVote: Bool
-    /// The term the sender is to lead: its own, or in a pre-vote the one after it.
+    /// The term that the sender wants to lead: its current term, or the next one in a pre-vote.
     package let campaignTerm: Term
-    /// The sender's attempt. Its answers count for this attempt alone.
+    /// Numbers the sender's attempt. Answers count only for this attempt.
     package let round: UInt64
     package let lastIndex: LogIndex
     package let lastTerm: Term
-    /// The old leader asked for this campaign: voters need not wait until they miss it.
+    /// The old leader asked for this campaign, so voters need not wait for its timeout.
     package let isTransfer: Bool
 
     package init(
@@ -103,13 +103,13 @@ package struct Append: Hashable, Sendable {
 package struct Heartbeat: Hashable, Sendable {
     /// Grows with each round of heartbeats within a term.
     package let round: UInt64
-    /// Not above what the receiver has acknowledged.
+    /// The commit index, capped at the index that the receiver has acknowledged.
     package let commit: LogIndex
     /// The leader's own durable index.
     package let durable: LogIndex
     /// Ticks since the leader's disk last answered.
     package let diskProbeAgeTicks: Int
-    /// Everything is replicated, committed and acknowledged: go quiet together.
+    /// Asks the group to become quiescent: everything is replicated, committed and acknowledged.
     package let asksQuiescence: Bool
 
     package init(
@@ -127,17 +127,17 @@ package struct Heartbeat: Hashable, Sendable {
 package struct Acknowledgement: Hashable, Sendable {
     /// The latest round the sender has seen from this leader.
     package let round: UInt64
-    /// Durable here, and known to be equal to the leader's log.
+    /// The last index that is durable at the sender and known to match the leader's log.
     package let match: LogIndex
-    /// In the log here, durable or not, and known to be equal to the leader's log.
+    /// The last index that is known to match the leader's log, whether durable or not.
     package let received: LogIndex
-    /// Durable here, equal or not.
+    /// The last index that is durable at the sender, whether it matches or not.
     package let durable: LogIndex
     package let diskProbeAgeTicks: Int
     package let rejection: Rejection?
 
-    /// The append did not fit. The sender's log may agree with the leader's up to the hint, and
-    /// surely not between the hint and the refused place.
+    /// The append did not match. The sender's log may agree with the leader's up to the hint, but
+    /// not between the hint and the rejected index.
     package struct Rejection: Hashable, Sendable {
         /// The refused append's previous index.
         package let previousIndex: LogIndex

@@ -1,10 +1,11 @@
-/// What a core begins with: identity, settings, and what its store holds. All of it is durable.
+/// The initial state of a core: identity, settings, and the contents of its store. All of it is
+/// durable.
 package struct Restart: Sendable {
     package var id: NodeID
     package var incarnation: Incarnation
     package var settings = Settings()
-    /// For timeouts and round numbers. Different at each start, or late answers to a former life's
-    /// round could count in this one's.
+    /// Seeds timeouts and round numbers. It must differ at each start, or late answers from before
+    /// a restart could count in a new round.
     package var seed: UInt64
     package var hardState = HardState()
     package var base: LogBase
@@ -13,15 +14,16 @@ package struct Restart: Sendable {
     package var lastIndex: LogIndex
     /// The membership entries after `base`, in order.
     package var memberships: [PlacedMembership] = []
-    /// Of all entries after `base`, with their overhead.
+    /// The size of all entries after `base`, with their overhead.
     package var logByteCount = 0
-    /// What the state machine holds durably. If the log does not contain it, the state came from a
-    /// snapshot whose write to the log was cut off by a crash: the log then begins after it.
+    /// The position of the state machine's durable state. If the log does not contain it, a crash
+    /// came between installing a snapshot and recording that in the log. The log then begins after
+    /// this position.
     package var applied: LogBase
-    /// An incoming snapshot of which so many bytes are already stored.
+    /// A partly received snapshot, and how many of its bytes are stored.
     package var stored: (id: SnapshotID, byteCount: UInt64)?
     package var loss = Loss()
-    /// For a store that doesn't know the members: nodes that may belong to the group, to ask for a
+    /// Nodes that may belong to the group. A store that doesn't know the members asks them for a
     /// leader.
     package var acquaintances: [NodeID] = []
 
@@ -38,16 +40,18 @@ package struct Restart: Sendable {
     }
 }
 
-/// What a store may have acknowledged and no longer holds. Until it has it again from a leader, or an
-/// entry of a later term, this member does not campaign; and it neither votes nor refuses, but for a
-/// candidate that has at least as much.
+/// Entries that a store may have acknowledged and no longer holds.
+///
+/// The loss ends when a leader has sent these entries again, or an entry of a later term. Until
+/// then the member does not campaign. It also neither grants nor refuses votes, unless the
+/// candidate's log covers the loss.
 package struct Loss: Hashable, Sendable {
-    /// The highest index; zero for nothing.
+    /// The highest lost index; zero if nothing is lost.
     package private(set) var through = LogIndex.zero
-    /// The highest term. Zero where that is not known, or other promises may be lost too.
+    /// The highest lost term. Zero if it is unknown, or if other promises may be lost too.
     package private(set) var term = Term.zero
-    /// Nothing of it was promised by the incarnation that the store has now: whoever admits that one
-    /// to the voters does without those promises.
+    /// Only an earlier incarnation acknowledged the lost entries. A group that admits the current
+    /// incarnation as a voter doesn't rely on those acknowledgements.
     package private(set) var isOfFormerStore = false
 
     package init(
@@ -58,10 +62,10 @@ package struct Loss: Hashable, Sendable {
         self.isOfFormerStore = isOfFormerStore
     }
 
-    /// The store goes on under a new incarnation.
+    /// Records that the store continues under a new incarnation.
     package mutating func beginAnew() { isOfFormerStore = through > .zero }
 
-    /// Nil for a term that is not known.
+    /// Adds lost entries. `term` is nil if it is unknown.
     package mutating func add(through index: LogIndex, term: Term?) {
         let isKnown = through == .zero || self.term != .zero
         through = max(through, index)
@@ -69,7 +73,7 @@ package struct Loss: Hashable, Sendable {
         isOfFormerStore = false
     }
 
-    /// A log that ends here contains every lost entry that was committed.
+    /// Whether a log that ends here contains every lost entry that was committed.
     func isCovered(byLogEndingAt index: LogIndex, _ term: Term) -> Bool {
         self.term != .zero && (term, index) >= (self.term, through)
     }

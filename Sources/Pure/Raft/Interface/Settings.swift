@@ -1,17 +1,19 @@
-/// The core's tunables. Time is in ticks, whose length the caller chooses (50 ms by default, which
-/// makes a heartbeat each 50 ms and an election after 0.5 to 1 s); memory is in bytes. Equal on all members, apart
-/// from sizes.
+/// The core's tunables. All members must have the same values, except for sizes.
+///
+/// Sizes are in bytes. Time is in ticks, whose length the caller chooses. The default of 50 ms
+/// gives a heartbeat every 50 ms and an election after 0.5 to 1 s.
 package struct Settings: Hashable, Sendable {
     // MARK: Elections
 
     /// Ticks between heartbeats.
     package var heartbeatTicks = 1
-    /// Ticks without a leader after which a member campaigns; each round draws from this many to
-    /// twice as many. Ten heartbeats: a few lost packets must not cause an election.
+    /// Ticks without a leader after which a member campaigns. Each round draws a timeout between
+    /// this value and twice this value. Ten heartbeats: a few lost packets must not cause an
+    /// election.
     package var electionTicks = 10
-    /// Ticks after which a member campaigns whose link to the leader has ended; each draws from this
-    /// many to three times as many, so that seldom two of them split the votes. Time for a link that
-    /// only broke to be there again.
+    /// Ticks after which a member campaigns when its link to the leader has closed. Each member
+    /// draws between this value and three times this value, so split votes are rare. The delay
+    /// gives a broken link time to reconnect.
     package var lostLeaderTicks = 2
     /// Ticks that a member waits longer for each step that its priority is below the highest.
     package var priorityDelayTicks = 5
@@ -20,31 +22,31 @@ package struct Settings: Hashable, Sendable {
 
     // MARK: Reads
 
-    /// Serve reads from the leader's lease instead of asking a quorum each time. Rests on a monotonic
-    /// clock that goes on while the process, or the machine, stands still: not for virtual machines
-    /// whose clock stops when they are paused.
+    /// Serve reads from the leader's lease instead of asking a quorum each time. This needs a
+    /// monotonic clock that keeps running while the process or the machine is paused. Don't use it
+    /// on virtual machines whose clock stops during a pause.
     package var usesLeases = false
     /// By how much two members' ticks may differ in length, in percent of the shorter.
     package var clockDriftPercent = 10
-    /// Reads that wait for confirmation or for apply.
+    /// The limit on reads that wait for confirmation or for apply.
     package var pendingReadCountMax = 16_384
 
     // MARK: Replication
 
-    /// Of the entries in one message, with their overhead. No message is larger, because no entry is.
+    /// The size limit for the entries in one message, with their overhead. Every entry fits within
+    /// it, so no message is larger.
     package var messageByteCountMax = 1 << 20
-    /// Of one command.
     package var commandByteCountMax = 1 << 19
-    /// Sent to one member and not yet acknowledged.
+    /// The limit on bytes that were sent to one member and are not yet acknowledged.
     package var inflightByteCountMax = 8 << 20
     package var inflightMessageCountMax = 128
-    /// Proposed and not yet committed.
+    /// The limit on bytes that are proposed and not yet committed.
     package var uncommittedByteCountMax = 64 << 20
-    /// Committed entries handed out and not yet applied.
+    /// The limit on committed bytes that are handed out and not yet applied.
     package var applyingByteCountMax = 16 << 20
-    /// Recent entries kept in memory although they are durable. What is not yet durable stays in
-    /// memory on top of it, and is bounded by `uncommittedByteCountMax` on a leader and by the
-    /// leader's `inflightByteCountMax` on a follower.
+    /// The limit on durable entries that stay in memory. Entries that are not yet durable stay in
+    /// addition. They are bounded by `uncommittedByteCountMax` on a leader, and by the leader's
+    /// `inflightByteCountMax` on a follower.
     package var cachedByteCountMax = 16 << 20
     /// Proposals that this member has forwarded to the leader and that wait for an answer.
     package var forwardedProposalCountMax = 1_024
@@ -54,20 +56,22 @@ package struct Settings: Hashable, Sendable {
     package var memberCountMax = 16
     /// Ticks for which a newcomer must have kept up before it is promoted.
     package var promotionTicks = 40
-    /// Ticks for which a newcomer must have stayed behind before it is put back to learner, or have
-    /// kept up before it is a newcomer no more.
+    /// Ticks until a newcomer's probation ends. A newcomer that stayed behind this long becomes a
+    /// learner again; one that kept up this long becomes an ordinary voter.
     package var putBackTicks = 200
 
     // MARK: Compaction and snapshots
 
-    /// Of the log behind what is flushed that stays for followers a little behind.
+    /// Bytes of flushed log that are kept for followers that are slightly behind.
     package var keptByteCount = 16 << 20
-    /// Terms that stay, if there are more than twice as many: as a few restarts of all members make.
+    /// Terms that compaction keeps once the log has more than twice as many. A few restarts of all
+    /// members produce about this many.
     package var keptTermCount = 4
-    /// Of the log that stays for reachable stragglers; past it they get a snapshot.
+    /// Bytes of log that are kept for reachable stragglers. A member that is further behind gets a
+    /// snapshot.
     package var stragglerByteCountMax = 256 << 20
-    /// Of the log that stays for a member that gets a snapshot: what is written while that is built,
-    /// sent and installed. Past it, the member needs another one. Half of a node's journal.
+    /// Bytes of log that are kept for a member while its snapshot is built, sent and installed. If
+    /// more is written meanwhile, the member needs another snapshot. Half of a node's journal.
     package var snapshotLogByteCountMax = 2 << 30
     package var snapshotPieceByteCountMax = 1 << 20
     /// Ticks without progress after which a lost piece or offer is asked for again.
@@ -77,12 +81,12 @@ package struct Settings: Hashable, Sendable {
 
     // MARK: Many groups
 
-    /// Ticks without work after which an idle group goes quiet; 0 never.
+    /// Ticks without work after which an idle group becomes quiescent; 0 disables quiescence.
     package var quiescenceTicks = 0
 
     package init() {}
 
-    /// The limits of a group that has its node for itself.
+    /// The limits of a group that is alone on its node.
     package var share: Share {
         Share(
             keptByteCount: keptByteCount, cachedByteCountMax: cachedByteCountMax,
@@ -90,16 +94,17 @@ package struct Settings: Hashable, Sendable {
             applyingByteCountMax: applyingByteCountMax)
     }
 
-    /// Ticks from the sending of a heartbeat round, which a quorum answers, during which the leader
-    /// knows that no other was elected.
+    /// The length of a lease, counted from when a heartbeat round is sent. If a quorum answers the
+    /// round, no other leader can be elected during these ticks.
     ///
     /// A follower refuses votes for `electionTicks` of its own after it heard the round. Two ticks
-    /// are lost to counting (a part of one on each side), and the drift bound is taken off the rest.
+    /// are lost to counting (part of a tick on each side), and the drift bound is taken off the
+    /// rest.
     package var leaseTicks: Int {
         max(0, (electionTicks - 2) * 100 / (100 + clockDriftPercent))
     }
 
-    /// What is wrong with these settings, or nil.
+    /// Describes why these settings are invalid; nil if they are valid.
     package var flaw: String? {
         if heartbeatTicks < 1 || electionTicks < 3 * heartbeatTicks {
             return "electionTicks \(electionTicks) must be at least three times heartbeatTicks "
@@ -156,7 +161,7 @@ package struct Share: Hashable, Sendable {
         self.applyingByteCountMax = applyingByteCountMax
     }
 
-    /// Within the settings.
+    /// This share, clamped to the settings.
     package func bounded(by settings: Settings) -> Share {
         let message = settings.messageByteCountMax
         return Share(

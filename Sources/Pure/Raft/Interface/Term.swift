@@ -16,8 +16,8 @@ package struct Term: Hashable, Comparable, Sendable {
         self.rawValue = rawValue
     }
 
-    /// The first term of an epoch is that of its founder's place among the recovered members, so
-    /// that two members recovered by mistake at the same time don't share a term.
+    /// The first term of an epoch encodes the founder's position among the recovered members. So
+    /// two members that are recovered at the same time by mistake don't share a term.
     package init(epoch: UInt16, founder place: Int) {
         precondition(place >= 0 && place < 1 << 16, "a group has fewer members")
         rawValue = UInt64(epoch) << Self.roundBitCount + UInt64(place) + 1

@@ -1,10 +1,10 @@
 /// The latest entries, in memory.
 ///
-/// Holds batches as they came, not entries: a batch that is appended, written, sent to several
-/// members and applied is one array all along, and each of these costs a reference, not a copy.
+/// The window holds whole batches, not single entries. Appending, writing, sending and applying a
+/// batch all share one array, so each costs a reference instead of a copy.
 ///
-/// Invariants: batches are not empty and follow each other without a gap; `byteCount` is the sum
-/// of theirs.
+/// Invariants: batches are not empty and follow each other without a gap; `byteCount` is the sum of
+/// their sizes.
 struct EntryWindow: Hashable, Sendable {
     private struct Batch: Hashable, Sendable {
         var entries: Entries
@@ -13,7 +13,7 @@ struct EntryWindow: Hashable, Sendable {
         var last: LogIndex { entries[entries.endIndex - 1].index }
     }
 
-    /// Places before `head` are empty: taking from the front moves `head`, and the array is
+    /// Elements before `head` are empty. Removing from the front moves `head`, and the array is
     /// shifted once the empty part outweighs the rest.
     private var batches: [Batch] = []
     private var head = 0
@@ -57,7 +57,8 @@ struct EntryWindow: Hashable, Sendable {
         first = next
     }
 
-    /// Forgets the oldest batches until `byteCountMax` is kept, but none that ends after `limit`.
+    /// Evicts the oldest batches until at most `byteCountMax` bytes remain. Keeps batches that end
+    /// after `limit`.
     mutating func evict(through limit: LogIndex, keeping byteCountMax: Int) {
         while byteCount > byteCountMax, head < batches.count, batches[head].last <= limit {
             byteCount -= batches[head].byteCount
@@ -71,7 +72,8 @@ struct EntryWindow: Hashable, Sendable {
         }
     }
 
-    /// The longest run from `index` to `last` that fits, at least one entry; and its bytes.
+    /// Returns the longest run from `index` to `last` that fits, and its size. The run has at least
+    /// one entry.
     func entries(
         from index: LogIndex, through last: LogIndex, byteCountMax: Int
     ) -> (entries: Entries, byteCount: Int) {
@@ -104,7 +106,7 @@ struct EntryWindow: Hashable, Sendable {
         return (run, runByteCount)
     }
 
-    /// Of everything from `index` on.
+    /// The size of all entries from `index` on.
     func byteCount(from index: LogIndex) -> Int {
         var sum = 0
         for batch in batches[head...].reversed() where batch.last >= index {

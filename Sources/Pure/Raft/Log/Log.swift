@@ -1,16 +1,16 @@
-/// A member's log as the core sees it: the terms of all of it, the latest entries, the
-/// memberships, and how much is durable.
+/// A member's log as the core sees it: all terms, the latest entries, the memberships, and the
+/// durable index.
 ///
 /// Invariants:
 /// 1. `base.index <= durable <= last`.
-/// 2. What is not durable is in the window.
-/// 3. A write's completion vouches only for entries that have been in the log ever since that
-///    write: truncation cuts what outstanding writes vouch for.
+/// 2. Entries that are not durable are in the window.
+/// 3. A completed write makes only those entries count as durable that have stayed in the log since
+///    the write began. So truncation also shortens the outstanding writes.
 struct Log: Hashable, Sendable {
     private(set) var base: LogBase
     private(set) var terms: TermRuns
     private(set) var window: EntryWindow
-    /// From the base on, ascending; never empty, because the base has one.
+    /// The memberships from the base on, in ascending order. Never empty, because the base has one.
     private(set) var memberships: [PlacedMembership]
     /// Everything up to here survives a crash, in this member's log or in its state.
     private(set) var durable: LogIndex
@@ -19,7 +19,7 @@ struct Log: Hashable, Sendable {
 
     private struct Outstanding: Hashable, Sendable {
         let number: WriteNumber
-        /// Through where it makes the log durable.
+        /// The last index that this write makes durable.
         var last: LogIndex
         let startedAtTick: Int
     }
@@ -51,7 +51,7 @@ struct Log: Hashable, Sendable {
     func contains(_ index: LogIndex, _ term: Term) -> Bool { terms.term(at: index) == term }
 
     func membership(asOf index: LogIndex) -> PlacedMembership {
-        // The first is the base's, and nobody asks about places before the base.
+        // The first membership is the base's, and indexes before the base are never looked up.
         memberships.last { $0.index <= index } ?? memberships[0]
     }
 
@@ -63,17 +63,19 @@ struct Log: Hashable, Sendable {
             index: index, term: term, membership: placed.membership, membershipIndex: placed.index)
     }
 
-    /// The index behind which about so many bytes of the log lie.
+    /// The index that is followed by about `byteCount` bytes of the log.
     func index(leaving byteCount: Int) -> LogIndex { sizes.index(leaving: byteCount) }
 
     func byteCount(after index: LogIndex) -> Int { sizes.byteCount(after: index) }
 
-    /// To within how many bytes, from now on, `index(leaving:)` is exact.
+    /// Sets the precision of `index(leaving:)`, in bytes, for entries that are appended from now
+    /// on.
     mutating func measure(every byteCount: Int) { sizes.spacing = max(1, byteCount) }
 
     // MARK: Changes
 
-    /// The entries follow the last one; terms don't descend. Returns their bytes.
+    /// Appends entries and returns their size in bytes. They must follow the last entry, and their
+    /// terms must not descend.
     @discardableResult
     mutating func append(_ entries: Entries) -> Int {
         guard let first = entries.first, let last = entries.last else { return 0 }
@@ -101,7 +103,7 @@ struct Log: Hashable, Sendable {
         return entry.byteCount
     }
 
-    /// Forgets `first` and everything after it. A membership in it is undone.
+    /// Removes `first` and all later entries. Membership changes among them are undone.
     mutating func truncate(from first: LogIndex) {
         precondition(first > base.index, "truncation from \(first) into base \(base.index)")
         terms.truncate(from: first)
@@ -115,7 +117,8 @@ struct Log: Hashable, Sendable {
         }
     }
 
-    /// Forgets everything through the base, which is in the log, and durable in it or in the state.
+    /// Removes all entries through `base`, which must be in the log, and durable in the log or in
+    /// the state.
     mutating func compact(to base: LogBase) {
         self.base = base
         durable = max(durable, base.index)  // (1)
@@ -125,7 +128,7 @@ struct Log: Hashable, Sendable {
         compactMemberships()
     }
 
-    /// Begins the log anew after a snapshot that is not in it.
+    /// Restarts the log after a snapshot whose last entry is not in the log.
     mutating func replace(by base: LogBase) {
         self.base = base
         terms = TermRuns(baseIndex: base.index, baseTerm: base.term, lastIndex: base.index)
@@ -145,7 +148,7 @@ struct Log: Hashable, Sendable {
 
     // MARK: Durability
 
-    /// A write has been handed out; once it completes, the log is durable as it is now.
+    /// Records a write that was handed out. Once it completes, the current log is durable.
     mutating func wrote(_ number: WriteNumber, atTick tick: Int) {
         outstanding.append(Outstanding(number: number, last: last, startedAtTick: tick))
     }
@@ -161,19 +164,19 @@ struct Log: Hashable, Sendable {
 
     var oldestOutstandingTick: Int? { outstanding.first?.startedAtTick }
 
-    /// Keeps what isn't durable, and so many bytes beside it.
+    /// Evicts durable entries from memory down to `byteCountMax`. Other entries stay in addition.
     mutating func trimCache(toByteCount byteCountMax: Int) {
         guard window.byteCount > byteCountMax else { return }
         window.evict(through: durable, keeping: byteCountMax)
     }
 }
 
-/// About how many bytes of the log lie behind an index, to within `spacing`: what compaction needs
-/// to know, at the price of one mark for each so many bytes.
+/// Estimates how many bytes of the log follow an index, for compaction. Keeps one mark for every
+/// `spacing` bytes, and is exact to within that.
 private struct SizeMarks: Hashable, Sendable {
     private struct Mark: Hashable, Sendable {
         var index: LogIndex
-        /// Of all entries ever appended through `index`.
+        /// The size of all entries ever appended through `index`.
         var total: Int
     }
 
@@ -194,7 +197,7 @@ private struct SizeMarks: Hashable, Sendable {
         return end.total - mark.total
     }
 
-    /// The highest marked index that has at least so many bytes behind it.
+    /// The highest marked index that is followed by at least `byteCount` bytes.
     func index(leaving byteCount: Int) -> LogIndex {
         if byteCount <= 0 { return end.index }
         return (marks.last { end.total - $0.total >= byteCount } ?? marks[0]).index

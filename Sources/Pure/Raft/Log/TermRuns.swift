@@ -1,6 +1,6 @@
-/// The term of every entry after the log's base, without its entries: one item for each stretch of
-/// equal terms. Elections are rare, so the whole log's terms fit in a few items, and no question
-/// about a term ever needs the disk.
+/// The terms of all entries after the log's base, as one item for each run of equal terms.
+/// Elections are rare, so a few items cover the whole log, and looking up a term never needs the
+/// disk.
 ///
 /// Invariants: terms ascend strictly from run to run; so do first indexes; the first run begins
 /// right after the base.
@@ -20,12 +20,12 @@ struct TermRuns: Hashable, Sendable {
     var lastTerm: Term { runs.last?.term ?? baseTerm }
     var count: Int { runs.count }
 
-    /// The index behind which so many terms lie; the base if there are fewer.
+    /// The index that is followed by the last `count` terms; the base if there are fewer.
     func index(leaving count: Int) -> LogIndex {
         count < runs.count ? runs[runs.count - count].first - 1 : baseIndex
     }
 
-    /// What is wrong with runs that came from a store, or nil.
+    /// Describes the defect in runs that were read from a store; nil if they are valid.
     var flaw: String? {
         var expected = baseIndex + 1
         var term = baseTerm
@@ -49,7 +49,7 @@ struct TermRuns: Hashable, Sendable {
     /// Nil outside the log. The base itself has a term.
     func term(at index: LogIndex) -> Term? {
         guard index >= baseIndex && index <= lastIndex else { return nil }
-        // From the end: nearly every question is about the latest terms.
+        // Search from the end, because nearly every lookup is for the latest terms.
         for run in runs.reversed() where run.first <= index { return run.term }
         return baseTerm
     }

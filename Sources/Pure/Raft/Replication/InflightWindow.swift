@@ -18,7 +18,7 @@ struct InflightWindow: Hashable, Sendable {
 
     mutating func add(through last: LogIndex, byteCount: Int) {
         if count == ring.count {
-            // Straighten, then grow.
+            // Unwrap the ring before growing it.
             ring = Array(ring[head...] + ring[..<head])
             head = 0
             ring.append(Item(last: last, byteCount: byteCount))

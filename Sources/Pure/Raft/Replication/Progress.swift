@@ -4,14 +4,15 @@
 /// flight while probing.
 struct Progress: Hashable, Sendable {
     enum Mode: Hashable, Sendable {
-        /// Where the logs agree is not known: one message at a time, each answer moves `next`.
-        /// Leads to `replicate` when an append is accepted, to `snapshot` below the base.
+        /// The leader doesn't know where the logs agree. It sends one message at a time, and each
+        /// answer moves `next`. Leads to `replicate` when an append is accepted, to `snapshot`
+        /// below the base.
         case probe
         /// The logs agree up to `next - 1`, if nothing got lost: messages follow each other without
         /// waiting. Back to `probe` on a rejection.
         case replicate
-        /// Needs entries that are compacted away; no appends until it has a snapshot. Leads to
-        /// `replicate` when it acknowledges an index that the log still reaches.
+        /// The member needs compacted entries, and gets no appends until it has a snapshot. Leads
+        /// to `replicate` when it acknowledges an index that the log still reaches.
         case snapshot
     }
 
@@ -19,27 +20,28 @@ struct Progress: Hashable, Sendable {
     let isWitness: Bool
     /// The store that was last heard from. Nil until then.
     var incarnation: Incarnation?
-    /// It was caught without entries that it had acknowledged: its acknowledgements don't count
-    /// until the group has made it a learner.
+    /// The member has lost entries that it had acknowledged. Its acknowledgements don't count until
+    /// the group has made it a learner.
     var isRolledBack = false
 
     var mode = Mode.probe
-    /// Durable there, and equal to the leader's log.
+    /// The last index that is durable on the member and matches the leader's log.
     var match = LogIndex.zero
     /// The next entry to send.
     var next: LogIndex
-    /// A probe is under way. Cleared by the next heartbeat's answer, so that a lost one is repeated.
+    /// A probe is in flight. The next heartbeat's answer clears this, so that a lost probe is
+    /// repeated.
     var isPaused = false
     var inflight = InflightWindow()
-    /// Entries for it are being read from disk.
+    /// Entries for this member are being read from disk.
     var awaitsLogRead = false
-    /// The highest commit index it was told.
+    /// The highest commit index that was sent to the member.
     var commitSent = LogIndex.zero
 
     /// The latest heartbeat round that it has answered.
     var roundAcknowledged: UInt64 = 0
-    /// When round `checkpoint.round` began, it had acknowledged and been sent this much: whoever
-    /// answers that round or a later one and knows less has lost something.
+    /// How much the member had acknowledged, and had been sent, when round `checkpoint.round`
+    /// began. An answer to that round or a later one that reports less shows a loss.
     var checkpoint = Checkpoint()
     struct Checkpoint: Hashable, Sendable {
         var round: UInt64 = 0
@@ -54,9 +56,9 @@ struct Progress: Hashable, Sendable {
     /// Ticks for which it has kept up, or stayed behind, without interruption.
     var keptUpTicks = 0
     var behindTicks = 0
-    /// The snapshot it needs must reach this far.
+    /// The member needs a snapshot that reaches at least this index.
     var snapshotFloor = LogIndex.zero
-    /// Since its snapshot was last offered.
+    /// Ticks since a snapshot was last offered to the member.
     var offerTicks = 0
 
     init(id: NodeID, isWitness: Bool, next: LogIndex) {
