@@ -31,7 +31,8 @@ package struct Drive: Sendable {
     ) throws(StoreError) -> [UInt8] {
         guard let command = decoded(DriveCommand.self, command) else { return Self.malformed }
         let (answer, changes) = try carriedOut(command, time: time, on: state, ancestors)
-        // An answer past its limits is a bug; it ends the command, and not the cluster.
+        // An answer that exceeds its limits is a bug. It fails the command instead of crashing the
+        // cluster.
         guard let bytes = try? answer.encoded() else { return Self.malformed }
         try changes?.add(to: &state)
         return bytes
@@ -46,7 +47,7 @@ package struct Drive: Sendable {
         return answer
     }
 
-    /// The answer, and what there is to change.
+    /// Runs a command, and returns its answer and its changes.
     private func carriedOut(
         _ command: DriveCommand, time: UInt64, on state: any StoreReader, _ ancestors: Ancestors?
     ) throws(StoreError) -> (DriveAnswer, Transaction.Changes?) {
@@ -116,7 +117,7 @@ package struct Drive: Sendable {
     private func create(
         _ create: CreateDrive, time: UInt64, on state: any StoreReader, _ ancestors: Ancestors?
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes) {
-        // 0 is who comes without an account.
+        // User 0 stands for actors without an account.
         guard create.owner != 0 else { throw refusal(.principalMalformed) }
         let transaction = try Transaction(
             making: DriveRow(
@@ -132,7 +133,7 @@ package struct Drive: Sendable {
         return (DriveAnswer(), try transaction.finish())
     }
 
-    /// By nobody in particular.
+    /// Changes a drive without an actor.
     private func change(
         _ drive: UInt64, time: UInt64, on state: any StoreReader, _ ancestors: Ancestors?,
         even others: Transaction.Unusual = [], _ body: (Transaction) throws(Failure) -> Void
@@ -144,7 +145,7 @@ package struct Drive: Sendable {
         return (DriveAnswer(), try transaction.finish())
     }
 
-    /// Of the drive that has waited for longest.
+    /// Sweeps the drive that has waited longest.
     private func sweep(
         time: UInt64, on state: any StoreReader, _ ancestors: Ancestors?
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes?) {
@@ -162,7 +163,8 @@ package struct Drive: Sendable {
         return (DriveAnswer(), try transaction.finish())
     }
 
-    /// Of a drive that is served here. What is due of others is passed over, up to a bound.
+    /// The next sweep of a drive that this shard serves. Sweeps of other drives are skipped, up to
+    /// a bound.
     private func nextSweep(
         in state: any StoreReader
     ) throws(Failure) -> (due: UInt64, drive: UInt64)? {
@@ -272,7 +274,7 @@ package struct Drive: Sendable {
                     return true
                 }
             }
-            // The scan has reached another slot. The scan continues in that slot, or behind it if this
+            // The scan has reached another slot. It continues in that slot, or after it if this
             // shard doesn't serve the slot.
             guard let slot = passed else { break }
             if try slotRow(slot, in: state, nil)?.isServed == true {
@@ -291,7 +293,7 @@ package struct Drive: Sendable {
     ) throws(Failure) -> DriveQueryAnswer {
         do throws(Failure) {
             let isAboutShares = if case .shared = query.question { true } else { false }
-            // A transaction that is never finished.
+            // A query uses a transaction that is never finished.
             let transaction = try Transaction(
                 drive: query.drive, actor: query.actor, time: query.time, limits, on: state,
                 ancestors, even: isAboutShares ? .unmade : [])

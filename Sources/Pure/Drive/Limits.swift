@@ -1,13 +1,15 @@
-/// Every limit of a drive, and the error past it. Limits of single fields are in the schema, whose
-/// refusal is `malformed`. All replicas must keep to the same ones: a limit changes as a stored
-/// format does. Only tests, which want to see them reached, set others.
+/// Every limit of a drive, with the error for exceeding it. Limits of single fields are in the
+/// schema, and their error is `malformed`.
+///
+/// All replicas must use the same limits, so changing one is like changing a stored format. Only
+/// tests set other values, in order to reach them.
 package struct Limits: Sendable {
     // MARK: Names
 
-    /// Bytes of a name in UTF-8, normalised. `nameTooLong`. What file systems of clients take.
+    /// Bytes of a normalised name in UTF-8, as the file systems of clients allow. `nameTooLong`.
     package static let nameByteCountMax = 255
-    /// A character that came later is refused, because replicas of different versions might
-    /// normalise it differently. `nameTooNew`.
+    /// Newer characters are refused, because replicas of different versions might normalise them
+    /// differently. `nameTooNew`.
     package static let unicodeVersionMax = (major: 16, minor: 0)
 
     // MARK: The tree
@@ -21,10 +23,11 @@ package struct Limits: Sendable {
     /// Files and folders that one operation copies, including those that its caller may not see.
     /// `copyTooLarge`.
     package var copiedCountMax = 1_000
-    /// Children up to which a folder is sorted when it is listed. Beyond, it has order rows.
+    /// A folder with up to this many children is sorted when it is listed. A larger one has order
+    /// rows.
     package var unorderedCountMax: UInt32 = 1_000
 
-    /// Changes of a drive that its folders don't know of yet.
+    /// Changes that may accumulate before they are propagated to the folders above them.
     package var raisedChangeCount: UInt64 = 64
 
     // MARK: Details
@@ -43,14 +46,14 @@ package struct Limits: Sendable {
     /// Links of one node. `tooManyLinks`.
     package var linkCountMax = 100
 
-    /// Grants that the moves and copies of one transaction look at. `transactionTooLarge`.
+    /// Grants that the moves and copies of one transaction examine. `transactionTooLarge`.
     package var comparedGrantCountMax = 20_000
-    /// Of one drive, what others are to be told and were not yet. `outboxFull`.
+    /// Deliveries that wait in one drive's outbox. `outboxFull`.
     package var deliveryCountMax: UInt64 = 10_000
-    /// Of one drive, what is shared with its owner; more is not listed.
+    /// Items that are listed as shared with a drive's owner. Further items are not listed.
     package var sharedCountMax: UInt64 = 100_000
-    /// Of a drive that is not made yet, what is shared with whoever makes it, and of a group's or a
-    /// domain's, which never is; more is not listed.
+    /// Shared items that are listed for a drive that isn't created yet, which includes drives of
+    /// groups and domains. Further items are not listed.
     package var earlyCountMax = 1_000
 
     // MARK: People and devices
@@ -64,15 +67,15 @@ package struct Limits: Sendable {
 
     // MARK: Search
 
-    /// Words of a name by which it is found; the rest are not.
+    /// Words of a name that are indexed for search.
     package static let wordCountMax = 16
-    /// Bytes of a word that count.
+    /// Bytes of a word that are indexed.
     package static let wordByteCountMax = 48
-    /// Rows that a page of results looks at, however few fit.
+    /// Rows that are examined for one page of results, even if few of them match.
     package var searchedRowCountMax = 5_000
-    /// Of each word, to find the rarest.
+    /// Rows that are counted for each word, to find the rarest.
     package var countedRowCountMax = 1_000
-    /// At most so many of these pages are sorted; further results are left out.
+    /// Pages of results that a sorted search collects. Further results are left out.
     package var sortedPageCountMax = 5
 
     // MARK: Content
@@ -91,63 +94,66 @@ package struct Limits: Sendable {
     package var pageCountOfManifestMax: UInt32 = 65_536
     /// Uploads under way in one drive. `tooManyUploads`.
     package var uploadCountMax: UInt32 = 10_000
-    /// Nanoseconds without new chunks after which an upload expires; or a 24th less.
+    /// Nanoseconds without new chunks after which an upload expires. It may expire up to a 24th
+    /// earlier.
     package var uploadTime: UInt64 = 24 * Limits.hour
     /// Versions of a file that stay however old they are, up to `versionAgeMax`.
     package var versionCount: UInt64 = 100
-    /// Nanoseconds for which any version stays.
+    /// Nanoseconds for which every version is kept.
     package var versionAge: UInt64 = 30 * 24 * Limits.hour
-    /// Nanoseconds for which no version stays but the current one and those kept for ever.
+    /// Nanoseconds after which a version is removed, unless it is current or kept for ever.
     package var versionAgeMax: UInt64 = 365 * 24 * Limits.hour
-    /// Old versions that one save takes along.
+    /// Old versions that one save removes.
     package var prunedVersionCount = 4
     /// Versions of one file that are kept for ever. `tooManyKept`.
     package var keptVersionCountMax = 50
 
     // MARK: Trash and sweeping
 
-    /// Nanoseconds after which what lies in the trash is deleted.
+    /// Nanoseconds after which trashed nodes are deleted.
     package var trashTime: UInt64 = 30 * 24 * Limits.hour
-    /// What one command takes out of the trash.
+    /// Nodes that one command removes from the trash.
     package var trashBatchCount = 200
-    /// What one sweep takes: uploads, files with old versions, nodes and pages of manifests.
+    /// The limits of one sweep: uploads, files with old versions, nodes and pages of manifests.
     package var sweptUploadCount = 50
     package var sweptFileCount = 50
     package var sweptNodeCount = 500
     package var sweptPageCount = 4
-    /// Changed rows after which a sweep takes no more. The largest step is a file with as many
-    /// versions, grants, comments and stars as go at a time: some ten thousand rows, with the pages.
+    /// A sweep stops after this many changed rows. Its largest step removes a file with a full
+    /// batch of versions, grants, comments and stars. That is about ten thousand rows, including
+    /// pages.
     var sweptRowCount: Int { changedRowCountMax / 5 }
 
     private static let hour: UInt64 = 3_600 * 1_000_000_000
 
     // MARK: Moving
 
-    /// Changed rows of a slot that leaves that wait to be copied. `slotFrozen`: the copy catches up.
+    /// Changed rows of a leaving slot that wait to be copied. `slotFrozen` until the copy catches
+    /// up.
     package var noteCountMax: UInt64 = 100_000
-    /// Due sweeps of drives that this shard doesn't serve, which a query passes over.
+    /// Due sweeps that one query skips because this shard doesn't serve their drives.
     package var passedSweepCount = 1_000
     /// Rows of one piece of a copy.
     package var exportedRowCount = 2_000
-    /// Rows after which a command takes no more away of a slot that has moved.
+    /// Changed rows after which a command stops clearing a slot that has moved.
     package var clearedRowCount = 1_000
 
     // MARK: Commands and answers
 
-    /// Requests of one drive whose answers are kept, the latest; and for how many nanoseconds.
+    /// How many of a drive's latest answers are kept for retries, and for how many nanoseconds.
     package var requestCountMax: UInt64 = 10_000
     package var requestTime: UInt64 = 24 * Limits.hour
     /// Rows that one transaction changes. `transactionTooLarge`. The longest operations (a copy, a
     /// folder that gets its order rows) make up to four thousand.
     package var changedRowCountMax = 20_000
-    /// Items of one page; who asks for more gets these.
+    /// Items of one page. Larger requests are capped.
     package var pageCountMax = 1_000
     /// Entries that one query skips before its page. This bounds how long other queries wait.
     package static let skippedCountMax: UInt32 = 10_000
-    /// Changes that a feed keeps; who is further behind gets `resync`.
+    /// Changes that a feed keeps. A client that is further behind gets `resync`.
     package var changeCountMax: UInt64 = 100_000
-    /// Audit rows that a drive keeps, and as many of downloads by links; and nanoseconds after
-    /// which they go all the same.
+    /// Rows that a drive keeps in each of its audit trails, and the nanoseconds after which they
+    /// are removed anyway.
     package var auditCountMax: UInt64 = 100_000
     package var auditTime: UInt64 = 365 * 24 * Limits.hour
     /// Notices that a drive keeps, seen or not.

@@ -1,9 +1,9 @@
 internal import KeyValue
 internal import Schema
 
-/// A cache of a shard's nodes. The way from a node up to the root leads through folders that most
-/// requests share, and reading twenty of them from the store takes ten times as long as a
-/// permission check may. It belongs to one state and must be dropped with it.
+/// A cache of a shard's nodes. Most requests pass the same folders on the way up to the root.
+/// Reading twenty of them from the store takes ten times as long as a permission check may take.
+/// The cache belongs to one state and must be dropped with it.
 ///
 /// 1. Cached nodes are in the state, as they are after the last command. Each command passes on its
 ///    changes once they are in the state, and doesn't use the cache for nodes that it has changed.
@@ -17,32 +17,34 @@ package final class Ancestors {
 
     private struct Path: Hashable {
         let drive: UInt64
-        /// Counts what (3) names, and what was forgotten: a path of before is found no more.
+        /// Changes on the events in (3) and when the drive is evicted, so that older cached paths
+        /// no longer match.
         let era: UInt64
         let path: String
     }
 
-    /// Of folders, as both of the following.
+    /// Node rows of folders only. `folders` and `names` also hold only folders.
     private var nodes: Generations<Place, NodeRow>
     private var folders: Generations<Place, EntryRow>
-    /// What keys read, of files and folders, also where that is nothing.
+    /// Encoded rows of files and folders by key, including keys that have no row.
     private var rows: RowCache
-    /// Of folders that were empty when they were first seen: all the names in them, and maybe more,
-    /// as hashes of this process. A name that is not among them is free.
+    /// Hashes of the names in each folder that was empty when it was first seen. A set may have
+    /// extra hashes, but a name whose hash is missing is free. Hashes are valid only in this
+    /// process.
     private var names: Generations<Place, Set<Int>>
     private var paths: Generations<Path, UInt64>
     private var drives: Generations<UInt64, (row: DriveRow, era: UInt64)>
     private var slots: [UInt32: SlotRow] = [:]
     private var eraNext: UInt64 = 0
-    /// By the last command.
+    /// The drive that the last command has changed.
     private var changedDrive: UInt64?
-    /// For the next transaction: one at a time is under way.
+    /// A workspace for the next transaction to reuse. Only one transaction runs at a time.
     private var spare: Workspace?
 
-    /// Names of one folder that are known.
+    /// The limit on cached names per folder.
     private static let nameCountMax = 1_000
 
-    /// What is kept of each kind of row is twice this.
+    /// The size of one generation, so up to twice as many rows of each kind are cached.
     private var countMax: Int
     private let budget: AncestorsBudget
 
@@ -64,10 +66,10 @@ package final class Ancestors {
 
     deinit { budget.leave() }
 
-    /// Whose names are known.
+    /// The number of folders whose names are cached.
     private static func folderCount(_ countMax: Int) -> Int { max(1, countMax / 100) }
 
-    /// Shards come and go.
+    /// Adapts to the budget, which changes when shards are added or removed.
     private func keepToBudget() {
         guard budget.countMaxOfShard != countMax else { return }
         countMax = budget.countMaxOfShard
@@ -98,7 +100,7 @@ package final class Ancestors {
         folders.put(entry, Place(drive: drive, node: entry.node))
     }
 
-    /// Rows of these tables, and of no others, may be known by their keys.
+    /// Whether the key belongs to a table whose rows may be cached by key.
     static func mayKnow(_ key: [UInt8]) -> Bool {
         guard key[0] == DriveKeys.space else { return false }
         let table = key[DriveKeys.prefixByteCount - 1]
@@ -106,7 +108,8 @@ package final class Ancestors {
             || table == DriveKeys.Table.grant.rawValue
     }
 
-    /// Hands over the row, or nil if there is none; returns nil if nothing is known.
+    /// Calls `body` with the row, or with nil if the row doesn't exist. Returns nil on a cache
+    /// miss.
     func withRow<Result>(at key: [UInt8], _ body: (RawSpan?) -> Result) -> Result? {
         unsafe rows.withValue(of: key.span.bytes, body)
     }
@@ -159,10 +162,10 @@ package final class Ancestors {
     /// The drive that the last command has changed.
     package func takeChangedDrive() -> UInt64? { changedDrive.take() }
 
-    /// All of it is in the state.
+    /// Updates the cache with a command's changes, which must already be in the state.
     func take(_ changed: Workspace, of drive: UInt64) {
         changedDrive = drive
-        // Of files nothing lies here.
+        // `nodes` holds no files.
         for (number, node) in changed.nodes where changed.entries[number]??.kind != .file {
             let place = Place(drive: drive, node: number)
             if let node {
@@ -173,7 +176,7 @@ package final class Ancestors {
                 nodes.remove(place)
             }
         }
-        // What was written last is what people ask for next.
+        // Recently written rows are likely to be read next.
         for key in changed.knownKeys {
             guard let row = changed.rows.known(key) else { continue }
             if row == nil { unsafe rows.replace(key.span.bytes, nil) } else { put(row, at: key) }
@@ -206,7 +209,7 @@ package final class Ancestors {
 
     func remove(slot: UInt32) { slots.removeValue(forKey: slot) }
 
-    /// Nobody knows what is in the state, or drives come here or go.
+    /// Empties the cache, because the state is unknown or drives move to or from this shard.
     func removeAll() {
         nodes.removeAll()
         folders.removeAll()

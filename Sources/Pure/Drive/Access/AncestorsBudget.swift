@@ -1,10 +1,10 @@
 internal import Synchronization
 
-/// How much the `Ancestors` of all shards of a node may keep: each an equal part.
+/// The memory budget for the `Ancestors` of a node's shards. Each shard gets an equal part.
 package final class AncestorsBudget: Sendable {
-    /// Of the memory, what folders take that are kept as messages; all else is for rows as bytes.
+    /// Decoded folders get one part in this many of the memory. Encoded rows get the rest.
     private static let messagesShare = 8
-    /// About what a folder takes, in both halves of all kinds.
+    /// The approximate memory for one folder, over all caches and both generations.
     private static let messageByteCount = 2 << 10
 
     private let countMax: Int
@@ -17,10 +17,10 @@ package final class AncestorsBudget: Sendable {
         self.byteCountMax = byteCountMax - messages
     }
 
-    /// Folders of one shard, of each kind, in each half.
+    /// The number of folders that one shard may keep in each generation of each cache.
     package var countMaxOfShard: Int { max(1, countMax / shardCountNow) }
 
-    /// Rows of one shard.
+    /// The memory for one shard's encoded rows.
     package var byteCountMaxOfShard: Int { byteCountMax / shardCountNow }
 
     private var shardCountNow: Int { max(1, shardCount.load(ordering: .relaxed)) }

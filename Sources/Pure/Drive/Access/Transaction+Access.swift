@@ -1,8 +1,7 @@
 internal import KeyValue
 package import Schema
 
-// Who may do what. For actors without access a node doesn't exist: they get `noNode`, as for a
-// deleted one.
+// Permission checks. An actor without access gets `noNode`, as if the node were deleted.
 //
 // 1. The drive's owner may do everything.
 // 2. For others, grants decide. Grants by owners are **firm**. For the account, each of its groups
@@ -16,8 +15,8 @@ package import Schema
 // 3. A link gives its role on its node and below, down to nodes where links are denied. It gives
 //    nothing below a denial, unless an owner made it. An editor's link gives nothing once its maker
 //    couldn't make it any more. With both a link and an account, the higher role counts.
-// 4. A person who has trashed a node may edit it in the trash, and so restore it, as long as (2)
-//    lets them edit it where it was.
+// 4. A person who has trashed a node may edit it in the trash, and so restore it. This holds as
+//    long as (2) lets them edit it in its former place.
 // 5. Grants on a file count for its conflicted copies too, as `Transaction+Copies` says.
 extension Transaction {
     func role(on walk: Walk) throws(Failure) -> AccessRole? {
@@ -80,15 +79,15 @@ extension Transaction {
 
     // MARK: Grants
 
-    /// What was granted to the actor, by (2), and until when.
+    /// The role that (2) gives the actor, and its expiry.
     struct Right {
         var role: AccessRole
-        /// Nil for ever.
+        /// Nil if the right never expires.
         var expires: UInt64?
     }
 
-    /// Nil for a denial, and where there is nothing. As if the account itself had nothing on the node
-    /// `except`.
+    /// The actor's right from grants; nil if there is none, or a denial. Ignores the account's own
+    /// grant on the node `except`.
     func grantedRight(on walk: Walk, exceptOwnOn except: UInt64? = nil) throws(Failure) -> Right? {
         guard actor.user != 0 else { return nil }
         let places = try grantedPlaces(on: walk)
@@ -120,11 +119,12 @@ extension Transaction {
     /// A node whose grants count.
     struct GrantedPlace {
         let number: UInt64
-        /// Nothing is left of the node but its grants.
+        /// The node is deleted, and only its grants remain.
         var isDeleted = false
     }
 
-    /// The nearest first. (5).
+    /// The nodes whose grants count, nearest first. Includes the originals of conflicted copies
+    /// (5).
     func grantedPlaces(on walk: Walk) throws(Failure) -> [GrantedPlace] {
         var places: [GrantedPlace] = []
         for step in walk.steps {
@@ -134,12 +134,12 @@ extension Transaction {
         return places
     }
 
-    /// What one node has for the actor.
+    /// The rights that one node's grants give the actor.
     struct NodeRights {
         var firm: [(Principal, Right)] = []
-        /// The highest of what editors gave.
+        /// The highest right that editors granted.
         var added: Right?
-        /// The way ends there.
+        /// The search for grants ends at this node.
         var isLast = false
         var isClosed: Bool { isLast && firm.isEmpty }
         var isEmpty: Bool { firm.isEmpty && added == nil && !isLast }
@@ -186,7 +186,7 @@ extension Transaction {
         return grant
     }
 
-    /// Something in the trash with what is above the place where it was, which may be there too.
+    /// The ancestors that a trashed node had before it was trashed. They may be in the trash too.
     func formerWalk(of walk: Walk) throws(Failure) -> Walk {
         guard var mark = walk.trashed else { return walk }
         var steps = Array(walk.steps.dropLast())
@@ -205,7 +205,7 @@ extension Transaction {
 
     // MARK: Links
 
-    /// (3).
+    /// The role that the actor's link gives (3).
     func linkRole(on walk: Walk) throws(Failure) -> AccessRole? {
         guard let token = actor.link?.token, let link = try usableLink(token),
             link.isUploadOnly != true
@@ -240,7 +240,7 @@ extension Transaction {
         return isBelow ? link.role : nil
     }
 
-    /// One that is on, and whose password was given.
+    /// Returns the link if it is enabled and its password was given.
     func usableLink(_ token: FixedBytes<32>) throws(Failure) -> LinkRow? {
         guard let link = try row(LinkRow.self, at: keys.link(token)), !link.isDisabled,
             !isOver(link.expires), link.password == nil || link.password == actor.link?.password,
@@ -262,12 +262,12 @@ extension Transaction {
 }
 
 extension Walk {
-    /// Of what lies in the trash itself, at or above the node.
+    /// The mark of the node or ancestor that is directly in the trash.
     var trashed: TrashMark? { steps.count > 1 ? steps[steps.count - 2].node.trashed : nil }
 }
 
 extension AccessRole {
-    /// May do all that the other may.
+    /// Whether this role allows everything that `other` allows.
     func includes(_ other: AccessRole) -> Bool { rawValue >= other.rawValue }
 }
 
@@ -286,7 +286,7 @@ extension Transaction.Right {
 }
 
 extension Actor {
-    /// Somebody who is nothing else.
+    /// An actor that matches this principal and no other.
     package init(only principal: Principal) {
         let user = principal.kind == .user ? principal.number ?? 0 : .max
         self.init(user: principal.kind == .link ? 0 : user, domain: principal.domain)
@@ -302,7 +302,7 @@ extension Principal {
     static func domain(_ name: String) -> Principal { Principal(kind: .domain, domain: name) }
     static let link = Principal(kind: .link)
 
-    /// As it stands in a key. Nil if it names nobody.
+    /// The principal as part of a key. Nil if it identifies nobody.
     var keyBytes: [UInt8]? {
         var bytes = [UInt8(truncatingIfNeeded: kind.rawValue)]
         switch kind {

@@ -1,15 +1,15 @@
 internal import KeyValue
 internal import Schema
 
-// Who may see the conflicted copies of a file.
+// Access to the conflicted copies of a file.
 //
-// 1. Grants on a file count for its conflicted copies too. So who loses access to the file loses them as
-//    well.
-// 2. When the file is deleted, its grants stay until the last copy is gone. They still keep people out of the
-//    copies, and let nobody in.
+// 1. Grants on a file count for its conflicted copies too. So losing access to the file also ends
+//    access to the copies.
+// 2. When the file is deleted, its grants stay until the last copy is gone. They still deny access
+//    to the copies, but no longer give access.
 // 3. A file with copies has a row that counts them.
 extension Transaction {
-    /// Of a conflicted copy, if the original has grants.
+    /// The original of a conflicted copy, if the original has grants.
     func original(of copy: NodeRow) throws(Failure) -> GrantedPlace? {
         guard let number = copy.accessOf else { return nil }
         guard let node = try node(number) else {
@@ -18,7 +18,8 @@ extension Transaction {
         return node.grantCount ?? 0 > 0 ? GrantedPlace(number: number) : nil
     }
 
-    /// (2) and (3).
+    /// Updates the count of copies (3). The last copy of a deleted file takes the file's grants
+    /// with it (2).
     func countCopy(of original: UInt64, _ change: Int) throws(Failure) {
         let key = keys.copied(original)
         let count = Int(try counter(key)) + change
@@ -27,7 +28,7 @@ extension Transaction {
         if try node(original) == nil { try removeAllGrants(on: original) }
     }
 
-    /// Nobody finds a deleted node among what is shared with them, though its grants stay.
+    /// Removes a deleted node from other people's lists of shared items. Its grants stay.
     func endDeliveries(of number: UInt64) throws(Failure) {
         let prefix = keys.grants(on: number)
         var told: [(key: [UInt8], grant: GrantRow)] = []

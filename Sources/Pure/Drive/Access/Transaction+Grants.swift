@@ -19,7 +19,7 @@ extension Transaction {
         guard let principalKey = grant.principal.keyBytes else {
             throw refusal(.principalMalformed)
         }
-        // A link's roles stand in the link; on a node it can only be denied.
+        // A link's role is stored in the link. A grant on a node can only deny links.
         guard grant.principal.kind != .link || grant.role == .denied && grant.tell == nil
         else { throw refusal(.principalMalformed) }
         if let domain = grant.principal.domain, Folding.hasTooNewCharacter(domain) {
@@ -60,7 +60,7 @@ extension Transaction {
         return try changeAccess(of: walk, grants: -1, revoke.principal)
     }
 
-    /// Whoever was granted something, or lost it, is told.
+    /// Notifies the principal that gained or lost access.
     private func tell(
         of walk: Walk, _ before: GrantRow?, _ after: GrantRow?
     ) throws(Failure) {
@@ -99,7 +99,7 @@ extension Transaction {
         }
     }
 
-    /// Adds a copy of a node with these grants of the original. Other drives aren't told.
+    /// Adds a copy of a node with these grants of the original. Other drives aren't notified.
     func add(
         _ node: NodeRow, _ entry: EntryRow, grants: [GrantRow]
     ) throws(Failure) -> DriveResult {
@@ -145,7 +145,7 @@ extension Transaction {
         guard walk.isInTree else { throw refusal(.noNode, node: walk.number) }
     }
 
-    /// (1) and (2). Returns what the actor has there itself.
+    /// Checks (1) and (2). Returns the actor's own right on the node.
     @discardableResult
     private func requireMayGive(_ role: AccessRole, on walk: Walk) throws(Failure) -> Right {
         let own = isOwner ? Right(role: .owner) : try grantedRight(on: walk)
@@ -158,7 +158,7 @@ extension Transaction {
         return own
     }
 
-    /// Returns whether it is firm.
+    /// Checks that the actor may grant this access. Returns whether the grant is firm.
     private func requireMayLetIn(
         _ principal: Principal, _ role: AccessRole, until expires: UInt64?, on walk: Walk
     ) throws(Failure) -> Bool {
@@ -173,7 +173,7 @@ extension Transaction {
         return false
     }
 
-    /// Whether the latest that an owner has said of this very principal is a denial.
+    /// Whether the nearest grant by an owner to exactly this principal is a denial.
     private func isKeptOut(_ principal: Principal, of walk: Walk) throws(Failure) -> Bool {
         for step in walk.steps where step.node.grantCount ?? 0 > 0 {
             if let grant = try liveGrant(to: principal, on: step.number), grant.isFirm == true {
@@ -183,7 +183,7 @@ extension Transaction {
         return false
     }
 
-    /// (1).
+    /// Checks that the actor may change or revoke this grant (1).
     private func requireMayChange(_ grant: GrantRow, on walk: Walk) throws(Failure) {
         let own = try requireMayGive(grant.role, on: walk)
         guard own.role == .owner || grant.isFirm != true else {
@@ -191,7 +191,7 @@ extension Transaction {
         }
     }
 
-    /// (3).
+    /// Whether the actor may give up this grant (3).
     private func mayGiveUp(_ grant: GrantRow, on walk: Walk) throws(Failure) -> Bool {
         guard grant.principal == .user(actor.user), grant.role != .denied else { return false }
         guard grant.isFirm == true else { return true }
@@ -199,15 +199,16 @@ extension Transaction {
         return rest.map { grant.role.includes($0.role) } ?? true
     }
 
-    /// (4). `walk` and `folder` are where the node is or was, and where it will be.
+    /// Checks (4). `walk` is the node's current or former place, and `folder` is its destination.
     func requireMayMove(_ walk: Walk, to folder: Walk) throws(Failure) {
         if isOwner { return }
         if try grantedRight(on: walk)?.role == .owner { return }
         let old = Array(walk.steps.dropFirst())
         let kept = Set(old.map(\.number)).intersection(folder.steps.map(\.number))
         for steps in [old, folder.steps] {
-            // Further up: the highest role of each principal, whom an owner keeps out, and whether a
-            // group or domain, which an account may be of, owns it.
+            // Collect from the ancestors: each principal's highest role, and the principals that an
+            // owner denies. Also note whether a group or domain is an owner, since any account may
+            // belong to it.
             var (roles, keptOut) = ([:] as [[UInt8]: AccessRole], [] as Set<[UInt8]>)
             var areManyOwners = false
             for step in steps.reversed() where step.node.grantCount ?? 0 > 0 {
@@ -240,7 +241,7 @@ extension Transaction {
         }
     }
 
-    /// (5), and a change that tells of it.
+    /// Updates the node's count of grants (5), and records the change in the feed.
     private func changeAccess(
         of walk: Walk, grants change: Int, _ principal: Principal? = nil
     ) throws(Failure) -> DriveResult {
@@ -353,7 +354,7 @@ extension Transaction {
                 guard !isOver(grant.expires) else { return true }
                 let key = Array(rest)
                 if roles[key] == nil {
-                    // By what was granted to it alone.
+                    // The role that results from this principal's own grants alone.
                     roles[key] = .some(
                         try asked(as: Actor(only: grant.principal)) { () throws(Failure) in
                             try grantedRight(on: walk)?.role
@@ -376,14 +377,14 @@ extension Transaction {
         return answer
     }
 
-    /// Without its password.
+    /// Describes a link, without its password.
     func item(
         ofLink token: FixedBytes<32>, on walk: Walk
     ) throws(Failure) -> LinkItem {
         guard var link = try row(LinkRow.self, at: keys.link(token)) else {
             throw damaged("a link", keys.link(token))
         }
-        // The groups of other makers aren't known here.
+        // Only the actor's groups are known here, not those of other link creators.
         let isOwn = link.grantedBy == actor.user
         let visitor = Actor(
             user: 0,
@@ -413,7 +414,7 @@ extension Transaction {
         return LinkAnswer(link: link)
     }
 
-    /// All of a node that is swept.
+    /// Removes all grants and links of a node that is swept.
     func removeAccess(of number: UInt64, _ node: NodeRow) throws(Failure) {
         for token in try linkTokens(of: number) {
             try remove(keys.link(token))
@@ -432,7 +433,7 @@ extension Transaction {
         drive.grantCount = UInt64(Int(drive.grantCount ?? 0) - count)
     }
 
-    /// Returns how many, still to be taken off both counts.
+    /// Returns the number of removed grants. The caller subtracts it from both counts.
     private func removeGrants(on number: UInt64, onlyExpired: Bool) throws(Failure) -> Int {
         let prefix = keys.grants(on: number)
         var removed: [(key: [UInt8], grant: GrantRow)] = []

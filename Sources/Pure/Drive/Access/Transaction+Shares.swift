@@ -1,8 +1,8 @@
 internal import KeyValue
 internal import Schema
 
-// What the drive shares, and with whom. The rows of grants and links name their nodes, so this takes as long
-// in a drive with a million files as in one with ten.
+// Lists the drive's shared nodes and their principals. Grant and link rows name their nodes, so the
+// cost doesn't depend on the number of files.
 extension Transaction {
     func shares(_ query: SharesQuery) throws(Failure) -> SharesAnswer {
         guard isOwner else { throw refusal(.noDrive) }

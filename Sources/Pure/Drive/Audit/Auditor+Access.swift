@@ -2,7 +2,7 @@ internal import KeyValue
 internal import Schema
 
 extension Auditor {
-    /// Grants are counted where they are, and links are found from both sides.
+    /// Checks the counts of grants, and that each link has both of its rows.
     func auditAccess() throws(Failure) {
         var counted: UInt64 = 0
         var linkCount = 0
@@ -52,7 +52,7 @@ extension Auditor {
         return count
     }
 
-    /// The last delivery that waits for a drive has the last sequence that was given.
+    /// Checks that the last waiting delivery for each drive has the latest sequence.
     func auditOutbox() throws(Failure) {
         var count: UInt64 = 0
         let prefix = rows.keys.deliveries

@@ -2,7 +2,8 @@ internal import KeyValue
 internal import Schema
 
 extension Auditor {
-    /// Versions, manifests and uploads; the quota is their sum, and `references` what they refer to.
+    /// Checks versions, manifests and uploads against the quota, and adds their chunks to
+    /// `references`.
     func auditContent() throws(Failure) {
         var manifests = Tally()
         try auditVersions(&manifests)
@@ -57,7 +58,8 @@ extension Auditor {
         }
     }
 
-    /// Each file's entry says when its oldest version is too old, and the sweep finds it then.
+    /// Checks that each file's entry has the time of its next version expiry, and that the sweep
+    /// will find it then.
     private func auditAging() throws(Failure) {
         var count = 0
         try forEach(.entry) { (_, value, fullKey) throws(Failure) in
@@ -76,7 +78,8 @@ extension Auditor {
         try expect(count, rowsIn: .aging)
     }
 
-    /// Sweeping takes a file's versions first.
+    /// Whether the node is deleted. Its versions may be missing, because a sweep removes them
+    /// first.
     private func isDoomed(_ node: UInt64) throws(Failure) -> Bool {
         try rows.walk(from: node).isDoomed
     }
@@ -161,12 +164,12 @@ extension Auditor {
         if found != count { report("\(found) rows of \(table), expected \(count)") }
     }
 
-    /// A chunk that stands there twice has one row.
+    /// A chunk that occurs twice in the list has only one row.
     private func expectReferences(to chunks: ChunkList, from key: [UInt8]) {
         for id in chunks.ids { references.add(DriveKeys.reference(to: id, from: key)[...]) }
     }
 
-    /// What the shard has of each drive.
+    /// The tally of the shard's reference rows for each drive.
     static func references(
         in state: some StoreReader
     ) throws(StoreError) -> [UInt64: Tally] {

@@ -2,7 +2,7 @@ internal import KeyValue
 internal import Schema
 
 extension Auditor {
-    /// Tags and stars are found from both sides, and only on nodes that are there.
+    /// Checks that each tag and star has both of its rows, and that its node exists.
     func auditDetails() throws(Failure) {
         var tagCount = 0
         try forEach(.details) { (key, value, fullKey) throws(Failure) in
@@ -34,7 +34,7 @@ extension Auditor {
         }
     }
 
-    /// (1) of the search, and comments only on what is there.
+    /// Checks invariant (1) of the search, and that comments belong to existing nodes.
     func auditSearch() throws(Failure) {
         var wordCount = 0
         try forEach(.node) { (key, value, fullKey) throws(Failure) in
@@ -54,7 +54,7 @@ extension Auditor {
         try auditComments()
     }
 
-    /// (5) of the search.
+    /// Checks invariant (5) of the search.
     private func auditTypes() throws(Failure) {
         var typeCount = 0
         try forEach(.entry) { (_, value, fullKey) throws(Failure) in
@@ -69,7 +69,8 @@ extension Auditor {
         if typeCount != 0 { report("\(-typeCount) type rows too many") }
     }
 
-    /// Sweeping takes comments a few at a time, and counts no more.
+    /// Deleted nodes aren't counted, because a sweep removes their comments without updating the
+    /// count.
     private func auditComments() throws(Failure) {
         var commentCount = 0
         try forEach(.comment) { (key, _, fullKey) throws(Failure) in
@@ -91,7 +92,7 @@ extension Auditor {
         if commentCount != 0 { report("\(commentCount) comments more than are counted") }
     }
 
-    /// (1) of the change feed, the audit rows and the notices.
+    /// Checks invariant (1) of the change feed, the audit rows and the notices.
     func auditFeed() throws(Failure) {
         let drive = rows.drive
         try auditSequence(.change, ChangeRow.self, drive.changeFirst, drive.changeNext)

@@ -2,11 +2,11 @@ internal import KeyValue
 internal import Schema
 
 extension Auditor {
-    /// (1) to (4) of the nodes and entries.
+    /// Checks invariants (1) to (4) of nodes and entries.
     func auditTree() throws(Failure) {
         let nodeCount = try auditNodes()
         let entryCount = try auditEntries()
-        // Root, trash and doomed, which the drive doesn't count.
+        // The drive's count excludes the root, the trash and the folder of deleted nodes.
         if nodeCount != rows.drive.nodeCount + 3 {
             report("\(nodeCount) nodes, counted \(rows.drive.nodeCount) of its own")
         }
@@ -90,7 +90,8 @@ extension Auditor {
         }
     }
 
-    /// Each order row has its entry; and a folder has three for each child, or none.
+    /// Checks that each order row has its entry, and that a folder has either three order rows per
+    /// child or none.
     private func auditOrderRows() throws(Failure) {
         var orderRowCount = 0
         try forEach(.order) { (key, _, fullKey) throws(Failure) in

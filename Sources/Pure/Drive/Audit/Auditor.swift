@@ -1,19 +1,19 @@
 package import KeyValue
 internal import Schema
 
-/// Walks all rows of a shard and names everything that is not as it has to be. Takes a few reads for
-/// each row, and memory for little more than what it finds.
+/// Walks all rows of a shard and reports every inconsistency. Needs a few reads per row, and little
+/// memory besides the problems that it finds.
 package final class Auditor {
     package private(set) var problems: [String] = []
-    /// Past so many there is nothing to be learnt from more.
+    /// More problems than this add no information.
     private static let problemCountMax = 100
 
-    /// To chunks, as they should be.
+    /// The references to chunks that should exist.
     var references = Tally()
     let rows: Transaction
     let drive: UInt64
 
-    /// Of all drives.
+    /// The problems in all drives of the shard.
     package static func problems(
         in state: some StoreReader, limits: Limits = Limits()
     ) throws(StoreError) -> [String] {
@@ -26,7 +26,7 @@ package final class Auditor {
                 if slot == nil || slot?.state == .moved {
                     problems.append("drive \(drive) has rows here, and its slot is elsewhere")
                 }
-                // Only parts of it may be here.
+                // The drive may be only partly in this shard.
                 if slot?.state == .importing || slot?.state == .clearing {
                     references[drive] = nil
                     continue
@@ -89,7 +89,7 @@ package final class Auditor {
         try auditOutbox()
     }
 
-    /// All rows of a table: the parts of the key behind the table, and the value.
+    /// Calls `body` for each row of a table, with the key's parts after the table, and the value.
     func forEach(
         _ table: DriveKeys.Table,
         _ body: (inout KeyReader, _ value: [UInt8], _ key: [UInt8]) throws(Failure) -> Void

@@ -1,5 +1,5 @@
-/// Counts many things of many kinds in a few bytes: two tallies are equal if they counted the same,
-/// and by accident almost never otherwise.
+/// An order-independent checksum of many items. Two tallies are equal if they counted the same
+/// items, and almost never otherwise.
 struct Tally: Equatable {
     private var sum: UInt64 = 0
 

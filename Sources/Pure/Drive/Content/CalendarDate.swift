@@ -4,8 +4,8 @@ struct CalendarDate: CustomStringConvertible {
     let month: UInt64
     let day: UInt64
 
-    /// Of nanoseconds since 1970. Years are counted from March here, so that the leap day is a
-    /// year's last.
+    /// `time` is in nanoseconds since 1970. The calculation starts years in March, so that the leap
+    /// day comes last.
     init(_ time: UInt64) {
         let days = time / 86_400_000_000_000 + 719_468  // since 0000-03-01
         let (era, dayOfEra) = days.quotientAndRemainder(dividingBy: 146_097)

@@ -1,13 +1,14 @@
-/// Chunks as commands and rows carry them: 36 bytes for each, its id and, little-endian, its length.
+/// A list of chunks as it is encoded in commands and rows. Each takes 36 bytes: its id, then its
+/// length in little-endian.
 struct ChunkList {
     static let idByteCount = 32
     static let itemByteCount = 36
 
     let bytes: [UInt8]
-    /// Of what the chunks hold.
+    /// The total length of the chunks.
     let byteCount: UInt64
 
-    /// Nil unless all of it is chunks of one byte or more.
+    /// Nil unless `bytes` consists of whole items, each with a length of at least one.
     init?(_ bytes: [UInt8]) {
         guard bytes.count % Self.itemByteCount == 0 else { return nil }
         self.bytes = bytes

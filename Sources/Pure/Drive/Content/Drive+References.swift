@@ -1,9 +1,9 @@
 internal import KeyValue
 internal import Schema
 
-// Which chunks files are made of: for the collection of chunks, and for backups.
+// The chunks that files consist of, for the chunk collector and for backups.
 extension Drive {
-    /// The collection has to be told of every reference.
+    /// Reports references for the chunk collector, which must not miss any.
     func references(
         _ query: ReferencesQuery, in state: some StoreReader
     ) throws(Failure) -> ReferencesAnswer {
@@ -21,7 +21,7 @@ extension Drive {
         return ReferencesAnswer(areReferenced: found)
     }
 
-    /// For finding chunks that no node has.
+    /// Lists referenced chunks, in order to find chunks that no node has.
     func referencedChunks(
         _ query: ReferencedChunksQuery, in state: some StoreReader
     ) throws(Failure) -> ReferencedChunksAnswer {
@@ -57,7 +57,8 @@ extension Drive {
         return isFound
     }
 
-    /// Whether a version has the chunk. Uploads under way don't count, since its bytes may be still to come.
+    /// Whether a version has the chunk. Running uploads don't count, because the chunk's bytes may
+    /// not have arrived yet.
     private func isInFile(
         _ chunk: ArraySlice<UInt8>, in state: some StoreReader
     ) throws(Failure) -> Bool {
@@ -83,7 +84,7 @@ extension Drive {
 
     // MARK: Backups
 
-    /// What the keys of references begin with. The id of the chunk follows.
+    /// The prefix of reference keys. The id of the chunk follows.
     package static let referencePrefix = [DriveKeys.referenceSpace]
 
     /// 32 bytes for each chunk that a command names. The command may have been refused.

@@ -1,9 +1,10 @@
 internal import Schema
 
-// The quota: used is the sum of all versions that are kept, reserved what uploads were promised,
-// and neither goes in where both would pass the quota. Only an older version does that the owner
-// restores, of which nothing new is stored: whoever's files were overwritten until the drive was
-// full gets them back.
+// The quota. Used bytes are the sum of all stored versions, and reserved bytes are promised to
+// uploads. A charge or reservation is refused if their sum would exceed the quota.
+//
+// The exception is an owner who restores an older version, which stores nothing new. So an owner
+// can recover files that were overwritten until the drive was full.
 extension Transaction {
     func charge(_ byteCount: UInt64) throws(Failure) {
         try requireRoom(for: byteCount)
@@ -12,7 +13,7 @@ extension Transaction {
 
     func chargeRestored(_ byteCount: UInt64) throws(Failure) {
         guard isOwner else { return try charge(byteCount) }
-        // No quota bounds this, and a sum past its number's end would end every replica.
+        // No quota bounds this sum, and an overflow would crash every replica.
         guard drive.byteCountUsed < 1 << 62 else {
             throw refusal(.quotaExceeded, value: byteCount, limit: 0)
         }

@@ -1,16 +1,18 @@
 internal import KeyValue
 internal import Schema
 
-// Uploads, which are manifests that nothing is made of yet.
+// Uploads: manifests that no version uses yet.
 //
-// 1. Room for an upload is reserved when it begins: as many begin as fit, and each can end. An upload
+// 1. An upload reserves its room when it begins, so every upload that begins can finish. An upload
 //    of unknown size reserves room with each page instead.
-// 2. Its chunks are referenced from when they are named, long before there is a version.
-// 3. It ends by a version, by being cancelled, or when it expires, which chunks put off; then its
-//    mark is gone. The owner, whose room it takes, may cancel anybody's.
-// 4. A manifest without a mark and without versions is doomed: swept, page by page.
-// 5. Who may not edit any more what an upload is for adds nothing to it.
-// 6. An upload whose chunks were named before their bytes came is complete when all have come.
+// 2. Its chunks are referenced as soon as they are named, long before there is a version.
+// 3. An upload ends when it becomes a version, is cancelled, or expires; then its mark is removed.
+//    New chunks postpone the expiry. The owner may cancel any upload, because it uses the owner's
+//    quota.
+// 4. A manifest without a mark and without versions is doomed: it is swept page by page.
+// 5. An actor who may no longer edit an upload's target can't add to the upload.
+// 6. An upload whose chunks were named before their bytes arrived is complete when all have
+//    arrived.
 extension Transaction {
     func begin(_ begin: BeginUpload) throws(Failure) -> DriveResult {
         let walk = try extendable(begin.node)
@@ -32,7 +34,7 @@ extension Transaction {
         return DriveResult(upload: number)
     }
 
-    /// What the actor may upload something for.
+    /// Resolves a node that the actor may upload to.
     private func extendable(_ place: NodeReference) throws(Failure) -> Walk {
         if try hasUploadLink(to: place) { return try walk(from: resolved(place)) }
         let walk = try visible(place)
@@ -79,7 +81,7 @@ extension Transaction {
         return DriveResult(upload: add.upload)
     }
 
-    /// (6). Does nothing if the chunk isn't missing.
+    /// Marks a chunk as arrived (6). Does nothing if the chunk isn't missing.
     func receive(_ receive: ReceiveChunk) throws(Failure) -> DriveResult {
         var (manifest, mark) = try upload(receive.upload)
         if !isOwner { _ = try extendable(NodeReference(number: mark.node)) }  // (5)
@@ -103,7 +105,8 @@ extension Transaction {
         return DriveResult(upload: receive.upload)
     }
 
-    /// Less than a 24th is not worth two rows. The sweep for the old time comes, and finds nothing.
+    /// Postpones the expiry. A gain below a 24th of `uploadTime` isn't worth writing two rows. The
+    /// sweep for the old time still runs, and finds nothing.
     private func putOffExpiry(of number: UInt64, _ mark: inout UploadMark) throws(Failure) {
         let expires = time + limits.uploadTime
         guard expires > mark.expires + limits.uploadTime / 24 else { return }
@@ -118,10 +121,10 @@ extension Transaction {
         return DriveResult(upload: cancel.upload)
     }
 
-    /// What tells people without an account from each other.
+    /// The link token, which distinguishes actors without an account.
     private var anonymousLink: FixedBytes<32>? { actor.user == 0 ? actor.link?.token : nil }
 
-    /// An upload of the actor's.
+    /// Loads an upload that belongs to the actor, or any upload with `orAnybodys`.
     func upload(
         _ number: UInt64, orAnybodys: Bool = false
     ) throws(Failure) -> (ManifestRow, UploadMark) {
@@ -158,7 +161,7 @@ extension Transaction {
         return answer
     }
 
-    /// (3).
+    /// Ends an upload and removes its mark (3).
     func end(
         _ number: UInt64, _ manifest: ManifestRow, _ mark: UploadMark, versionCount: UInt64
     ) throws(Failure) {
@@ -193,7 +196,7 @@ extension Transaction {
         try doom(manifest: number)
     }
 
-    /// For one version.
+    /// Makes a manifest that one version uses.
     func makeManifest(of data: [UInt8]) throws(Failure) -> UInt64 {
         let number = takeNumber()
         try put(
@@ -259,7 +262,8 @@ extension Transaction {
         return KnownChunksAnswer(areKnown: known)
     }
 
-    /// An upload that isn't complete proves nothing: anybody can name a chunk in one.
+    /// Whether a saved file has the chunk. Incomplete uploads don't count, because anybody can name
+    /// any chunk in one.
     private func isSaved(_ chunk: ArraySlice<UInt8>) throws(Failure) -> Bool {
         var prefix = DriveKeys.references(to: chunk)
         prefix.append(fixed: keys.id)

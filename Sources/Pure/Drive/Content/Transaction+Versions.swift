@@ -3,22 +3,23 @@ internal import Schema
 
 // Versions of files.
 //
-// 1. Numbers of a file's versions grow from 1 and are not given twice; the highest is current, and
-//    what the entry says of the content is the current one's.
-// 2. A save that is based on another than the current version takes nothing from anybody: it
-//    becomes a file beside it, granted to the same people.
-// 3. A version goes when it is not current, not kept for ever, and neither one of the last hundred
-//    nor younger than thirty days; or when it is older than a year. It is as old as the next one: a
-//    save that replaces what has stood for years loses nothing. A save takes a few that are too old
-//    along; a sweep takes the rest, at the time that the entry and a row of its own name.
-// 4. So what an editor saves over can be had back. To delete a version, or to let go of one that is
-//    kept, takes an owner.
-// 5. Who may only look sees the current version: what was taken out of a file is not shown to whom it
-//    is shared with.
+// 1. A file's version numbers grow from 1 and are never reused. The highest is current, and the
+//    entry describes its content.
+// 2. A save that is based on an outdated version overwrites nothing. It becomes a conflicted copy
+//    beside the file, with the same access.
+// 3. A version is removed when it is neither among the last hundred nor younger than thirty days,
+//    or when it is older than a year. The current version and versions that are kept for ever
+//    always stay. A version's age counts from when the next one replaced it, so saving over an old
+//    file loses nothing. Each save removes a few expired versions. A sweep removes the rest, at the
+//    time that is stored in the entry and in an aging row.
+// 4. So a version that an editor overwrites can be restored. Only an owner may delete a version, or
+//    stop keeping one.
+// 5. Viewers see only the current version, so sharing a file doesn't reveal content that was
+//    removed from it.
 extension Transaction {
     // MARK: Contents
 
-    /// A version of what a command brings, charged.
+    /// Makes a version from a command's content, and charges it to the quota.
     func version(of content: Content, modified: UInt64) throws(Failure) -> VersionRow {
         var version = VersionRow(
             byteCount: 0, created: time, user: actor.user, device: actor.device,
@@ -37,7 +38,7 @@ extension Transaction {
             }
             version.byteCount = manifest.byteCount
             version.manifest = reference.number
-            // What was reserved is free by now, and at least as much.
+            // Ending the upload frees its reservation, which is at least this large.
             try end(reference.number, manifest, mark, versionCount: 1)
             drive.byteCountUsed += manifest.byteCount
         case .small(let small):
@@ -60,7 +61,7 @@ extension Transaction {
         else { throw refusal(.checkTooOld) }
     }
 
-    /// The same content once more, charged by the caller.
+    /// Makes another version with the same content. The caller charges the quota.
     func shared(_ original: VersionRow) throws(Failure) -> VersionRow {
         var version = original
         version.created = time
@@ -88,7 +89,7 @@ extension Transaction {
         return version
     }
 
-    /// Makes a version the current one of an entry that is still to be written.
+    /// Makes a version current. The caller writes the entry.
     func setCurrent(_ version: VersionRow, in entry: inout EntryRow) throws(Failure) {
         let number = (entry.version ?? 0) + 1
         entry.version = number
@@ -188,7 +189,7 @@ extension Transaction {
             node: takeNumber(), kind: .file, created: time, modified: version.modified,
             user: actor.user, revision: 0, type: original.type)
         try setCurrent(version, in: &copy)
-        // Who is kept out of the original stays out when that is deleted.
+        // Principals that are denied the original stay denied after it is deleted.
         var result = try add(
             NodeRow(
                 parent: walk.node.parent, name: name,
@@ -203,7 +204,7 @@ extension Transaction {
 
     // MARK: Retention
 
-    /// (3). The entry is still to be written.
+    /// Removes expired versions (3). The caller writes the entry.
     func prune(_ entry: inout EntryRow) throws(Failure) {
         guard try !isAgingKnown(&entry) else { return }
         let (old, next) = try agingVersions(of: entry, countMax: limits.prunedVersionCount)
@@ -243,7 +244,7 @@ extension Transaction {
         let current = entry.version ?? 0
         let kept = try keptVersions(of: entry.node)
         var (old, next) = ([] as [UInt64], nil as UInt64?)
-        /// Not kept, and as old as what comes next.
+        /// The previous version, unless it is kept for ever. Its age counts from the next one.
         var last: UInt64?
         let prefix = keys.versions(of: entry.node)
         try scan(prefix) { (rest, value) throws(Failure) in
@@ -268,7 +269,7 @@ extension Transaction {
         return (old, next)
     }
 
-    /// After versions were removed, or are not kept any more.
+    /// Recomputes the next expiry after versions were removed or are no longer kept.
     private func updateAging(of walk: Walk, _ entry: EntryRow) throws(Failure) {
         var changed = entry
         try setAging(agingVersions(of: entry, countMax: 0).next, of: &changed)

@@ -5,11 +5,11 @@ package import Schema
 //
 // 1. Sequences are counted from 1, without gaps, from `changeFirst` to before `changeNext`.
 // 2. The last `Limits.changeCountMax` changes are kept.
-// 3. Folders know of the latest change below them, since clients look for changes by the ETags of folders.
-//    A row for each folder above would make small changes dear. So changes are raised many at a time, and
-//    whoever asks gets those that are still to be raised besides.
-// 4. Others than the owner are told the name and the folder that a node has now, with each of its
-//    changes, and not what was before it was shared. Who has read them all knows where things are.
+// 3. Each folder records the latest change below it, because clients detect changes by the ETags of
+//    folders. Writing every ancestor would make small changes expensive. So changes are *raised* to
+//    the ancestors in batches, and answers add the changes that aren't raised yet.
+// 4. Actors other than the owner see each change with the node's current name and folder, never
+//    those from before it was shared. A client that has read all changes knows where every node is.
 extension Transaction {
     /// Returns the change's sequence, which is the node's new revision.
     func record(
@@ -26,9 +26,9 @@ extension Transaction {
         return sequence
     }
 
-    /// (2) and (3), at the end of a command.
+    /// Maintains (2) and (3) at the end of a command.
     func finishFeed() throws(Failure) {
-        // Before they leave the feed.
+        // Changes must be raised before they leave the feed.
         let countMax = min(limits.raisedChangeCount, limits.changeCountMax / 2)
         if drive.changeNext - 1 - (drive.changeRaised ?? 0) >= countMax {
             for (folder, change) in try changesToRaise().sorted(by: { $0.key < $1.key }) {
@@ -45,8 +45,8 @@ extension Transaction {
         }
     }
 
-    /// For each folder above a change that isn't raised yet, the latest of these. A folder that something
-    /// has left since has a later change of its own.
+    /// The latest unraised change below each folder. If a node has left a folder since, that folder
+    /// has a later change of its own.
     func changesToRaise() throws(Failure) -> [UInt64: UInt64] {
         var latest: [UInt64: UInt64] = [:]
         var sequence = drive.changeNext - 1
@@ -57,7 +57,8 @@ extension Transaction {
             }
             for start in [change.parent, change.parentBefore] {
                 var next = start ?? 0
-                // What is above has been seen with a later change.
+                // Stop at a folder that was already visited: it and its ancestors have a later
+                // change.
                 while next != 0, latest[next] == nil, let node = try node(next) {
                     latest[next] = sequence
                     next = node.parent
@@ -68,7 +69,7 @@ extension Transaction {
         return latest
     }
 
-    /// (3), in an answer.
+    /// Adds the unraised changes to the items of an answer (3).
     func raiseChanges(in items: inout [Item]) throws(Failure) {
         let latest = try changesToRaise()
         for place in items.indices {
@@ -103,7 +104,8 @@ extension Transaction {
         return ChangesAnswer(changes: changes, sequenceSeen: sequence - 1, sequenceLast: last)
     }
 
-    /// Others hear of what is shared; where nothing is, of nothing.
+    /// Refuses the feed unless the actor is the owner, the drive has grants, or the actor has a
+    /// usable link.
     func requireFeed() throws(Failure) {
         if isOwner || drive.grantCount ?? 0 > 0 { return }
         guard let token = actor.link?.token, try usableLink(token) != nil else {
@@ -111,7 +113,7 @@ extension Transaction {
         }
     }
 
-    /// (4), of a node that the actor sees.
+    /// The change as it is shown to an actor who may see the node (4).
     func shown(_ change: ChangeRow) throws(Failure) -> ChangeRow {
         guard !isOwner, let node = try self.node(change.node) else { return change }
         var change = change
@@ -120,7 +122,8 @@ extension Transaction {
         return change
     }
 
-    /// Of a node that the actor can't see any more, only that it is gone; of others, nothing.
+    /// The change as the actor may see it. A node that the actor has lost access to appears as
+    /// gone; other invisible nodes give nil.
     private func visibleChange(_ change: ChangeRow) throws(Failure) -> ChangeRow? {
         guard !isOwner else { return change }
         let node = try self.node(change.node)

@@ -1,7 +1,7 @@
 package import Schema
 
 extension DriveErrorCode {
-    /// As programs see it; stable.
+    /// The stable name of the error, for programs.
     package var name: String {
         switch self {
         case .malformed: "malformed"

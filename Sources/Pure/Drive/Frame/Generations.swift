@@ -1,9 +1,9 @@
-/// What was asked for last, within a bound: two halves, of which the older goes when the newer is
-/// full. What is found in the older half moves to the newer.
+/// A bounded cache of recently used values, in two generations. When the new generation is full,
+/// the old one is dropped. A hit in the old generation moves the value to the new one.
 struct Generations<Key: Hashable, Value> {
     private var new: [Key: Value] = [:]
     private var old: [Key: Value] = [:]
-    /// Of each half.
+    /// The size limit of each generation.
     var countMax: Int
 
     init(countMax: Int) {
@@ -27,14 +27,14 @@ struct Generations<Key: Hashable, Value> {
     }
 
     mutating func change(_ key: Key, _ body: (inout Value) -> Void) {
-        // Which moves it to the newer half.
+        // The lookup moves the value to the new generation.
         guard var value = value(key) else { return }
-        new[key] = nil  // so that it is changed where it is
+        new[key] = nil  // drop this reference, so the value is changed in place
         body(&value)
         new[key] = value
     }
 
-    /// Gives a key that is here another value.
+    /// Replaces the value of a cached key. Returns false if the key isn't cached.
     mutating func replace(_ value: Value, _ key: Key) -> Bool {
         guard self.value(key) != nil else { return false }
         new[key] = value

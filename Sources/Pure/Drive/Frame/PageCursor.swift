@@ -1,16 +1,16 @@
 internal import KeyValue
 internal import Schema
 
-/// Where a page ended, as its caller is told: by what the caller has seen, or else by a number. So a
-/// cursor holds no name that is closed to them.
+/// The end of a page, as it is given to the caller. A cursor names either a row that the caller has
+/// seen, or a node by its number. So it never reveals a name that the caller may not see.
 ///
 ///     0 | the rest of the key of the last row, whose node was shown
 ///     1 | number | revision | place            of the last node, which was not
 ///
-/// The place is which of the node's rows it was, where there may be several.
+/// The place says which of the node's rows was last, if the node has several.
 ///
-/// The second finds its place again through the node's own rows, and is refused as invalid once the
-/// node was changed, since its place may be another; the first always does.
+/// The first form is always valid. The second finds its position through the node's own rows. It is
+/// refused as invalid once the node has changed, because the position may have changed too.
 enum PageCursor {
     case shown(ArraySlice<UInt8>)
     case hidden(UInt64, revision: UInt64, place: UInt8 = 0)

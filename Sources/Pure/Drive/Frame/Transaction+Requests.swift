@@ -1,12 +1,12 @@
 internal import KeyValue
 internal import Schema
 
-// Answers to requests with an id. The sessions of gateways recognise what a gateway repeats; these rows
-// recognise what a client repeats through another gateway.
+// Stored answers to requests with an id. Sessions detect retries by a gateway; these rows detect a
+// client's retry through another gateway.
 //
 // 1. Only accepted commands are kept, so a refused one can be tried again under its id.
-// 2. The look-up comes before every check. So a repeated request finds no name taken, no changed
-//    revision and no full quota because of itself.
+// 2. The lookup comes before every check. So a retry is never refused because its first attempt
+//    took the name, changed the revision or filled the quota.
 // 3. An answer is kept for `requestTime`, and as long as it is one of the last `requestCountMax`.
 extension Transaction {
     func answer(to request: FixedBytes<16>) throws(Failure) -> DriveAnswer? {
@@ -32,7 +32,7 @@ extension Transaction {
 
     private static let answerByteCountMax = 128 << 10
 
-    /// Two at a time, so that the rows become fewer where there are too many.
+    /// Removes up to two old requests for each new one, so that an excess shrinks.
     private func forgetOldRequests() throws(Failure) {
         let prefix = keys.table(.answered)
         var old: [(key: [UInt8], time: UInt64)] = []

@@ -15,30 +15,31 @@ final class Transaction: TypedRows {
     let keys: DriveKeys
     var actor: Actor
     let limits: Limits
-    /// Nanoseconds since 1970, by the group.
+    /// The group's time, in nanoseconds since 1970.
     let time: UInt64
     var drive: DriveRow
-    /// What each operation has made, for references by later ones.
+    /// The number that each operation has created, so that later operations can refer to it.
     var made: [UInt64?] = []
-    /// By moves, of all grants above the old places and the new; by copies, of those on what is copied.
+    /// Grants examined so far. Moves count those above the old and new places, and copies those on
+    /// the copied nodes.
     var comparedGrantCount = 0
     /// When the gateway found the command's chunks stored.
     var checked: UInt64?
-    /// Something was made that a sweep waits for until then.
+    /// The earliest time at which this command needs a sweep.
     var sweepWanted: UInt64?
     /// The last row of the drive is removed.
     var isDriveGone = false
     let ancestors: Ancestors?
     private var driveBefore: DriveRow?
-    /// The drive's own.
+    /// The row of the drive's slot.
     private var slot: SlotRow
-    /// While the slot leaves.
+    /// The changed keys. Collected only while the slot is leaving.
     private var changedKeys: [[UInt8]] = []
     let state: any StoreReader
     private let workspace: Workspace
     private var changedRowCount = 0
 
-    /// Drives that most commands refuse.
+    /// States of a drive that most commands refuse.
     struct Unusual: OptionSet {
         let rawValue: Int
         /// Not created yet.
@@ -77,7 +78,7 @@ final class Transaction: TypedRows {
         driveBefore = drive
     }
 
-    /// With a drive that is not there yet.
+    /// Starts a transaction that creates the drive.
     init(
         making drive: DriveRow, drive id: UInt64, time: UInt64, _ limits: Limits,
         on state: any StoreReader, _ ancestors: Ancestors?
@@ -96,8 +97,8 @@ final class Transaction: TypedRows {
 
     deinit { ancestors?.giveBack(workspace) }
 
-    /// Everything that has changed, to be put into the state. Whoever does that lets go of the
-    /// transaction first, which still reads the state as it was.
+    /// Returns all changes, to be put into the state. The caller must release the transaction
+    /// first, because it still reads the old state.
     func finish() throws(Failure) -> Changes {
         if isDriveGone {
             ancestors?.removeAll()
@@ -129,7 +130,7 @@ final class Transaction: TypedRows {
             self.ancestors = ancestors
         }
 
-        /// Of slots, of which the ancestors know nothing any more.
+        /// Changes to slots, which invalidate the whole `Ancestors` cache.
         init(_ rows: ChangedRows, _ ancestors: Ancestors?) {
             self.rows = .slots(rows)
             self.ancestors = ancestors
@@ -150,7 +151,7 @@ final class Transaction: TypedRows {
         }
     }
 
-    /// For the copy that is under way (`SlotTransaction`).
+    /// Writes a note for each changed row, for the running move (`SlotTransaction`).
     private func noteChanges() throws(Failure) {
         guard !changedKeys.isEmpty else { return }
         let number = Slots.slot(of: keys.id)
@@ -168,7 +169,7 @@ final class Transaction: TypedRows {
 
     private func noteChange(of key: [UInt8]) {
         guard slot.state == .leaving else { return }
-        // References and sweeps are made anew at the destination.
+        // The destination rebuilds references and sweeps, so they need no notes.
         if key[0] == DriveKeys.space || key[0] == DriveKeys.deliverySpace {
             changedKeys.append(key)
         }
@@ -179,7 +180,8 @@ final class Transaction: TypedRows {
     var changes: ChangedRows { workspace.rows }
     var coder: RowCoder { workspace.coder }
 
-    /// For rows that are read again and again, and lie in a table of which `Ancestors` hears.
+    /// Reads a frequently used row through the cache. Its table must be one that `Ancestors`
+    /// caches.
     func knownRow<Row: Message>(
         _ type: Row.Type = Row.self, at key: [UInt8]
     ) throws(Failure) -> Row? {
@@ -225,7 +227,8 @@ final class Transaction: TypedRows {
 
     // MARK: Nodes and entries
 
-    /// `isOnTheWay` to a node below, as many are: the message itself is kept then.
+    /// `isOnTheWay` marks an ancestor of another node. Ancestors are read often, so they are cached
+    /// in decoded form.
     func node(_ number: UInt64, isOnTheWay: Bool = false) throws(Failure) -> NodeRow? {
         if let changed = workspace.nodes[number] { return changed }
         if let known = ancestors?.node(number, in: keys.id) { return known }
@@ -258,14 +261,14 @@ final class Transaction: TypedRows {
         return entry
     }
 
-    /// Nil where that has to be looked up.
+    /// Whether the name is free in the folder; nil if only the store can tell.
     func isNewName(_ name: NameKey, in folder: UInt64, at key: [UInt8]) -> Bool? {
         if let changed = workspace.rows.known(key) { return changed == nil }
         guard let ancestors, ancestors.isFree(name, in: folder, of: keys.id) else { return nil }
         return true
     }
 
-    /// `isNew` where it comes into its folder by this.
+    /// `isNew` says that this call adds the entry to its folder.
     func putEntry(
         _ entry: EntryRow, _ node: NodeRow, isNew: Bool = false
     ) throws(Failure) {
@@ -297,8 +300,8 @@ final class Transaction: TypedRows {
         }
     }
 
-    /// Names whatever comes next. Never twice in a drive, even if the drive moves to another
-    /// shard, where the log's indexes are others.
+    /// Allocates the next number. It is unique in the drive even after a move to another shard,
+    /// which log indexes would not be.
     func takeNumber() -> UInt64 {
         defer { drive.numberNext += 1 }
         return drive.numberNext
@@ -306,10 +309,10 @@ final class Transaction: TypedRows {
 }
 
 extension DriveRow {
-    /// Somebody has made it, and it is theirs.
+    /// Whether the drive has been created, and so has an owner.
     var isMade: Bool { owner != 0 }
 
-    /// Until the row is read, or where there is none.
+    /// A placeholder until the row is read, or if there is no row.
     fileprivate static let unmade = DriveRow(
         owner: 0, created: 0, numberNext: 0, changeNext: 0, changeFirst: 0, byteCountMax: 0,
         byteCountUsed: 0, byteCountReserved: 0, nodeCount: 0, uploadCount: 0)

@@ -8,20 +8,20 @@ internal import Schema
 final class Workspace {
     let rows = ChangedRows()
     let coder = RowCoder()
-    /// By number; nil for what was removed.
+    /// Changed nodes by number; nil for a removed node.
     var nodes: [UInt64: NodeRow?] = [:]
-    /// By the number of the node, wherever it lies; nil for what was taken out of its folder.
+    /// Changed entries by node number; nil for an entry that was taken out of its folder.
     var entries: [UInt64: EntryRow?] = [:]
-    /// Keys of what was changed in the tables that `Ancestors` knows rows of.
+    /// The changed keys in tables that `Ancestors` caches.
     var knownKeys: [[UInt8]] = []
-    /// Of the entries that came into folders.
+    /// The names of entries that were added to folders.
     var names: [(folder: UInt64, name: NameKey)] = []
-    /// If it was changed.
+    /// The drive row, if it was changed.
     var drive: DriveRow?
-    /// A folder has another name, another place, or is gone: paths lead elsewhere.
+    /// A folder was renamed, moved or deleted, so cached paths are invalid.
     var isPathChanged = false
 
-    /// Rows of most commands; one that changes more gives its memory back.
+    /// Enough rows for most commands. After a larger command, the memory is freed.
     private static let countKept = 256
 
     func clear() {

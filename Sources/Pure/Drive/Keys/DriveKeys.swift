@@ -95,7 +95,7 @@ package struct DriveKeys: Sendable {
     static let deliverySpace: UInt8 = 4
     static let slotSpace: UInt8 = 5
     static let noteSpace: UInt8 = 6
-    /// Of what all keys of a table have in common.
+    /// The length of the prefix that all keys of a table share.
     static let prefixByteCount = 10
 
     private let prefix: [UInt8]
@@ -196,14 +196,14 @@ package struct DriveKeys: Sendable {
         key(.request, of: user) + id.withBytes { [UInt8](copying: $0) }
     }
 
-    /// `request` is what stands behind the table in the request's own key.
+    /// `request` is the part of the request's own key after the table.
     func answered(_ time: UInt64, _ request: ArraySlice<UInt8>) -> [UInt8] {
         key(.answered, of: time) + request
     }
 
     func grants(on node: UInt64) -> [UInt8] { key(.grant, node) }
 
-    /// Of a principal that names somebody.
+    /// The principal must be valid: its `keyBytes` is not nil.
     func grant(_ node: UInt64, _ principal: Principal) -> [UInt8] {
         grants(on: node) + (principal.keyBytes ?? [])
     }
@@ -228,7 +228,7 @@ package struct DriveKeys: Sendable {
         return key
     }
 
-    /// Of all files whose media types begin so.
+    /// The prefix for all files whose media type begins with `start`.
     func typed(_ start: String) -> [UInt8] { table(.typed) + start.utf8 + [0] }
 
     func typed(_ start: String, _ node: UInt64) -> [UInt8] {
@@ -247,7 +247,7 @@ package struct DriveKeys: Sendable {
         return key
     }
 
-    /// From the version or page at `key`.
+    /// The key of a reference from the version or page at `key`.
     static func reference(to chunk: ArraySlice<UInt8>, from key: [UInt8]) -> [UInt8] {
         var reference: [UInt8] = []
         reference.reserveCapacity(chunk.count + key.count)
@@ -326,7 +326,7 @@ package struct DriveKeys: Sendable {
         return key
     }
 
-    /// What a key of a row that moves is about.
+    /// The drive and table of a row that moves with its slot.
     struct Place {
         let drive: UInt64
         /// Nil for a delivery.
@@ -356,7 +356,7 @@ package struct DriveKeys: Sendable {
 
     package func table(_ table: Table) -> [UInt8] {
         var key: [UInt8] = []
-        // With room for what follows in most keys.
+        // Reserve enough for the rest of most keys.
         key.reserveCapacity(48)
         key += prefix
         key.append(table.rawValue)

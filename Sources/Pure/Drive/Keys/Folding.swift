@@ -1,10 +1,10 @@
 @_spi(_Unicode) internal import Swift
 
-/// Which texts count as the same, and which only differ in case.
+/// Unicode normalisation and case folding.
 ///
-/// The standard library's own normalisation, behind its system interface because it is not public
-/// API yet; Foundation's would cost ICU. Both give the same for every character up to
-/// `Limits.unicodeVersionMax`, today and in each later version: Unicode promises that.
+/// Uses the standard library's normalisation through its SPI, because it is not public API yet;
+/// Foundation's would pull in ICU. Unicode guarantees that both give the same result for every
+/// character up to `Limits.unicodeVersionMax`, also in later versions.
 enum Folding {
     /// In normalisation form C.
     static func normalised(_ text: String) -> String {
@@ -14,14 +14,14 @@ enum Folding {
         return String(scalars)
     }
 
-    /// Without case, normalised.
+    /// The text, case-folded and normalised.
     static func folded(_ text: String) -> String {
         if isASCII(text) {
             guard text.utf8.contains(where: { 0x41...0x5a ~= $0 }) else { return text }
             return String(
                 decoding: text.utf8.map { 0x41...0x5a ~= $0 ? $0 + 0x20 : $0 }, as: UTF8.self)
         }
-        // Up first: "ß" and "SS" are the same without case.
+        // Convert to upper case first, so that "ß" and "SS" fold to the same text.
         let upper = text.unicodeScalars.reduce(into: "") { $0 += $1.properties.uppercaseMapping }
         return normalised(
             upper.unicodeScalars.reduce(into: "") { $0 += $1.properties.lowercaseMapping })

@@ -17,7 +17,7 @@ struct NameKey: Hashable {
         let folded = Folding.folded(name)
         var bytes = Array(folded.utf8)
         bytes.append(0)
-        // Bytes are compared: strings are equal where only their normalisation differs.
+        // Compare bytes, because strings are equal even if their normalisation differs.
         if !folded.utf8.elementsEqual(name.utf8) { bytes += name.utf8 }
         self.bytes = bytes
     }
@@ -33,7 +33,7 @@ struct NameKey: Hashable {
         self.bytes = Array(bytes)
     }
 
-    /// Of a key that is not the trash's. Nil if it was not written so.
+    /// The name in a key outside the trash. Nil if the key is malformed.
     var name: String? {
         guard let end = bytes.firstIndex(of: 0) else { return nil }
         let own = bytes[(end + 1)...]

@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// What the source of a move hands out, piece by piece (`SlotTransaction`).
+// The rows that the source of a move exports, piece by piece (`SlotTransaction`).
 extension Drive {
     func export(_ query: ExportQuery, from state: some StoreReader) throws(Failure) -> ExportAnswer
     {
@@ -56,8 +56,8 @@ extension Drive {
     ) throws(Failure) {
         var left = Int(query.byteCountMax)
         var seen: Set<[UInt8]> = []
-        // The destination has what this shard has lost, or whoever asks is late: it has these, and they
-        // were cleared.
+        // Either the destination has notes that this shard has lost, or the request is late and its
+        // notes were already copied and cleared.
         guard query.from.note < slot.noteNext, query.from.note + 1 >= slot.noteFirst else {
             throw refusal(.cursorInvalid)
         }

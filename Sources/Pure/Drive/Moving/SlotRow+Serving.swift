@@ -4,13 +4,13 @@ internal import Schema
 extension SlotRow {
     static let served = SlotRow(state: .serving, move: 0, noteFirst: 1, noteNext: 1)
 
-    /// Drives of the slot answer.
+    /// Whether this shard answers requests for the slot's drives.
     var isServed: Bool { state == .serving || state == .leaving }
 
     var hasNotes: Bool { noteFirst < noteNext }
 }
 
-/// Nil where the shard has nothing to do with the slot.
+/// Nil if this shard has no row for the slot.
 func slotRow(
     _ slot: UInt32, in state: any StoreReader, _ ancestors: Ancestors?
 ) throws(Failure) -> SlotRow? {
@@ -25,7 +25,7 @@ func slotRow(
     return row
 }
 
-/// Refused unless the slot's drives answer here.
+/// Returns the slot's row, or refuses if this shard doesn't serve the slot.
 func servedSlot(
     _ slot: UInt32, in state: any StoreReader, _ ancestors: Ancestors?
 ) throws(Failure) -> SlotRow {

@@ -127,7 +127,7 @@ final class SlotTransaction: TypedRows {
 
     // MARK: Clearing
 
-    /// Notes first: rows that go make none.
+    /// Removes notes first. Removing the other rows creates no new notes.
     private func clear(_ step: StepSlot) throws(Failure) {
         guard var row else { return }
         let end: UInt64
@@ -146,7 +146,7 @@ final class SlotTransaction: TypedRows {
         if row.state == .clearing, !row.hasNotes, left > 0 {
             var keys = try keys(countMax: left)[...]
             let isLast = keys.count < left
-            // A page of chunks takes up to a thousand references along.
+            // Removing a page of chunks also removes up to a thousand references.
             while changes.count < limits.clearedRowCount, let key = keys.popFirst() {
                 try replace(key, with: nil)
             }
@@ -171,7 +171,7 @@ final class SlotTransaction: TypedRows {
 
     // MARK: Importing
 
-    /// (2).
+    /// Imports a piece if it continues the copy (2).
     func take(_ piece: ImportRows) throws(Failure) {
         guard var row, row.state == .importing, row.move == piece.move,
             row.position == piece.from
@@ -187,7 +187,7 @@ final class SlotTransaction: TypedRows {
         try put(row)
     }
 
-    /// (5).
+    /// Replaces a row, and updates the shard's rows that are derived from it (5).
     private func replace(_ key: [UInt8], with value: [UInt8]?) throws(Failure) {
         let old = try bytes(at: key)
         guard let place = DriveKeys.Place(key) else { throw damaged("a key", key) }

@@ -18,8 +18,8 @@ internal import Schema
 // (`ReplicaHost+Recovery`). A source that went back uses the same sequences again for other
 // deliveries. A target that went back waits for deliveries that were cleared. Therefore:
 //
-// 6. A sequence is unique within its series only: that of one shard in one epoch. A recovery begins
-//    a new epoch, and a move leads to another shard.
+// 6. A sequence is unique only within its series, which is one shard in one epoch. A recovery
+//    begins a new epoch, and a move leads to another shard.
 // 7. A delivery of another series, or one that comes too early, is refused with the target's
 //    position. The source's leader reads again what waits and names that position; the delivery is
 //    taken if the target is still there. No shard has to know which deliveries were lost, or which
@@ -61,13 +61,13 @@ extension Transaction {
     }
 
     private func take(_ delivery: DeliveryRow, from source: UInt64) throws(Failure) {
-        // Whoever shares says which drive is to hear of it, and may be wrong or lie.
+        // The sharer chooses the drive to notify, and may be wrong or lie.
         guard delivery.principal == .user(drive.owner) else { return }
         let key = keys.shared(source, delivery.node)
         let wasThere = try bytes(at: key) != nil
         var count = drive.sharedCount ?? 0
         if let shared = delivery.shared {
-            // Whoever has so much shared with him can do without: it opens all the same.
+            // Past the limit the item isn't listed, but it can still be opened.
             guard wasThere || count < limits.sharedCountMax else { return }
             try put(shared, at: key)
             if !wasThere {
@@ -84,7 +84,7 @@ extension Transaction {
         drive.sharedCount = count == 0 ? nil : count
     }
 
-    /// (4).
+    /// Keeps a delivery for a drive that isn't created yet (4).
     private func keep(_ delivery: DeliveryRow, from source: UInt64) throws(Failure) {
         let key = keys.early(source, delivery.node)
         let wasThere = try bytes(at: key) != nil
@@ -96,7 +96,8 @@ extension Transaction {
             let early = try early()
             let over = early.filter { isOver($0.delivery.shared?.expires) }
             guard early.count - over.count < limits.earlyCountMax else { return }
-            // Nobody else takes them away: a group's drive is never made.
+            // Expired deliveries are removed here, because a group's drive is never created to do
+            // that.
             for (source, delivery) in over where early.count >= limits.earlyCountMax {
                 try remove(keys.early(source, delivery.node))
             }
@@ -125,8 +126,8 @@ extension Transaction {
         return found
     }
 
-    /// Clears the first delivery that waits for that drive, and refuses to clear another: the first
-    /// would never arrive.
+    /// Clears the first waiting delivery for a drive. Clearing a later one is refused, because the
+    /// first would then never arrive.
     func clear(_ clear: ClearDelivery) throws(Failure) {
         var first: [UInt8]?
         try scan(keys.deliveries(to: clear.target)) { (rest, _) throws(Failure) in
@@ -140,7 +141,7 @@ extension Transaction {
         drive.deliveryCount = count > 1 ? count - 1 : nil
     }
 
-    /// Items that others share with the owner. In a drive that isn't created yet: with the actor.
+    /// The items that are shared with the owner, or with the actor if the drive isn't created yet.
     func shared(_ query: SharedQuery) throws(Failure) -> SharedAnswer {
         guard isOwner || !drive.isMade else { throw refusal(.noDrive) }
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)

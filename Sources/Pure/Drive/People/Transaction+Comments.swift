@@ -1,7 +1,8 @@
 internal import KeyValue
 internal import Schema
 
-// Comments: by whoever may comment, changed by who wrote them, removed by these and by owners.
+// Comments. Adding one needs the right to comment. Only its author may edit it; the author and
+// owners may remove it.
 extension Transaction {
     func putComment(_ put: PutComment) throws(Failure) -> DriveResult {
         let walk = try commentable(put.node)
@@ -75,7 +76,7 @@ extension Transaction {
         return walk
     }
 
-    /// The count is in the entry. Devices needn't hear of that change.
+    /// Updates the comment count in the entry. Devices aren't notified.
     private func count(on walk: Walk, _ change: Int) throws(Failure) {
         var entry = try entry(of: walk)
         let count = Int(entry.commentCount ?? 0) + change

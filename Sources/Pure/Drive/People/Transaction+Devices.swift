@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// The devices that keep a drive in step, each its owner's.
+// The owner's devices that sync the drive.
 extension Transaction {
     func putDevice(_ put: PutDevice) throws(Failure) -> DriveResult {
         guard isOwner else { throw refusal(.noDrive) }
@@ -10,7 +10,7 @@ extension Transaction {
         if isNew, try devices().devices.count >= limits.deviceCountMax {
             throw refusal(.tooManyDevices, limit: UInt64(limits.deviceCountMax))
         }
-        // It becomes part of names.
+        // The device name becomes part of file names.
         let name = try Names.checked(put.name)
         try self.put(
             DeviceRow(

@@ -1,13 +1,13 @@
 internal import KeyValue
 internal import Schema
 
-// What a drive's owner hears of without asking. Who has to be told at once waits on the change of the
-// drive row, as those do who wait for the feed.
+// Notices for a drive's owner. Clients that need them at once wait for a change of the drive row,
+// as they do for the feed.
 //
 // 1. Sequences are counted from 1, without gaps, from `noticeFirst` to before `noticeNext`.
 // 2. The last `Limits.noticeCountMax` are kept, whether they were seen or not.
-// 3. Any account may request access. Repeated requests and floods are dropped without an error, since
-//    an error would show that a node exists.
+// 3. Any account may request access. Repeated requests and floods are dropped without an error,
+//    since an error would show that a node exists.
 extension Transaction {
     func notify(_ notice: NoticeRow) throws(Failure) {
         let sequence = drive.noticeNext ?? 1
@@ -19,18 +19,18 @@ extension Transaction {
         drive.noticeFirst = first + 1
     }
 
-    /// When the command has made nine tenths full what was not.
+    /// Notifies the owner if this command has filled the drive to nine tenths of its quota.
     func notifyOfQuota(usedBefore: UInt64) throws(Failure) {
         let mark = drive.byteCountMax / 10 * 9
         guard usedBefore < mark, drive.byteCountUsed >= mark else { return }
         try notify(NoticeRow(kind: .quota, time: time))
     }
 
-    /// Unseen requests of one account, among the last `searchedNoticeCount` notices.
+    /// The limit on one account's unseen requests among the last `searchedNoticeCount` notices.
     private static let requestCountMax = 10
     private static let searchedNoticeCount: UInt64 = 100
 
-    /// (3).
+    /// Asks the owner for access (3).
     func requestAccess(_ request: RequestAccess) throws(Failure) -> DriveResult {
         guard actor.user != 0, !isOwner else { return DriveResult() }
         let last = (drive.noticeNext ?? 1) - 1

@@ -1,15 +1,16 @@
 internal import KeyValue
 internal import Schema
 
-// Finding things by the words of their names and by their tags.
+// Search by the words of names and by tags.
 //
-// 1. Each node but the doomed has a row for each word of its name; written where it is linked and
-//    unlinked, so that a search sees a change with everything else.
-// 2. A search finds what the actor may see, in the tree, and nothing twice.
-// 3. In an order of its own it finds all first, up to a bound, and says so if there is more.
-// 4. Of several words, the rarest is looked up, and the others are compared with the names that have it.
-// 5. Each picture, video and sound has a row for its type: a few photos among a million other files are found
-//    at once.
+// 1. Each node that isn't deleted has a row for each word of its name. These rows change when the
+//    node is linked or unlinked, so a search is never out of date.
+// 2. A search finds only nodes in the tree that the actor may see, and none twice.
+// 3. A sorted search first collects all results, up to a bound, and reports if there are more.
+// 4. With several words, the rarest is looked up, and the resulting names are checked for the
+//    others.
+// 5. Each picture, video and audio file has a row for its type. So a few photos among a million
+//    other files are found at once.
 extension Transaction {
     /// Updates the words of a node. `before` is nil for a new node, `after` for a deleted one.
     func index(_ number: UInt64, _ before: NodeRow?, _ after: NodeRow?) throws(Failure) {
@@ -25,7 +26,7 @@ extension Transaction {
         return Words.words(of: node.name)
     }
 
-    /// (5)
+    /// Updates a node's type row (5).
     func indexType(of number: UInt64, _ before: String?, _ after: String?) throws(Failure) {
         let (old, new) = (before.flatMap(Self.indexedStart), after.flatMap(Self.indexedStart))
         guard old != new else { return }
@@ -33,7 +34,7 @@ extension Transaction {
         if let new { try put(bytes: [], at: keys.typed(new, number), isNew: true) }
     }
 
-    /// Of a media type that has rows: what stands before the slash.
+    /// The part of a media type before the slash; nil if that type isn't indexed.
     static func indexedStart(of type: String) -> String? {
         ["audio", "image", "video"].first { start in
             type.utf8.starts(with: start.utf8)
@@ -103,7 +104,7 @@ extension Transaction {
         return answer
     }
 
-    /// As the rows come.
+    /// Returns results in the order of the index rows.
     private func found(_ query: SearchQuery) throws(Failure) -> SearchAnswer {
         let words = Words.words(of: query.text ?? "")
         if !words.isEmpty {
@@ -116,7 +117,7 @@ extension Transaction {
                 item: { (_, number, node) throws(Failure) in try found(number, node, query) })
         }
         guard query.hasFilter else { throw refusal(.searchEmpty) }
-        // By nothing but filters: the latest first.
+        // A query with filters only returns the newest nodes first.
         if let start = query.type.flatMap(Self.indexedStart) {
             return try page(
                 keys.typed(start), query, descending: true,
@@ -131,7 +132,7 @@ extension Transaction {
             })
     }
 
-    /// A cursor begins with the place of the word that was looked up.
+    /// Searches by words. The cursor begins with the position of the word that was looked up.
     private func found(_ query: SearchQuery, _ words: [String]) throws(Failure) -> SearchAnswer {
         var query = query
         let place: Int
@@ -153,7 +154,7 @@ extension Transaction {
             keys.table(.word) + start.utf8, query, at: places,
             item: { (rest, number, node) throws(Failure) in
                 let own = Words.words(of: node.name)
-                // (2): under the first of its words that begins so.
+                // For (2), a node counts only under its first word that has this prefix.
                 guard places(number, node).first.map({ rest.elementsEqual($0) }) == true,
                     words.allSatisfy({ word in own.contains { begins($0, with: word) } })
                 else { return nil }
@@ -163,7 +164,7 @@ extension Transaction {
         return answer
     }
 
-    /// (4), as far as `countedRowCountMax` tells them apart.
+    /// The position of the rarest word (4). Counts at most `countedRowCountMax` rows per word.
     private func rarest(of words: [String]) throws(Failure) -> Int {
         guard words.count > 1 else { return 0 }
         var (place, fewest) = (0, limits.countedRowCountMax)
@@ -199,8 +200,8 @@ extension Transaction {
         Array(text) + [0] + ordered(number)
     }
 
-    /// Of rows whose keys end with a node's number. `places` says where the rows of a node are, behind
-    /// the prefix.
+    /// Reads a page from rows whose keys end with a node's number. `places` returns the keys of a
+    /// node's rows, without the prefix.
     private func page(
         _ prefix: [UInt8], _ query: SearchQuery, descending: Bool = false,
         at places: (_ number: UInt64, _ node: NodeRow) -> [[UInt8]],
@@ -246,8 +247,8 @@ extension Transaction {
         return answer
     }
 
-    /// Zero for what stays where it is: rows named by the number alone, and those of what every drive
-    /// has from the beginning.
+    /// The node's revision for a cursor. Zero if its position can't change: the key is only the
+    /// number, or the node is well-known.
     private func revision(
         of number: UInt64, _ node: NodeRow, at places: [[UInt8]]
     ) throws(Failure) -> UInt64 {
@@ -255,7 +256,7 @@ extension Transaction {
             ? 0 : try entry(of: number, node).revision
     }
 
-    /// Behind the first zero, where there is a text, or alone.
+    /// The node number in a key. It stands alone, or follows a text and its terminating zero.
     private static func lastNumber(_ rest: ArraySlice<UInt8>) -> UInt64? {
         var alone = KeyReader(rest)
         if let number = alone.ordered(), alone.isAtEnd { return number }
@@ -287,7 +288,7 @@ extension Transaction {
         return item(node.parent, node.name, entry)
     }
 
-    /// By bytes: strings compare by what they look like.
+    /// Compares bytes, because `String` compares by canonical equivalence.
     private func begins(_ text: String, with start: String) -> Bool {
         text.utf8.starts(with: start.utf8)
     }

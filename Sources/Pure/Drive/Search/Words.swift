@@ -1,7 +1,6 @@
-/// The words of a name, by which it is found: what stands between all that is neither letter nor
-/// digit, without case.
+/// Splits a name into the words that a search finds: runs of letters and digits, case-folded.
 enum Words {
-    /// Sorted, each once.
+    /// The words, sorted and without duplicates.
     static func words(of name: String) -> [String] {
         let folded = Folding.folded(name)
         if folded.utf8.allSatisfy({ $0 < 0x80 }) { return ofASCII(folded) }
@@ -18,7 +17,7 @@ enum Words {
         return words.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     }
 
-    /// The same, for most names, whose bytes are their characters.
+    /// The fast path for ASCII names.
     private static func ofASCII(_ folded: String) -> [String] {
         var words: [String] = []
         for part in folded.utf8.split(whereSeparator: { !isPart(Unicode.Scalar($0)) }) {
@@ -41,8 +40,8 @@ enum Words {
         return String(scalars)
     }
 
-    /// By ranges that are written here, because Unicode may yet change what a character is: it has
-    /// to be the same on all replicas, for ever.
+    /// Whether the character can be part of a word. The ranges are fixed here, because Unicode
+    /// properties may change, and all replicas must always agree.
     private static func isPart(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar.value {
         case 0x30...0x39, 0x61...0x7a: true

@@ -3,10 +3,10 @@ internal import Schema
 
 // The drive of a deleted account.
 //
-// 1. From the deletion on nobody gets in.
-// 2. First its files are deleted, in the way that people do it. This also ends their shares, and
-//    lets the collector delete their chunks.
-// 3. The other rows go when all that was told has arrived, and the drive's own row last.
+// 1. After the deletion, all access is refused.
+// 2. First its files are deleted, as if by a user. This also ends their shares, and lets the
+//    collector delete their chunks.
+// 3. The other rows are removed when all deliveries have arrived, and the drive's own row last.
 extension Transaction {
     func deleteDrive() {
         guard drive.deleted == nil else { return }
@@ -59,7 +59,7 @@ extension Transaction {
         return isFound
     }
 
-    /// Without the drive's own.
+    /// The first keys of the drive, except that of the drive row.
     private func firstRows(countMax: Int) throws(Failure) -> [[UInt8]] {
         let prefix = Array(keys.drive.dropLast())
         var rows: [[UInt8]] = []

@@ -1,10 +1,12 @@
 internal import KeyValue
 internal import Schema
 
-// What goes by and by: expired uploads, versions that are too old, what lay in the trash for too
-// long, what was deleted, and chunks of manifests that no version has any more. A little with each
-// command, so that none takes long, nor changes more rows than a command may: each step looks first
-// whether there is room for one more. The shard has a row for when a drive's next sweep is due.
+// Background cleanup: expired uploads, old versions, old trash, deleted nodes, and the chunks of
+// manifests that no version uses.
+//
+// Each command does only a little, so that it stays short and within the limit on changed rows.
+// Each step first checks that there is room for it. The shard has a row with the time of each
+// drive's next sweep.
 extension Transaction {
     func sweep() throws(Failure) {
         try sweepUploads(expiredBefore: time)
@@ -34,13 +36,13 @@ extension Transaction {
         }
     }
 
-    /// At that time or earlier.
+    /// Requests a sweep at `time` or earlier.
     func wantSweep(at time: UInt64) {
         sweepWanted = min(sweepWanted ?? .max, time)
     }
 
-    /// The next is due when something is that was made by now. What it waited for may be gone: then
-    /// it finds nothing, and looks when the next is due.
+    /// Schedules an earlier sweep if this command needs one. If its work is gone by then, the sweep
+    /// finds nothing and computes the next due time.
     func updateSweepDue() throws(Failure) {
         if let wanted = sweepWanted, wanted < drive.sweepDue ?? .max { try setSweepDue(wanted) }
     }
@@ -61,7 +63,7 @@ extension Transaction {
                 return false
             }
         }
-        // Behind other drives that have waited for longer.
+        // Due now, which queues it behind drives that have waited longer.
         guard !isAnyDoomed else { return time }
         var due: UInt64?
         try scan(keys.entries(of: WellKnown.trash)) { (rest, _) throws(Failure) in
@@ -105,7 +107,7 @@ extension Transaction {
         return found
     }
 
-    /// Leaves first: down to the first one, and up again when a folder has become empty.
+    /// Removes deleted nodes, leaves first. A folder is removed when it has become empty.
     func sweepNodes() throws(Failure) {
         var left = limits.sweptNodeCount
         var number = WellKnown.doomed
@@ -139,7 +141,7 @@ extension Transaction {
         return first
     }
 
-    /// All that belongs to a node. False if there is more of it than may go at a time.
+    /// Removes all rows that belong to a node. Returns false if there are too many for one step.
     private func removeRows(of entry: EntryRow, countMax: Int) throws(Failure) -> Bool {
         let number = entry.node
         let versions = try numbers(behind: keys.versions(of: number), countMax: countMax)
@@ -195,7 +197,7 @@ extension Transaction {
         }
     }
 
-    /// The first numbers that stand behind a prefix.
+    /// The first numbers that follow the prefix in keys.
     private func numbers(behind prefix: [UInt8], countMax: Int) throws(Failure) -> [UInt64] {
         var numbers: [UInt64] = []
         try scan(prefix) { (rest, _) throws(Failure) in

@@ -41,7 +41,7 @@ extension Transaction {
         return try moveOver(walk, node, recording: .restored, parentBefore: nil)
     }
 
-    /// Where something in the trash was, if that is in the tree.
+    /// The folder that a trashed node came from, if that folder is still in the tree.
     func formerFolder(_ mark: TrashMark) throws(Failure) -> Walk? {
         guard try self.node(mark.parent) != nil else { return nil }
         let folder = try walk(from: mark.parent)

@@ -30,7 +30,7 @@ enum Names {
         marked(name, "(\(number))")
     }
 
-    /// The name with a mark before its last extension; the stem is cut where that is too long.
+    /// Inserts a mark before the name's last extension. The stem is cut if the result is too long.
     static func marked(_ name: String, _ mark: String) -> String {
         let dot = name.utf8.lastIndex(of: UInt8(ascii: "."))
         let hasExtension = dot.map {
@@ -42,7 +42,7 @@ enum Names {
         while stem.reduce(0, { $0 + UTF8.width($1) }) + tail.utf8.count > Limits.nameByteCountMax {
             stem.removeLast()
         }
-        // A cut can leave what joins with the mark.
+        // After a cut, the last character may combine with the mark, so normalise again.
         return Folding.normalised(String(stem) + tail)
     }
 }

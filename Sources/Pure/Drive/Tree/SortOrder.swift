@@ -12,7 +12,7 @@ extension ListOrder {
 
     var keyByte: UInt8 { UInt8(truncatingIfNeeded: rawValue) }
 
-    /// What comes before the name key; no such key is the beginning of another's.
+    /// The part of an order key before the name key. No sort key is a prefix of another.
     func sortKey(_ entry: EntryRow) -> [UInt8] {
         var key: [UInt8] = []
         switch self {
@@ -26,7 +26,7 @@ extension ListOrder {
         return key
     }
 
-    /// The name key at the end of what an order row's key has after its prefix.
+    /// Extracts the name key from `rest`, the part of an order row's key after its prefix.
     func nameKey(_ rest: ArraySlice<UInt8>) -> NameKey? {
         let sortKeyByteCount: Int? =
             switch self {

@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// What is said of a node: description, properties, tags; and each user's stars.
+// A node's description, properties and tags, and each user's stars.
 extension Transaction {
     func details(of entry: EntryRow) throws(Failure) -> DetailsRow {
         guard entry.hasDetails == true else { return DetailsRow() }
@@ -33,7 +33,7 @@ extension Transaction {
         return result(number, walk.node.name, changedEntry)
     }
 
-    /// Nothing is kept of what is empty.
+    /// Stores the details. Empty details take no row.
     func putDetails(
         _ after: DetailsRow, of node: UInt64, before: DetailsRow
     ) throws(Failure) {
@@ -99,7 +99,8 @@ extension Transaction {
         left.utf8.elementsEqual(right.utf8)
     }
 
-    /// The server says this for whoever sees the picture. Other devices need not hear of it.
+    /// The server sets the hash on behalf of any viewer of the picture. Other devices aren't
+    /// notified.
     func setBlurHash(_ set: SetBlurHash) throws(Failure) -> DriveResult {
         let walk = try visible(set.node)
         guard walk.isInTree else { throw refusal(.noNode, node: walk.number) }
@@ -130,7 +131,7 @@ extension Transaction {
             try remove(starred)
             entry.hasStars = try hasStars(walk.number) ? true : nil
         }
-        // Stars are the actor's own, so other devices needn't hear of this change.
+        // Stars belong to the actor, so other devices aren't notified.
         if isMarked != (entry.hasStars == true) { try putEntry(entry, walk.node) }
         return result(walk.number, walk.node.name, entry)
     }

@@ -15,7 +15,7 @@ extension Transaction {
 
     private func statWithoutChanges(_ query: StatQuery) throws(Failure) -> StatAnswer {
         let (number, found) = try place(of: query)
-        // The owner's way leads down from the root already, and shows all there is to know.
+        // For the owner, the path lookup from the root has already found everything for the answer.
         if isOwner, let (parent, name, entry) = found, query.node == nil {
             return try answer(parent, name, entry, .owner)
         }
@@ -39,7 +39,7 @@ extension Transaction {
 
     func item(_ parent: UInt64, _ name: String, _ entry: EntryRow) -> Item {
         var entry = entry
-        // Whether others have starred it is theirs to know.
+        // Other users' stars are private.
         entry.hasStars = nil
         return Item(parent: parent, name: name, entry: entry)
     }
@@ -48,8 +48,8 @@ extension Transaction {
 
     private typealias Found = (parent: UInt64, name: String, entry: EntryRow)
 
-    /// The node that is asked for, and what was found on the way. How far a path leads is not for
-    /// everybody to know, so the refusal is always the same.
+    /// Finds the requested node, and returns the entry if the lookup passed it. The refusal is
+    /// always the same, so that it doesn't reveal how much of a path exists.
     private func place(of query: StatQuery) throws(Failure) -> (number: UInt64, found: Found?) {
         let start = query.node ?? WellKnown.root
         let path = query.path ?? ""
@@ -58,7 +58,7 @@ extension Transaction {
             ..<(path.utf8.lastIndex { $0 != slash }.map(path.utf8.index(after:)) ?? path.startIndex)
         ]
         var number = start
-        // All but the last name may be known.
+        // The path up to the last name may be cached.
         if start == WellKnown.root, let end = rest.utf8.lastIndex(of: slash),
             rest.utf8.count <= Self.knownPathByteCountMax
         {
@@ -79,7 +79,7 @@ extension Transaction {
         return (number, found)
     }
 
-    /// From the root. Nil unless it is there.
+    /// Resolves a path from the root. Nil if there is no such folder.
     private func folder(at path: Substring) throws(Failure) -> UInt64? {
         guard !path.isEmpty else { return WellKnown.root }
         let key = String(path)
@@ -87,7 +87,7 @@ extension Transaction {
         let end = path.utf8.lastIndex(of: UInt8(ascii: "/"))
         let parent = try folder(at: end.map { path[..<$0] } ?? "")
         let name = end.map { path[path.utf8.index(after: $0)...] } ?? path
-        // Two slashes are one.
+        // Two slashes count as one.
         guard let parent, !name.isEmpty else { return parent }
         guard let child = try child(of: parent, named: Folding.normalised(String(name))),
             child.kind == .folder
@@ -96,14 +96,14 @@ extension Transaction {
         return child.node
     }
 
-    /// Longer ones are looked up name by name, every time.
+    /// Longer paths aren't cached, and are looked up name by name.
     private static var knownPathByteCountMax: Int { 512 }
 
-    /// What the actor may not see is left out, so a page can be shorter than asked for; the last
-    /// one is that without a cursor.
+    /// Lists a folder. Entries that the actor may not see are left out, so a page can be shorter
+    /// than requested. The last page has no cursor.
     ///
-    /// A cursor is the key behind which the next page begins, so entries that come and go between
-    /// two pages neither repeat nor hide others.
+    /// A cursor is the key after which the next page begins. So entries that are added or removed
+    /// between two pages don't cause others to be repeated or skipped.
     func list(_ query: ListQuery) throws(Failure) -> ListAnswer {
         let walk = try visible(query.folder)
         let shape = try folderShape(query.folder, entry(of: walk))
@@ -152,7 +152,7 @@ extension Transaction {
         var hasMore = false
     }
 
-    /// By entry or order rows.
+    /// Reads a page from entry rows or order rows.
     private func storedPage(
         _ query: ListQuery, after start: ArraySlice<UInt8>?, countMax: Int
     ) throws(Failure) -> Page {
@@ -185,7 +185,7 @@ extension Transaction {
         return page
     }
 
-    /// Of a folder without order rows, which has few children.
+    /// Sorts a small folder, which has no order rows, and returns a page of it.
     private func sortedPage(
         _ query: ListQuery, after start: ArraySlice<UInt8>?, countMax: Int
     ) throws(Failure) -> Page {
@@ -202,7 +202,7 @@ extension Transaction {
         return Page(children: rest.prefix(countMax).map(\.child), hasMore: rest.count > countMax)
     }
 
-    /// In the trash, names don't stand in the key.
+    /// Builds a list item. In the trash, the key doesn't contain the name.
     private func item(
         _ folder: UInt64, _ name: NameKey, _ entry: EntryRow
     ) throws(Failure) -> Item {
@@ -224,6 +224,6 @@ extension ListQuery {
 }
 
 extension ListOrder {
-    /// Where an entry stands in a folder's list.
+    /// The position of an entry in a folder's listing.
     func place(_ name: NameKey, _ entry: EntryRow) -> [UInt8] { sortKey(entry) + name.bytes }
 }

@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-/// The nodes that every drive has, and where numbers begin for all others.
+/// The numbers of the nodes that every drive has, and the first number for all other nodes.
 package enum WellKnown {
     package static let root: UInt64 = 1
     package static let trash: UInt64 = 2
@@ -9,14 +9,14 @@ package enum WellKnown {
     static let firstNumber: UInt64 = 16
 }
 
-/// A node with all that stands above it.
+/// A node and all its ancestors.
 struct Walk {
     struct Step {
         let number: UInt64
         let node: NodeRow
     }
 
-    /// From the node up to the root, to the trash or to the doomed.
+    /// From the node up to the root, the trash or the folder of deleted nodes.
     let steps: [Step]
 
     var number: UInt64 { steps[0].number }
@@ -67,8 +67,8 @@ extension Transaction {
         try knownRow(EntryRow.self, at: keys.entry(parent, NameKey(name)))
     }
 
-    /// Whether nothing in the folder has that name: often known of new folders, which get most
-    /// files.
+    /// Whether no child of the folder has that name. The cache often knows this for new folders,
+    /// which receive most files.
     func isFree(_ name: NameKey, in folder: UInt64) throws(Failure) -> Bool {
         let key = keys.entry(folder, name)
         if let isNew = isNewName(name, in: folder, at: key) { return isNew }
@@ -131,7 +131,7 @@ extension Transaction {
     ) throws(Failure) {
         let height = entry.folder?.height ?? 0
         try changeFolder(node.parent, height: height) { (folder) throws(Failure) in
-            // Where nobody looks.
+            // The folder of deleted nodes is never listed.
             guard node.parent != WellKnown.doomed else { return folder.childCount += 1 }
             guard node.parent == WellKnown.trash || folder.childCount < limits.childCountMax else {
                 throw refusal(.folderFull, node: node.parent, limit: UInt64(limits.childCountMax))
@@ -164,7 +164,7 @@ extension Transaction {
         }
     }
 
-    /// Gives a node another entry, where it is.
+    /// Replaces a node's entry without moving the node.
     func replaceEntry(
         of number: UInt64, _ node: NodeRow, _ old: EntryRow, with new: EntryRow
     ) throws(Failure) {
@@ -174,7 +174,7 @@ extension Transaction {
         if hasMoved { try replaceOrderRows(of: number, node, old, with: node, new) }
     }
 
-    /// Of a child that stays in its folder.
+    /// Updates the order rows of a child that stays in its folder.
     private func replaceOrderRows(
         of number: UInt64, _ node: NodeRow, _ entry: EntryRow,
         with newNode: NodeRow, _ newEntry: EntryRow
@@ -186,7 +186,7 @@ extension Transaction {
         try putOrderRows(in: node.parent, nameKey(of: number, newNode), newEntry)
     }
 
-    /// With `height`, of a child that comes, (3).
+    /// Changes a folder's shape. `height` is that of a child that is being added, for (3).
     private func changeFolder(
         _ number: UInt64, height: UInt32? = nil,
         _ change: (inout FolderShape) throws(Failure) -> Void
@@ -208,7 +208,7 @@ extension Transaction {
         try raise(node.parent, to: needed + 1)
     }
 
-    /// (3), up to the first folder that was high enough before.
+    /// Restores (3) by raising heights, up to the first folder that is already high enough.
     private func raise(_ folder: UInt64, to height: UInt32) throws(Failure) {
         var (next, needed) = (folder, height)
         while next != 0, next != WellKnown.trash, next != WellKnown.doomed {

@@ -60,10 +60,10 @@ extension Transaction {
 
         let first = try addCopy(of: entry, in: parent.number, name)
         var copied = 1
-        // Folders whose children are still to be copied, and what their copies are called.
+        // Folders whose children still have to be copied, with the numbers of their copies.
         var waiting = entry.folder.map { [(from: walk.number, $0, to: first.node ?? 0)] } ?? []
         while let (from, shape, to) = waiting.popLast() {
-            // Before they are read: there may be millions.
+            // Check the limit before reading the children: there may be millions.
             copied += Int(shape.childCount)
             guard copied <= limits.copiedCountMax else {
                 throw refusal(.copyTooLarge, limit: UInt64(limits.copiedCountMax))
@@ -97,7 +97,8 @@ extension Transaction {
             NodeRow(parent: parent, name: name), entry, grants: closingGrants(on: original.node))
     }
 
-    /// Who is kept out of the original is kept out of its copy, but not who makes that.
+    /// The grants that a copy takes over. Principals that are denied the original are denied the
+    /// copy too, but the actor keeps their own grant.
     private func closingGrants(on number: UInt64) throws(Failure) -> [GrantRow] {
         guard let node = try node(number) else { return [] }
         var grants = try liveGrants(on: number, node)
@@ -126,7 +127,7 @@ extension Transaction {
 
     // MARK: What has to hold
 
-    /// A folder, not in the trash, that the actor may put something into.
+    /// Resolves a folder that the actor may add to, and that is not in the trash.
     func editableFolder(_ place: NodeReference) throws(Failure) -> Walk {
         let walk = try visible(place)
         guard walk.isInTree else { throw refusal(.noNode, node: walk.number) }
@@ -135,7 +136,7 @@ extension Transaction {
         return walk
     }
 
-    /// Neither what every drive has, nor in the trash.
+    /// Refuses well-known nodes, such as the root, and nodes in the trash.
     func requireInTree(_ walk: Walk) throws(Failure) {
         guard !walk.isWellKnown else { throw refusal(.root, node: walk.number) }
         guard walk.isInTree else { throw refusal(.noNode, node: walk.number) }
@@ -148,7 +149,7 @@ extension Transaction {
         }
     }
 
-    /// The name, or the nearest one that is free where the caller wants that.
+    /// Returns the name if it is free, or else a free numbered name if `onClash` asks for that.
     func freeName(
         _ name: String, in parent: UInt64, _ onClash: OnClash, for number: UInt64? = nil
     ) throws(Failure) -> String {
@@ -159,8 +160,8 @@ extension Transaction {
         }
         guard try !isFree(name) else { return name }
         guard onClash == .rename else { throw refusal(.nameTaken, name: name) }
-        // Twice as far each time, then halfway back: a thousandth clash costs twenty looks, and
-        // a number that is free between taken ones may be passed over.
+        // Exponential search, then bisection: the thousandth clash costs twenty lookups. A free
+        // number between taken ones may be skipped.
         var (taken, free) = (0 as UInt64, 1 as UInt64)
         while try !isFree(Names.numbered(name, free)) { (taken, free) = (free, 2 * free) }
         while taken + 1 < free {
