@@ -33,7 +33,8 @@ package struct Control: Sendable {
     ) throws(StoreError) -> [UInt8] {
         guard let command = decoded(ControlCommand.self, command) else { return Self.malformed }
         let (answer, changes) = try carriedOut(command, time: time, on: state)
-        // An answer past its limits is a bug; it ends the command, and not the cluster.
+        // An answer that exceeds its limits is a bug. It fails the command instead of crashing the
+        // cluster.
         guard let bytes = try? answer.encoded() else { return Self.malformed }
         try changes?.add(to: &state)
         return bytes
@@ -50,7 +51,7 @@ package struct Control: Sendable {
         return answer
     }
 
-    /// The answer, and what there is to change.
+    /// Runs a command, and returns its answer and its changes.
     private func carriedOut(
         _ command: ControlCommand, time: UInt64, on state: any StoreReader
     ) throws(StoreError) -> (ControlAnswer, ChangedRows?) {
@@ -93,7 +94,7 @@ package struct Control: Sendable {
         _ query: ControlQuery, from state: some StoreReader
     ) throws(StoreError) -> ControlQueryAnswerAnswer {
         do throws(Failure) {
-            // A transaction that is never finished.
+            // A query uses a transaction that is never finished.
             var time: UInt64 = 0
             if case .trial(let trial) = query.question { time = trial.time }
             let transaction = try Transaction(actor: query.actor, time: time, limits, on: state)

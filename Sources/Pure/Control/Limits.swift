@@ -1,24 +1,27 @@
-/// Every limit of the control group, and the error past it. Limits of single fields are in the
-/// schema, whose refusal is `malformed`. All replicas must keep to the same ones: a limit changes as
-/// a stored format does. What operators may change is a setting instead (`Settings`). Only tests,
-/// which want to see them reached, set others.
+/// Every limit of the control group, with the error for exceeding it. Limits of single fields are
+/// in the schema, and their error is `malformed`. Values that operators may change are in
+/// `Settings`.
+///
+/// All replicas must use the same limits, so changing one is like changing a stored format. Only
+/// tests set other values, in order to reach them.
 package struct ControlLimits: Sendable {
     // MARK: Names
 
     /// Bytes of the name of a node, a zone, an account or a group. `nameMalformed`.
     package static let nameByteCountMax = 63
-    /// Bytes of a domain: what DNS takes. `domainMalformed`.
+    /// Bytes of a domain, as DNS allows. `domainMalformed`.
     package static let domainByteCountMax = 253
-    /// Bytes of an e-mail address: what SMTP takes. `emailMalformed`.
+    /// Bytes of an e-mail address, as SMTP allows. `emailMalformed`.
     package static let emailByteCountMax = 254
 
     // MARK: Nodes
 
-    /// Nodes, those that were removed and not forgotten included. `tooManyNodes`. As many as a
-    /// placement takes.
+    /// Nodes, including removed ones that aren't forgotten yet. `tooManyNodes`. A placement
+    /// supports this many.
     package var nodeCountMax: UInt32 = 1_000
-    /// Nodes that are neither drained nor removed. `tooManyNodes`. Each is in the control group, and a
-    /// group has 64 members at most: two places stay free for those who come before others go.
+    /// Nodes that are neither drained nor removed. `tooManyNodes`. Each is in the control group,
+    /// which has at most 64 members. Two places stay free for nodes that join before others have
+    /// left.
     package var presentNodeCountMax: UInt32 = 62
     /// Weight of a node. `weightTooLarge`. The weights of all nodes add up within 64 bits.
     package static let weightMax: UInt32 = 1_000_000_000
@@ -28,30 +31,31 @@ package struct ControlLimits: Sendable {
     package var tokenCountMax: UInt32 = 1_000
     /// Nodes that may join by one token. `tokenUses`.
     package static let tokenUseCountMax: UInt32 = 1_000
-    /// Nanoseconds for which a token is good. `tokenTime`.
+    /// Nanoseconds for which a token is valid. `tokenTime`.
     package var tokenTimeMax: UInt64 = 30 * 24 * ControlLimits.hour
     /// `tooManyZones`.
     package var zoneCountMax: UInt32 = 1_000
 
     // MARK: Shards and placement
 
-    /// What drives hash to. All of them are somewhere, always.
+    /// The slots that drives hash to. Every slot always has a shard.
     package static let slotCount: UInt32 = 4_096
     /// Shards, the control group included. `tooManyShards`.
     package var shardCountMax: UInt32 = 4_097
     /// Members of a group. `membersMalformed`.
     package static let memberCountMax = 9
-    /// Changes of the slot table that are kept; who is further behind gets the whole table.
+    /// Changes of the slot table that are kept. A client that is further behind gets the whole
+    /// table.
     package var slotChangeCountMax: UInt64 = 1_000
-    /// What chunks hash to.
+    /// The partitions that chunks hash to.
     package static let partitionCount: UInt32 = 4_096
 
     // MARK: People
 
-    /// Accounts, those that were deleted and not forgotten included. `tooManyAccounts`.
+    /// Accounts, including deleted ones that aren't forgotten yet. `tooManyAccounts`.
     package var accountCountMax: UInt64 = 10_000_000
-    /// Sessions and other tokens of an account. A new session replaces the oldest one past this;
-    /// for others `tooManyAccountTokens`.
+    /// Sessions and other tokens of an account. At the limit, a new session replaces the oldest
+    /// one. Other tokens get `tooManyAccountTokens`.
     package var accountTokenCountMax = 500
     /// Recovery codes of an account. `recoveryCodesMalformed`.
     package static let recoveryCodeCountMax = 20
@@ -59,14 +63,14 @@ package struct ControlLimits: Sendable {
     package var groupCountMax: UInt32 = 100_000
     /// Accounts in a group. `groupFull`. One command removes a group with all of its members.
     package var memberCountOfGroupMax: UInt32 = 10_000
-    /// Groups that an account is in. `tooManyMemberships`. As many as a drive takes from an actor.
+    /// Groups that an account is in. `tooManyMemberships`. A drive accepts this many for an actor.
     package var membershipCountMax = 256
     /// `tooManyDomains`.
     package var domainCountMax: UInt32 = 10_000
 
     // MARK: Commands and answers
 
-    /// Items of one page; who asks for more gets these.
+    /// Items of one page. Larger requests are capped.
     package var pageCountMax = 1_000
     /// What one sweep removes: tokens, and rows of the audit trail.
     package var sweptTokenCount = 100

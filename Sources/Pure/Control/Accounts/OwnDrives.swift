@@ -4,8 +4,8 @@
 /// The number of such a drive follows from its account, group or domain, so no table of them has to
 /// agree with the shards. Drives with several owners have random numbers.
 package enum OwnDrives {
-    /// Odd, so that no two numbers become the same; and the upper bits, which are a drive's slot,
-    /// differ even between neighbours.
+    /// An odd multiplier, so that no two numbers collide. It also gives neighbouring numbers
+    /// different upper bits, and so different slots.
     private static let spread: UInt64 = 0x9E37_79B9_7F4A_7C15
 
     package static func drive(ofAccount number: UInt64) -> UInt64 { number &* spread }

@@ -1,11 +1,11 @@
 internal import KeyValue
 internal import Schema
 
-// Account tokens: the secrets by which programs act for an account. Each is a row, so that it can be
-// listed, and ends everywhere as soon as it is removed.
+// Account tokens: the secrets by which programs act for an account. Each is a row, so it can be
+// listed, and stops working everywhere as soon as it is removed.
 //
 // 1. A token's number is the sequence of the command that created it. So it is never given twice.
-// 2. An expired token finds nobody, and a sweep removes it.
+// 2. An expired token matches no account, and a sweep removes it.
 extension Transaction {
     func createAccountToken(_ create: CreateAccountToken) throws(Failure) -> ControlAnswer {
         let account = try account(create.account)

@@ -1,14 +1,14 @@
 internal import KeyValue
 internal import Schema
 
-// Accounts: who people are. Passwords and second factors are checked outside; what is needed for
-// that lies in rows of its own (`Transaction+Logins`).
+// Accounts. Passwords and second factors are checked outside the state machine, with data from
+// separate rows (`Transaction+Logins`).
 //
-// 1. A number is never given twice. Names and addresses are unique; those of a deleted account are
-//    free again.
+// 1. A number is never reused. Names and addresses are unique; those of a deleted account are free
+//    again.
 // 2. Once the cluster has an active administrator it keeps one.
-// 3. Whatever makes an account less than active, or changes its password, ends all of its sessions.
-// 4. A deleted account has no credentials, no tokens, no address and no groups. It never comes back.
+// 3. Deactivating an account in any way, or changing its password, ends all of its sessions.
+// 4. A deleted account has no credentials, tokens, address or groups. It can't be restored.
 extension Transaction {
     func createAccount(_ create: CreateAccount) throws(Failure) -> ControlAnswer {
         let name = try Names.checked(create.name)
@@ -77,7 +77,7 @@ extension Transaction {
             .accountStatus, set.account, name: account.name, value: UInt64(set.status.rawValue))
     }
 
-    /// (4).
+    /// Removes the data of a deleted account (4).
     private func erase(_ account: inout AccountRow, _ number: UInt64) throws(Failure) {
         account.email = nil
         account.isAdministrator = false
@@ -103,7 +103,7 @@ extension Transaction {
 
     // MARK: Rows
 
-    /// One that was not deleted.
+    /// Loads an account, and refuses a deleted one.
     func account(_ number: UInt64, at revision: UInt64? = nil) throws(Failure) -> AccountRow {
         guard let account = try row(AccountRow.self, at: ControlKeys.account(number)) else {
             throw refusal(.noAccount, number)
@@ -113,7 +113,7 @@ extension Transaction {
         return account
     }
 
-    /// By what else an account is found. (1)
+    /// The account's index rows (1).
     func indexes(of account: AccountRow?, _ number: UInt64) -> [Pair] {
         guard let account, account.status != .deleted else { return [] }
         let value = [UInt8](fixed: number)
@@ -127,7 +127,7 @@ extension Transaction {
         return pairs
     }
 
-    /// (2).
+    /// Stores an account, and refuses to remove the last active administrator (2).
     func replace(
         _ before: AccountRow?, with account: AccountRow, _ number: UInt64
     ) throws(Failure) {

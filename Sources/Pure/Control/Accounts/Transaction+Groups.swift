@@ -1,10 +1,10 @@
 internal import KeyValue
 internal import Schema
 
-// Groups of accounts, to share with many at once, and the domains that people's addresses are in.
+// User groups, for sharing with many accounts at once, and the domains of e-mail addresses.
 //
 // 1. A membership has two rows, one for each side; a group row counts its members.
-// 2. An account is in no more groups than a drive takes from an actor.
+// 2. An account is in at most as many groups as a drive accepts for an actor.
 extension Transaction {
     func createGroup(_ create: CreateGroup) throws(Failure) -> ControlAnswer {
         let name = try Names.checked(create.name)
@@ -102,7 +102,7 @@ extension Transaction {
         return answer
     }
 
-    /// Of an account that goes. It is the same group for people.
+    /// Removes an account that is being deleted. The group's revision doesn't change.
     func removeMember(_ account: UInt64, of number: UInt64) throws(Failure) {
         var group = try group(number)
         remove(ControlKeys.member(account, of: number))

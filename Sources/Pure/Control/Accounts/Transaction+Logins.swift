@@ -1,12 +1,12 @@
 internal import KeyValue
 internal import Schema
 
-// What log-ins are checked with and what they leave behind.
+// Credentials, and the records of log-ins.
 //
-// 1. Too many failures in a row lock an account until a time. Nothing gets in before, and what
-//    fails meanwhile does not count. Failures as long ago as a lock lasts are forgotten.
-// 2. A one-time password counts once, and so does a recovery code.
-// 3. What only logs in leaves the account's revision alone.
+// 1. Too many failures in a row lock an account for a time. During the lock no log-in succeeds, and
+//    failures don't count. Failures older than the length of a lock are forgotten.
+// 2. A one-time password or a recovery code can be used only once.
+// 3. A log-in doesn't change the account's revision.
 extension Transaction {
     func setPassword(_ set: SetPassword) throws(Failure) -> ControlAnswer {
         let before = try account(set.account, at: set.revision)
@@ -97,7 +97,7 @@ extension Transaction {
         return answer
     }
 
-    /// One that may log in, now. (1)
+    /// Loads an account that may log in now (1).
     private func usableAccount(_ number: UInt64) throws(Failure) -> AccountRow {
         let account = try account(number)
         guard account.status == .active else { throw refusal(.accountNotActive, number) }
@@ -141,11 +141,11 @@ extension Transaction {
     }
 }
 
-/// Hashes side by side.
+/// An account's recovery codes, stored as concatenated hashes.
 enum RecoveryCodes {
     static let byteCount = 32
 
-    /// Says whether it was there.
+    /// Returns whether the code was found.
     static func remove(_ code: [UInt8], from codes: inout [UInt8]) -> Bool {
         for start in stride(from: 0, to: codes.count, by: byteCount)
         where codes[start..<(start + byteCount)] == code[...] {

@@ -1,10 +1,10 @@
 package import KeyValue
 internal import Schema
 
-/// Walks all rows of the control group and names everything that is not as it has to be. Takes a
-/// few reads for each row, and memory for little more than what it finds.
+/// Walks all rows of the control group and reports every inconsistency. Needs a few reads per row,
+/// and little memory besides the problems that it finds.
 package final class ControlAuditor {
-    /// Past so many there is nothing to be learnt from more.
+    /// More problems than this add no information.
     private static let problemCountMax = 100
     /// Index tables: each has exactly one row per indexed item.
     private static let indexes: [ControlKeys.Table] = [
@@ -59,7 +59,7 @@ package final class ControlAuditor {
         expect(Int(counted) == found, "\(found) \(what), counted \(counted)")
     }
 
-    /// Each row that finds another has to be there; `auditTables` knows of those that find nothing.
+    /// Checks that these index rows exist. `auditTables` detects index rows that point to nothing.
     func expect(_ pairs: [Pair]) throws(Failure) {
         for pair in pairs {
             guard let table = ControlKeys.Table(rawValue: pair.key[0]) else { continue }
@@ -107,7 +107,7 @@ package final class ControlAuditor {
         }
     }
 
-    /// No table has a row that no other knows of, and there are no tables but the known ones.
+    /// Checks that there are no orphaned rows and no unknown tables.
     private func auditTables() throws(Failure) {
         var counts: [ControlKeys.Table: Int] = [:]
         try rows.scan([]) { (key, _) throws(Failure) in

@@ -1,6 +1,6 @@
 package import Schema
 
-/// What operators may change while the cluster runs: all settings, in one table.
+/// A setting that operators may change while the cluster runs. `all` lists them.
 package struct Setting: Sendable {
     package enum Kind: Sendable {
         case count(ClosedRange<UInt64>, default: UInt64)
@@ -8,13 +8,13 @@ package struct Setting: Sendable {
         /// In nanoseconds.
         case duration(ClosedRange<UInt64>, default: UInt64)
         case flag(default: Bool)
-        /// At most so many bytes.
+        /// A text of at most `byteCountMax` bytes.
         case text(byteCountMax: Int, default: String)
     }
 
     package let name: String
     package let kind: Kind
-    /// What it does, in a sentence for operators.
+    /// One sentence that explains the setting to operators.
     package let summary: String
 
     init(_ name: String, _ kind: Kind, _ summary: String) {
@@ -34,7 +34,7 @@ package struct Setting: Sendable {
         }
     }
 
-    /// Whether it is one that the setting may have.
+    /// Whether the value is valid for this setting.
     package func admits(_ value: SettingValue) -> Bool {
         switch kind {
         case .count(let bounds, _), .byteCount(let bounds, _), .duration(let bounds, _):
@@ -99,8 +99,8 @@ package struct Setting: Sendable {
     package static let repairRateBusy = Setting(
         "repair.bytes-per-second-busy", .byteCount(1 << 20...1 << 40, default: 4 << 20),
         "The same while people keep the nodes busy. Chunks with one copy left don't slow down.")
-    /// No limit by default: one folder of small files is thousands of requests, and behind a proxy all
-    /// visitors have the same address.
+    /// No limit by default: one folder of small files takes thousands of requests, and behind a
+    /// proxy all visitors have the same address.
     package static let requestsOfAccount = Setting(
         "requests.per-minute-account", .count(0...1_000_000, default: 0),
         "Requests that an account may send to one node in a minute; 0 for no limit.")

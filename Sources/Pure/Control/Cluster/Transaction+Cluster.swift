@@ -3,10 +3,10 @@ internal import Schema
 
 // The cluster as a whole: its creation, format version, settings and audit trail.
 //
-// 1. The version never falls, and every node that was not removed speaks it.
+// 1. The version never falls, and every node that was not removed supports it.
 // 2. The audit trail has a row for each sequence from `changeFirst` to before `changeNext`.
 extension Transaction {
-    /// Of a cluster that is not there yet.
+    /// Creates the cluster, which must not exist yet.
     func initCluster(_ initial: InitCluster) throws(Failure) -> ControlAnswer {
         let identity = try checked(initial.node)
         guard identity.roles.metadata else { throw refusal(.roleMissing) }
@@ -22,7 +22,7 @@ extension Transaction {
         return try record(.clusterMade, node, name: identity.name)
     }
 
-    /// (1).
+    /// Raises the format version if all nodes support it (1).
     func raiseVersion(_ raise: RaiseVersion) throws(Failure) -> ControlAnswer {
         if raise.version == cluster.formatVersion { return ControlAnswer() }
         guard raise.version > cluster.formatVersion else {
@@ -76,7 +76,7 @@ extension Transaction {
         return setting
     }
 
-    /// What counts.
+    /// The effective value: the stored one, or else the default.
     func value(of setting: Setting) throws(Failure) -> SettingValue {
         try row(SettingRow.self, at: ControlKeys.setting(setting.name))?.value
             ?? setting.defaultValue
@@ -111,7 +111,7 @@ extension Transaction {
         return ControlAnswer()
     }
 
-    /// Takes away some of the oldest rows, where they are too many or too old.
+    /// Removes some of the oldest audit rows if they are too many or too old.
     func trimTrail(countMax: UInt64) throws(Failure) {
         let keptCount = try number(of: .auditCount)
         let keptTime = try number(of: .auditTime)
@@ -130,7 +130,7 @@ extension Transaction {
         return audit.time
     }
 
-    /// When a sweep has something to do.
+    /// The time at which the next sweep has work to do.
     func due() throws(Failure) -> UInt64? {
         if cluster.changeNext - cluster.changeFirst > (try number(of: .auditCount)) { return 0 }
         var due: UInt64?

@@ -1,7 +1,7 @@
 package import Schema
 
 extension ControlErrorCode {
-    /// As programs see it; stable.
+    /// The stable name of the error, for programs.
     package var name: String {
         switch self {
         case .malformed: "malformed"
@@ -247,7 +247,7 @@ extension ControlError: CustomStringConvertible {
         }
     }
 
-    /// What the state is called that stands in `value`.
+    /// The name of the state whose raw value is in `value`.
     private func found<State: RawRepresentable<UInt32>>(_ type: State.Type) -> String {
         Self.name(type, value)
     }

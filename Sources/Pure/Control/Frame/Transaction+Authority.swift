@@ -1,11 +1,11 @@
 internal import KeyValue
 internal import Schema
 
-// Who may ask for what.
+// Authorisation of commands and queries.
 //
-// 1. The cluster itself, actor 0, may do everything: its nodes prove who they are to each other.
-// 2. An active administrator may do everything but what only a node can know: that a log-in was
-//    right, that a node has joined, that a slot has moved.
+// 1. The cluster itself, actor 0, may do everything, because its nodes authenticate each other.
+// 2. An active administrator may do everything except report facts that only a node can know. Such
+//    facts are a successful log-in, a joined node and a moved slot.
 // 3. Any other active account may change its own password and second factor, create tokens for
 //    programs, end its own sessions, and read its own row and tokens.
 extension Transaction {

@@ -16,7 +16,7 @@ final class Transaction: TypedRows {
 
     let actor: UInt64
     let limits: ControlLimits
-    /// Nanoseconds since 1970, by the group.
+    /// The group's time, in nanoseconds since 1970.
     let time: UInt64
     var cluster: ClusterRow
     let origin: String?
@@ -45,7 +45,7 @@ final class Transaction: TypedRows {
         clusterBefore = cluster
     }
 
-    /// With a cluster that is not there yet.
+    /// Starts the transaction that creates the cluster.
     init(
         making cluster: FixedBytes<16>, version: UInt32, origin: String?, time: UInt64,
         _ limits: ControlLimits, on state: any StoreReader
@@ -71,10 +71,10 @@ final class Transaction: TypedRows {
 
     // MARK: Changes
 
-    /// Of every row that the command puts.
+    /// The revision of every row that the command writes.
     var revision: UInt64 { clusterBefore?.changeNext ?? 1 }
 
-    /// (3). Returns the answer that most commands give.
+    /// Records the command in the audit trail (3). Returns the answer that most commands give.
     func record(
         _ kind: AuditKind, _ subject: UInt64? = nil, name: String? = nil, value: UInt64? = nil
     ) throws(Failure) -> ControlAnswer {
@@ -86,7 +86,7 @@ final class Transaction: TypedRows {
                 value: value),
             at: ControlKeys.audit(cluster.changeNext))
         cluster.changeNext += 1
-        // More than is added, so that the trail shrinks where the setting was lowered.
+        // Remove more rows than are added, so that the trail shrinks after its limit was lowered.
         try trimTrail(countMax: 2)
         return ControlAnswer(number: subject, revision: revision)
     }
@@ -112,7 +112,7 @@ final class Transaction: TypedRows {
         changes.remove(key)
     }
 
-    /// Puts the rows by which something is found, in the place of those by which it was.
+    /// Replaces an item's old index rows with its new ones.
     func replace(_ before: [Pair], with after: [Pair]) {
         for pair in before where !after.contains(where: { $0.key == pair.key }) {
             changes.remove(pair.key)
@@ -120,7 +120,7 @@ final class Transaction: TypedRows {
         for pair in after where !before.contains(pair) { changes.put(pair.key, pair.value) }
     }
 
-    /// What a row of an index leads to.
+    /// The number that an index row points to.
     func number(at key: [UInt8]) throws(Failure) -> UInt64? {
         guard let bytes = try bytes(at: key) else { return nil }
         var reader = KeyReader(bytes[...])
@@ -130,7 +130,8 @@ final class Transaction: TypedRows {
 }
 
 extension ClusterRow {
-    /// Until the row is read, or made. The first shard is the control group, number 0.
+    /// A placeholder until the row is read or created. The first shard is the control group, number
+    /// 0.
     fileprivate static let missing = ClusterRow(
         cluster: FixedBytes { _ in 0 }, created: 0, formatVersion: 0, changeNext: 1,
         changeFirst: 1, nodeNext: 1, tokenNext: 1, shardNext: 0, moveNext: 1, accountNext: 1,

@@ -1,7 +1,7 @@
 internal import Schema
 
-/// Names of nodes, zones, accounts and groups, and of domains: ASCII, in lower case, so that what
-/// looks the same is the same. What people want to see stands in an account's display name.
+/// Names of nodes, zones, accounts, groups and domains. They are lower-case ASCII, so names that
+/// look equal are equal. Free-form text belongs in an account's display name.
 enum Names {
     /// 1 to 63 letters, digits, ".", "_" and "-", with a letter or a digit first.
     static func checked(_ name: String) throws(Failure) -> String {
@@ -32,7 +32,8 @@ enum Names {
         return folded
     }
 
-    /// Something, "@", and a domain; in ASCII, and without blanks. Its domain in lower case.
+    /// A local part, "@" and a domain, in ASCII and without blanks. The domain is converted to
+    /// lower case.
     static func checked(email: String) throws(Failure) -> String {
         guard let at = email.utf8.lastIndex(of: UInt8(ascii: "@")), at != email.startIndex,
             email.utf8[..<at].allSatisfy({ 0x21...0x7e ~= $0 && $0 != UInt8(ascii: "@") }),
@@ -47,7 +48,7 @@ enum Names {
         }
     }
 
-    /// Of an address that was checked.
+    /// The domain of an address that was already checked.
     static func domain(of email: String) -> String {
         String(email.split(separator: "@").last ?? "")
     }

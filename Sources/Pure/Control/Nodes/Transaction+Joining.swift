@@ -1,12 +1,12 @@
 internal import KeyValue
 internal import Schema
 
-// Join tokens, and the nodes that come with them; zones.
+// Join tokens, the registration of nodes, and zones.
 //
-// 1. Only a token's hash is known here. It is good until it expires, is revoked, or has no use
-//    left; at its expiry the row goes.
-// 2. A registration by a key that is known, with the token that it came with, is a retry: it gets
-//    the first answer, whatever has become of the token.
+// 1. Only a token's hash is stored. A token is valid until it expires, is revoked, or has no use
+//    left. Its row is removed when it expires.
+// 2. A registration with a known key and that key's original token is a retry. It gets the first
+//    answer, even if the token is no longer valid.
 extension Transaction {
     func registerNode(_ register: RegisterNode) throws(Failure) -> ControlAnswer {
         let keyIndex = ControlKeys.node(withKey: register.node.key)
@@ -20,7 +20,7 @@ extension Transaction {
             if node.token == register.tokenHash { return ControlAnswer(number: known) }
         }
         var (number, token) = try usableToken(register.tokenHash)
-        // The same node by another token: its first answer was lost for good.
+        // The same node registers with another token, because its first answer was lost.
         if let known { return ControlAnswer(number: known) }
         guard register.node.roles.areWithin(token.roles) else { throw refusal(.roleNotAllowed) }
         let identity = try checked(register.node)
@@ -31,7 +31,7 @@ extension Transaction {
         return try record(.nodeRegistered, node, name: identity.name)
     }
 
-    /// (1).
+    /// Loads a token that is still valid (1).
     private func usableToken(
         _ hash: FixedBytes<32>
     ) throws(Failure) -> (number: UInt64, JoinTokenRow) {
@@ -145,7 +145,7 @@ extension Transaction {
         return zone
     }
 
-    /// Nodes that come or go; it is the same zone for people.
+    /// Updates a zone's count of nodes. The zone's revision doesn't change.
     func count(_ change: Int, in name: String) throws(Failure) {
         var zone = try zone(name)
         zone.nodeCount = UInt32(Int(zone.nodeCount) + change)

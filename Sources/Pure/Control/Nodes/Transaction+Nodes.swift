@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// Nodes: who they are, what they may do, and how they come and go.
+// Nodes: their identities, roles and life cycle.
 //
 //     joining → active ⇄ draining → drained → removed, and back from drained to active
 //
@@ -12,7 +12,8 @@ internal import Schema
 // 4. A zone row counts its nodes.
 // 5. Every node has a certificate, except joining and removed ones.
 extension Transaction {
-    /// The identity as it is stored, if the cluster could have it. Its key is known to be new.
+    /// Validates an identity and returns its stored form. The caller has checked that its key is
+    /// new.
     func checked(_ identity: NodeIdentity) throws(Failure) -> NodeIdentity {
         var checked = identity
         checked.name = try Names.checked(identity.name)
@@ -44,7 +45,7 @@ extension Transaction {
         }
     }
 
-    /// Of an identity that was checked.
+    /// Adds a node whose identity was already checked.
     func add(
         _ identity: NodeIdentity, state: NodeState, token: FixedBytes<32>?
     ) throws(Failure) -> UInt64 {
@@ -175,7 +176,7 @@ extension Transaction {
 
     // MARK: Rows
 
-    /// One that was not removed.
+    /// Loads a node, and refuses a removed one.
     func node(_ number: UInt64, at revision: UInt64? = nil) throws(Failure) -> ClusterNodeRow {
         guard let node = try row(ClusterNodeRow.self, at: ControlKeys.node(number)) else {
             throw refusal(.noNode, number)
@@ -185,7 +186,7 @@ extension Transaction {
         return node
     }
 
-    /// By what else a node is found. (2)
+    /// The node's index rows (2).
     func indexes(of node: ClusterNodeRow?, _ number: UInt64) -> [Pair] {
         guard let node else { return [] }
         let value = [UInt8](fixed: number)
@@ -257,7 +258,7 @@ extension Transaction {
         }
     }
 
-    /// (3).
+    /// Refuses a node that is still in a shard or a placement (3).
     private func requireUnused(
         _ number: UInt64, asMetadata: Bool, asStorage: Bool
     ) throws(Failure) {

@@ -2,8 +2,8 @@ internal import KeyValue
 internal import Placement
 internal import Schema
 
-// The tables that say which nodes hold which chunks. The leader computes a table (`PlacementTable`),
-// because that takes too long for a command; the command checks it.
+// The tables that say which nodes hold which chunks. The leader computes a table
+// (`PlacementTable`), because that takes too long for a command; the command checks it.
 //
 // 1. An epoch's table never changes, and no epoch is given twice. One epoch counts. During a change
 //    there is also a next one. A node confirms a partition when it has its chunks.
@@ -23,7 +23,7 @@ extension Transaction {
         }
         let epoch = latest + 1
         if cluster.placementEpoch == 0 {
-            // No chunk has to move yet.
+            // This is the first table, so no chunk has to move.
             cluster.placementEpoch = epoch
         } else {
             guard try placement(latest).members != members else {
@@ -43,7 +43,7 @@ extension Transaction {
     }
 
     /// Whether the members are sorted, and match the current storage nodes. The leader leaves out
-    /// nodes that it hasn't heard of for long.
+    /// nodes that have been silent for long.
     private func areCurrent(_ members: [Schema.PlacementMember]) throws(Failure) -> Bool {
         var rest = members[...]
         try forEach(in: .node) { (number, node: ClusterNodeRow) throws(Failure) in
@@ -90,7 +90,7 @@ extension Transaction {
         return ControlAnswer(epoch: confirm.epoch, count: change.placeCount)
     }
 
-    /// (2).
+    /// Makes the next epoch current (2).
     func finishPlacement(_ finish: FinishPlacement) throws(Failure) -> ControlAnswer {
         guard try isNext(finish.epoch) else { return ControlAnswer(epoch: finish.epoch) }
         let count = Int(try placementChange().placeCount)
@@ -112,7 +112,7 @@ extension Transaction {
 
     private static let placeCount = PlacementTable.partitionCount * PlacementTable.copyCountMax
 
-    /// (4). Refused if there was no such epoch.
+    /// Whether this is the next epoch (4). Refused if the epoch never existed.
     private func isNext(_ epoch: UInt64) throws(Failure) -> Bool {
         let latest = cluster.placementNext ?? cluster.placementEpoch
         guard 1...max(1, latest) ~= epoch, latest > 0 else { throw refusal(.noPlacement, epoch) }

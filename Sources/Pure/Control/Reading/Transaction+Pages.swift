@@ -1,10 +1,10 @@
 internal import KeyValue
 internal import Schema
 
-// Lists, in the order of their keys and by pages.
+// Paged listings, in key order.
 extension Transaction {
-    /// A page of rows, decoded. `item` may leave some out by nil. Who asks for more than the limit
-    /// gets so many.
+    /// A page of decoded rows. `item` returns nil to leave a row out. `countMax` is capped at the
+    /// page limit.
     func page<Row: Message, Item>(
         of table: ControlKeys.Table, after start: [UInt8]?, countMax: UInt32,
         descending: Bool = false,
@@ -37,7 +37,7 @@ extension Transaction {
         return (items, hasMore)
     }
 
-    /// Of a table whose keys are numbers.
+    /// A page of a table whose keys are numbers.
     func numberedPage<Row: Message, Item>(
         of table: ControlKeys.Table, after start: UInt64?, countMax: UInt32,
         descending: Bool = false, _ item: (_ number: UInt64, _ row: Row) -> Item?
@@ -50,7 +50,8 @@ extension Transaction {
         }
     }
 
-    /// All rows of a table whose keys are numbers. `body` may read other rows, and change none.
+    /// Calls `body` for each row of a table whose keys are numbers. `body` may read other rows, but
+    /// not change any.
     func forEach<Row: Message>(
         in table: ControlKeys.Table,
         _ body: (_ number: UInt64, _ row: Row) throws(Failure) -> Void

@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// What can be asked of accounts, groups and domains.
+// Queries about accounts, groups and domains.
 extension Transaction {
     func accounts(_ query: AccountsQuery) throws(Failure) -> AccountsAnswer {
         guard let domain = query.domain else {
@@ -21,7 +21,7 @@ extension Transaction {
             below: ControlKeys.members(of: query.group), after: query.after, query.countMax)
     }
 
-    /// Those whose numbers stand behind `prefix`.
+    /// The accounts whose numbers follow `prefix` in keys.
     private func accounts(
         below prefix: [UInt8], after start: UInt64, _ countMax: UInt32
     ) throws(Failure) -> AccountsAnswer {

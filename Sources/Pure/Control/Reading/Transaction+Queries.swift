@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// What can be asked of nodes, shards and the cluster.
+// Queries about nodes, shards and the cluster.
 extension Transaction {
     func clusterAnswer() -> ClusterAnswer { ClusterAnswer(cluster: cluster) }
 

@@ -1,7 +1,7 @@
 internal import Schema
 
-/// Which shard has which slot, unfolded. Stored and sent as runs, which are few as long as the slots
-/// of a shard lie side by side.
+/// The shard of each slot. The table is stored and sent as runs, which are few as long as a shard's
+/// slots are adjacent.
 struct SlotTable: Equatable {
     private(set) var shards: [UInt64]
 
@@ -9,7 +9,7 @@ struct SlotTable: Equatable {
         shards = Array(repeating: shard, count: Int(ControlLimits.slotCount))
     }
 
-    /// Nil if the runs are not what is written.
+    /// Nil if the runs are malformed.
     init?(_ runs: [SlotRun]) {
         shards = []
         for run in runs {

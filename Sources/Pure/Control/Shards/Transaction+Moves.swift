@@ -126,7 +126,7 @@ extension Transaction {
         }
     }
 
-    /// (3).
+    /// Counts a move that begins, within the limit (3).
     private func countActive() throws(Failure) {
         let countMax = try number(of: .movesAtOnce)
         guard cluster.moveActiveCount < countMax else {
@@ -135,7 +135,7 @@ extension Transaction {
         cluster.moveActiveCount += 1
     }
 
-    /// (1). Returns the new epoch.
+    /// Switches the slot to the destination in the slot table (1). Returns the new epoch.
     private func turn(_ move: SlotMoveRow) throws(Failure) -> UInt64 {
         var table = try slotTable()
         guard table[move.slot] == move.from else { throw damaged("a slot", ControlKeys.slots) }
@@ -179,7 +179,7 @@ extension Transaction {
 
     // MARK: Rows
 
-    /// Nil if it is over; refused if there never was one.
+    /// Nil if the move is finished. Refused if it never existed.
     private func move(_ number: UInt64) throws(Failure) -> SlotMoveRow? {
         guard 1..<cluster.moveNext ~= number else { throw refusal(.noMove, number) }
         return try row(SlotMoveRow.self, at: ControlKeys.move(number))
@@ -202,6 +202,6 @@ extension Transaction {
 }
 
 extension MoveState {
-    /// As opposed to those that turn off from it.
+    /// Whether the state is on the normal path, as opposed to an abort.
     fileprivate var isOnTheWay: Bool { self != .aborting && self != .aborted }
 }

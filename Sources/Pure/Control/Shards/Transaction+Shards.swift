@@ -1,23 +1,23 @@
 internal import KeyValue
 internal import Schema
 
-// Shards: the groups that hold drives, and which nodes their replicas are on. Number 0 is the
-// control group itself; it is there for its members' sake and never has slots.
+// Shards: the groups that hold drives, and the nodes of their replicas. Number 0 is the control
+// group itself. It is listed only to record its members, and never has slots.
 //
 //     starting → serving ⇄ emptying
 //
-// 1. A number, which is also its group's, is never given twice.
-// 2. Members are nodes with the metadata role that were not removed. A newcomer is joining or
-//    active; who is a member already may be draining.
+// 1. A shard's number is also its group's number, and is never reused.
+// 2. Members are nodes with the metadata role that were not removed. A new member is joining or
+//    active; an existing member may also be draining.
 // 3. A shard row counts the slots that the table gives it.
-// 4. What is removed has no slots, and no move leads to it or away from it.
-// 5. The first replica is made by the first voter that a new shard is given, in the store that the
-//    node has at that time. One that lost its disk meanwhile does not make a second first replica:
-//    the shard then never starts, and is to be removed.
-// 6. Where an operator has chosen nodes for a shard, its replicas move there, and whatever else is to
-//    be seated is seated besides. The choice outlives a node's absence, and not its removal.
+// 4. A removed shard has no slots, and no move leads to it or away from it.
+// 5. A new shard's first voter creates the first replica, in the store that the node has at that
+//    time. If the node loses its disk meanwhile, it does not create another. The shard then never
+//    starts, and has to be removed.
+// 6. If an operator has chosen nodes for a shard, its replicas move there. Any further replicas are
+//    placed on other nodes. The choice survives a node's absence, but not its removal.
 extension Transaction {
-    /// (5).
+    /// Adds a shard, and records the store of its founder (5).
     func addShard(_ add: AddShard) throws(Failure) -> ControlAnswer {
         let members = try checked(add.members, after: [])
         guard cluster.shardCount < limits.shardCountMax else {
@@ -42,7 +42,7 @@ extension Transaction {
         return try record(.shardMembers, set.shard, value: UInt64(shard.members.count))
     }
 
-    /// (6).
+    /// Records the nodes that an operator has chosen for a shard (6).
     func placeShard(_ place: PlaceShard) throws(Failure) -> ControlAnswer {
         var shard = try dataShard(place.shard)
         try check(place.revision, against: shard.revision, place.shard)
@@ -53,7 +53,7 @@ extension Transaction {
         return try record(.shardPlaced, place.shard, value: UInt64(shard.homes.count))
     }
 
-    /// (6).
+    /// Drops a removed node from the chosen nodes of all shards (6).
     func leaveHomes(_ node: UInt64) throws(Failure) {
         var left: [(number: UInt64, shard: ShardRow)] = []
         try forEach(in: .shard) { (number, shard: ShardRow) throws(Failure) in
@@ -82,7 +82,7 @@ extension Transaction {
         return try record(.shardState, set.shard, value: UInt64(set.state.rawValue))
     }
 
-    /// (4).
+    /// Removes a shard that has no slots and no moves (4).
     func removeShard(_ remove: RemoveShard) throws(Failure) -> ControlAnswer {
         let shard = try dataShard(remove.shard)
         try check(remove.revision, against: shard.revision, remove.shard)
@@ -104,7 +104,7 @@ extension Transaction {
         return shard
     }
 
-    /// One that may have slots.
+    /// Loads a shard that may have slots, so not the control group.
     func dataShard(_ number: UInt64) throws(Failure) -> ShardRow {
         guard number != 0 else { throw refusal(.controlShard) }
         return try shard(number)
@@ -122,7 +122,8 @@ extension Transaction {
         try put(shard, at: ControlKeys.shard(number))
     }
 
-    /// (3). Who decides about the shard need not care: its revision stays.
+    /// Updates the slot count (3). The revision stays, because plans for the shard don't depend on
+    /// the count.
     func count(_ change: Int, slotsOf number: UInt64) throws(Failure) {
         var shard = try shard(number)
         shard.slotCount = UInt32(Int(shard.slotCount) + change)
@@ -131,7 +132,7 @@ extension Transaction {
 
     // MARK: Checks
 
-    /// (2). In the order of their nodes.
+    /// Checks the members (2), and returns them sorted by node.
     private func checked(
         _ members: [ShardMember], after before: [ShardMember]
     ) throws(Failure) -> [ShardMember] {
