@@ -12,7 +12,7 @@ package struct CommandSession: Equatable, Sendable {
     /// The lowest number that may be under way.
     private var first: UInt64 = 1
     private var next: UInt64 = 1
-    /// Bit n: `first + n` is over.
+    /// Bit n is set when the command `first + n` has ended.
     private var isOver: UInt64 = 0
 
     package init(name: UInt64, at now: Duration) {
@@ -28,7 +28,7 @@ package struct CommandSession: Equatable, Sendable {
         return next
     }
 
-    /// Nothing is sent under the number any more.
+    /// Ends a number. No request is sent under it again.
     package mutating func end(_ number: UInt64) {
         isOver |= 1 << (number - first)
         while isOver & 1 == 1 {

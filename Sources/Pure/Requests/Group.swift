@@ -7,13 +7,13 @@ struct Pending: Sendable {
     /// Zeros for a command without a number yet.
     var command = CommandName(session: 0, number: 0)
     var attemptCount: UInt64 = 0
-    /// Nil while no node has it.
+    /// Nil while the request isn't in flight.
     var sentAt: Duration?
     var node = 0
     /// An attempt may have had an effect. Never true of a read.
     var mayBeDone = false
     var failure: Failure?
-    /// How often it had to wait on its own.
+    /// How often this request was delayed individually.
     var delayCount = 0
 
     var isCommand: Bool {
@@ -49,7 +49,7 @@ struct Pending: Sendable {
     }
 }
 
-/// By which a group knows a command.
+/// The session and number that identify a command to its group.
 struct CommandName: Hashable, Sendable {
     var session: UInt64
     var number: UInt64
@@ -62,38 +62,38 @@ enum KnownCommand: Sendable {
 }
 
 struct Group: Sendable {
-    /// Why requests are held back, and until when the next one is.
+    /// The reason why requests are held back, and the time of the next attempt.
     struct Trouble: Sendable {
         var failure: Failure
-        /// Of the node that is asked now.
+        /// When the trouble began at the current node.
         var since: Duration
         var until: Duration
-        /// How many requests are sent then.
+        /// The number of requests to send at `until`.
         var sendCount = 1
         var tryCount = 0
     }
 
     var node = 0
-    /// Nodes left since the group last answered.
+    /// The number of nodes that were abandoned since the group last answered.
     var leftCount = 0
     var trouble: Trouble?
     var sessions: [CommandSession] = []
     var openingCount = 0
     /// Waiting commands that have no number yet.
     var unnumbered = CallerQueue()
-    /// All others that wait for the group.
+    /// All other requests that wait for the group.
     var ready = CallerQueue()
     var requestCount = 0
     var byteCount = 0
 
     var hasWaiting: Bool { ready.count + unnumbered.count > 0 }
 
-    /// It has answered a request. Returns whether that ends its trouble.
+    /// Records that the group has answered a request. Returns whether that ends its trouble.
     mutating func recover(at now: Duration) -> Bool {
         leftCount = 0
         guard let trouble else { return false }
         if trouble.failure.reason == .overloaded, hasWaiting {
-            // All at once would be refused again.
+            // Sending all requests at once would overload the group again.
             self.trouble?.sendCount = 2
             self.trouble?.until = now
             return false

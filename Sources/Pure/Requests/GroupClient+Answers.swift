@@ -51,7 +51,8 @@ extension GroupClient {
         case .askAnotherNode: leave(pending, failure, into: &effects)
         case .askAgain:
             requests[caller]?.mayBeDone = !pending.isRead
-            // The answer may be there already, or another leader.
+            // The first retry is immediate, because the answer or a new leader may already be
+            // available.
             if pending.delayCount > 0 { return delay(caller, failure) }
             requests[caller]?.delayCount = 1
         case .none:
@@ -95,7 +96,7 @@ extension GroupClient {
 
     /// Nil if the shard serves the drive.
     private func slotRefusal(in answer: [UInt8], isCommand: Bool) -> DriveError? {
-        // Such a refusal is short, and reading a long answer takes long.
+        // Such a refusal is short, so don't spend time on decoding long answers.
         guard answer.count <= 64 else { return nil }
         var refusal: DriveError?
         if isCommand {

@@ -1,6 +1,6 @@
 internal import Schema
 
-/// What callers are told at the end, and what is remembered of their commands.
+/// Final answers to callers, and the record of commands whose outcome is unknown.
 extension GroupClient {
     mutating func giveUp(_ caller: UInt64, _ failure: Failure, into effects: inout Effects) {
         guard let pending = requests[caller] else { return }
@@ -11,7 +11,7 @@ extension GroupClient {
         sendWaiting(to: pending.group, into: &effects)
     }
 
-    /// (2).
+    /// Fails a request, with the outcome that (2) requires.
     mutating func refuse(
         _ caller: UInt64, _ failure: Failure, into effects: inout Effects
     ) {
@@ -33,7 +33,7 @@ extension GroupClient {
         effects.answers.append(.init(answer, to: caller))
     }
 
-    /// (7).
+    /// Remembers a command whose outcome is unknown, so that it can be resumed (7).
     private mutating func remember(
         _ id: UInt128, _ pending: Pending, _ answer: ClientAnswerBody
     ) {
@@ -41,7 +41,7 @@ extension GroupClient {
         guard case .refused(let failure) = answer, failure.outcome == .unknown,
             pending.command.number > 0
         else { return }
-        // A session without new commands remembers its answers for an hour.
+        // Stop using the session: without new commands, the group keeps its answers for an hour.
         groups[pending.group]?.sessions.removeAll { $0.name == pending.command.session }
         commands[id] = .unsettled(group: pending.group, pending.command)
         unsettled.append(id)
@@ -84,7 +84,8 @@ extension GroupClient {
         }
     }
 
-    /// Takes requests from groups that may not exist any more.
+    /// Moves waiting requests to their drives' current shards, because the old shards may no longer
+    /// exist.
     private mutating func followSlots(into effects: inout Effects) {
         for caller in requests.keys.sorted() {
             guard let pending = requests[caller], pending.sentAt == nil, !pending.mayBeDone,

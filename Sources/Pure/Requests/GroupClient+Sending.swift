@@ -29,7 +29,7 @@ extension GroupClient {
         }
     }
 
-    /// (5).
+    /// The failure for a request that exceeds its group's share of the room (5).
     private func refusal(of pending: Pending) -> Failure? {
         let group = groups[pending.group]
         let (count, byteCount) = (group?.requestCount ?? 0, group?.byteCount ?? 0)
@@ -43,7 +43,7 @@ extension GroupClient {
                 + "little later", retryAfter: .milliseconds(100))
     }
 
-    /// (7).
+    /// Continues an earlier command that has the same id (7).
     private mutating func resume(
         _ id: UInt128, _ pending: inout Pending, into effects: inout Effects
     ) {
@@ -67,7 +67,8 @@ extension GroupClient {
         groups[group]?.byteCount += pending.byteCount
     }
 
-    /// The request ends, or goes to another group. Its number is free for the window to move on.
+    /// Takes a request out of its group because it ends or moves. Frees its number, so the
+    /// session's window can advance.
     mutating func leaveGroup(_ pending: Pending) {
         groups[pending.group]?.end(pending.command)
         groups[pending.group]?.requestCount -= 1
@@ -94,7 +95,7 @@ extension GroupClient {
 
     // MARK: Sending
 
-    /// (3): everything that waits for the group, or one request if the group is in trouble.
+    /// Sends all requests that wait for the group, or only one if the group is unavailable (3).
     mutating func sendWaiting(to group: UInt64, into effects: inout Effects) {
         guard ending == nil, groups[group]?.hasWaiting == true else { return }
         var countMax = Int.max
@@ -129,7 +130,7 @@ extension GroupClient {
         effects.sends.append(.init(request, to: pending.node))
     }
 
-    /// Out of its queue; nil if nothing can be sent now.
+    /// Takes the next request from the group's queues; nil if none can be sent now.
     private mutating func nextWaiting(for group: UInt64) -> UInt64? {
         while let caller = groups[group]?.ready.first {
             groups[group]?.ready.removeFirst()
@@ -149,7 +150,8 @@ extension GroupClient {
         return nil
     }
 
-    /// Queues aren't searched when a request ends or moves to another group.
+    /// Whether a queued request is still valid. A request stays in the queue when it ends or moves
+    /// to another group.
     func isWaiting(_ caller: UInt64, for group: UInt64) -> Bool {
         guard let pending = requests[caller] else { return false }
         return pending.group == group && pending.sentAt == nil
@@ -166,7 +168,7 @@ extension GroupClient {
         return addOwn(.other(.open(ClientOpen(group: group))), to: group)
     }
 
-    /// (6).
+    /// Requests the slot table from the control group (6).
     mutating func readSlots(into effects: inout Effects) {
         guard !isReadingSlots else { return }
         isReadingSlots = true

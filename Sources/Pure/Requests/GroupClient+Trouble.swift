@@ -1,11 +1,11 @@
 internal import Schema
 
-/// Groups that can't serve, nodes that don't answer, and the time that passes meanwhile.
+/// Unavailable groups, unresponsive nodes, and timers.
 extension GroupClient {
     /// Longer than an election.
     static let leaderlessMax = Duration.milliseconds(1500)
 
-    /// (3).
+    /// Holds back a group's requests until the next attempt (3).
     mutating func hold(_ group: UInt64, _ failure: Failure) {
         let tryCount = groups[group]?.trouble.map { $0.tryCount + 1 } ?? 0
         if tryCount == 0 { troubled.append(group) }
@@ -14,17 +14,17 @@ extension GroupClient {
             failure: failure, since: now, until: now + delay, tryCount: tryCount)
     }
 
-    /// (4).
+    /// Switches the request's group to the next node (4).
     mutating func leave(
         _ pending: Pending, _ failure: Failure, into effects: inout Effects
     ) {
-        // Other requests may have noticed before.
+        // Another request may have switched the node already.
         guard let group = groups[pending.group], group.node == pending.node else { return }
         effects.nodesLeft.append(group.node)
         groups[pending.group]?.node = (group.node + 1) % settings.nodeCount
         groups[pending.group]?.leftCount += 1
         if (group.leftCount + 1) % settings.nodeCount == 0 {
-            // None of them serves it.
+            // No node serves the group.
             hold(pending.group, failure)
             if isAskedForDrives(pending.group) { readSlots(into: &effects) }
         } else {
@@ -33,7 +33,7 @@ extension GroupClient {
         }
     }
 
-    /// Also by commands that wait for a session.
+    /// Whether requests for drives wait for this group, including commands that wait for a session.
     private func isAskedForDrives(_ group: UInt64) -> Bool {
         requests.values.contains { pending in
             guard pending.group == group, case .drive = pending.request.target else { return false }
@@ -41,13 +41,14 @@ extension GroupClient {
         }
     }
 
-    /// Grows slowly, because an election takes a few tries. Spread, because all who wait for one
-    /// leader were refused together.
+    /// The delay before a retry. It grows slowly, because an election takes a few tries. It has
+    /// jitter, because all clients that wait for one leader were refused together.
     mutating func delay(after failure: Failure, tryCount: Int) -> Duration {
         let first = min(failure.retryAfter ?? 20_000_000, 60_000_000_000)
         let nanoseconds = max(first, min(first * UInt64(1 + tryCount / 4), 1_000_000_000))
         seed = seed &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
-        // Whole nanoseconds: a clock that shows no less would never reach the rest.
+        // Round to whole nanoseconds, because a clock with that resolution would never reach a
+        // fraction.
         return .nanoseconds(Int64(nanoseconds / 2 + (nanoseconds * (seed >> 48)) >> 17))
     }
 
@@ -62,7 +63,7 @@ extension GroupClient {
         }
     }
 
-    /// What waits for the node waits on, unless the failure is for good.
+    /// Requests for the node keep waiting, unless the failure is permanent.
     mutating func notLinked(_ node: Int, _ failure: Failure, into effects: inout Effects) {
         for group in groups.keys.sorted() {
             guard let state = groups[group], state.node == node, state.hasWaiting else { continue }

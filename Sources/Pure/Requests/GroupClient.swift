@@ -1,50 +1,52 @@
 package import Schema
 
-/// Asks the groups of a cluster until they answer. It has no clock and no network: what happens goes
-/// in through `step`, and `Effects` say what to do about it.
+/// Sends requests to the groups of a cluster, and retries until they answer. It has no clock and no
+/// network: events go in through `step`, and `Effects` say what the caller must do.
 ///
 /// # The caller's manual
 ///
-/// Give each request a number of your own, count these from 1 and use none twice. After each `step`:
-/// 1. `sends`: send each request to its node. Nodes are counted from 0 up to `Settings.nodeCount`;
-///    which machine has which number is yours to say. Put in `answered` with the node's answer. If
-///    there won't be one, because a link has closed, put in `lost`.
-/// 2. `answers`: tell each caller. A caller gets exactly one answer.
-/// 3. Put in `timePassed` at `dueAt`. Putting it in earlier does no harm.
+/// Give each request a number of your own, counting from 1, and never reuse one. After each `step`:
+/// 1. `sends`: send each request to its node. Nodes are numbered from 0 up to `Settings.nodeCount`;
+///    you decide which machine has which number. Pass `answered` with the node's answer. Pass
+///    `lost` if the link has closed, so that no answer will come.
+/// 2. `answers`: pass each to its caller. A caller gets exactly one answer.
+/// 3. Pass `timePassed` at `dueAt`. Passing it earlier does no harm.
 ///
-/// If nodes are reached over links that are opened when they are needed, set `needsLinks`, and:
-/// 4. `nodesWanted`: open a link to each of these, unless one is being opened. Put in `linked`, or
-///    `notLinked` with the reason. `lost` ends a link.
-/// 5. `nodesLeft`: these could not serve a group. If there is only one link, close it, and open the
-///    next one to another machine.
+/// If links to nodes are opened on demand, set `needsLinks`, and:
+/// 4. `nodesWanted`: open a link to each of these nodes, unless one is being opened. Pass `linked`,
+///    or `notLinked` with the reason. `lost` ends a link.
+/// 5. `nodesLeft`: these nodes could not serve a group. If you have only one link, close it and
+///    connect to another machine.
 ///
 /// Time is what a monotonic clock shows, counted from any origin.
 ///
 /// # Rules
 ///
-/// 1. A command has a session and a number, and keeps both through all retries: the group does it
-///    once. Up to 64 commands of a session are under way at a time; others go into further sessions.
+/// 1. A command keeps its session and number through all retries, so the group applies it once. Up
+///    to 64 commands of a session are in flight at a time; further commands use further sessions.
 /// 2. A failure whose outcome is `notDone` had no effect and won't have any. If an attempt may have
-///    had one, the outcome is `unknown`. Reads have no effects.
-/// 3. A group that can't serve now gets one request at a time, after growing delays, until it answers
-///    one. Its other requests wait here, and requests to other groups don't notice.
-/// 4. A group is asked through one node for as long as that node serves it. Then the next node is
-///    tried. A node that has known no leader for `leaderlessMax` may be cut off, so it is left too.
-/// 5. A group gets at most as many requests as there is room left for all others. So a group that
-///    doesn't answer never takes all the room, and neither do several.
-/// 6. A drive's requests go to the shard that has its slot. A shard that no longer has the slot did
-///    nothing, and its refusal says where to ask next; if it doesn't, the control group's table does.
-/// 7. A command with an id whose outcome is unknown can be asked for again under the same id. It then
-///    continues under its old number, and so is still done once.
+///    had an effect, the outcome is `unknown`. Reads have no effects.
+/// 3. An unavailable group gets one request at a time, with growing delays, until it answers. Its
+///    other requests wait in the client. Requests to other groups are unaffected.
+/// 4. Requests to a group use one node for as long as that node serves the group. Then the next
+///    node is tried. A node that has known no leader for `leaderlessMax` may be cut off, so it is
+///    left too.
+/// 5. A group may have at most as many requests as there is room left for all other groups. So
+///    groups that don't answer never take all the room.
+/// 6. A drive's requests go to the shard that has its slot. A shard that no longer has the slot
+///    does nothing, and its refusal names the next shard. Otherwise the control group's table names
+///    it.
+/// 7. A command with an id can be submitted again under that id if its outcome is unknown. It keeps
+///    its old number, so it is still applied once.
 package struct GroupClient: Sendable {
     package struct Settings: Sendable {
         package var nodeCount = 1
-        /// No node has a link at first.
+        /// Whether links are opened on demand, so that no node has a link at first.
         package var needsLinks = false
         package var requestCountMax = 16_384
-        /// Of operations and queries.
+        /// The limit on the total size of pending operations and queries.
         package var byteCountMax = 256 << 20
-        /// After which an attempt counts as lost.
+        /// The time after which an unanswered attempt counts as lost.
         package var answerMax: Duration = .seconds(60)
 
         package init() {}
@@ -53,24 +55,24 @@ package struct GroupClient: Sendable {
     package enum Target: Hashable, Sendable {
         case group(UInt64)
         case drive(UInt64)
-        /// The node itself, whichever it is.
+        /// Whichever node receives the request.
         case node
     }
 
     package enum Question: Equatable, Sendable {
         case command([UInt8], trace: RequestTrace? = nil)
-        /// Linearizable.
+        /// A linearizable read.
         case read([UInt8], wait: ClientWait? = nil)
-        /// Anything else that may be done twice.
+        /// Any other request. It must be safe to repeat.
         case other(ClientRequestBody)
     }
 
     package struct Request: Equatable, Sendable {
         package var target: Target
         package var question: Question
-        /// When the caller gets a failure in place of an answer.
+        /// The time at which the caller gets a failure instead of an answer.
         package var deadline: Duration
-        /// Drawn at random by whoever asks first (7).
+        /// A random id that the original requester draws, for (7).
         package var id: UInt128?
 
         package init(
@@ -88,12 +90,12 @@ package struct GroupClient: Sendable {
         /// The caller is answered with what is known about the outcome.
         case cancel(UInt64)
         case answered(ticket: UInt64, ClientAnswerBody)
-        /// The node won't answer what it was sent so far.
+        /// The node won't answer the requests that it was sent so far.
         case lost(node: Int, reason: String)
         case linked(node: Int)
         case notLinked(node: Int, Failure)
         case timePassed
-        /// Nobody will answer any more. All callers get the failure, and so do later ones.
+        /// Shuts the client down. All pending and later requests get the failure.
         case end(Failure)
     }
 
@@ -137,7 +139,7 @@ package struct GroupClient: Sendable {
     let settings: Settings
     package internal(set) var slots: SlotMap
     var now = Duration.zero
-    /// By the caller's number. The client's own requests count from `ownFirst`.
+    /// Pending requests by the caller's number. The client's own requests count from `ownFirst`.
     var requests: [UInt64: Pending] = [:]
     var byteCount = 0
     var groups: [UInt64: Group] = [:]
@@ -145,35 +147,35 @@ package struct GroupClient: Sendable {
     var unlinked: Set<Int> = []
     var ownNext = Self.ownFirst
     var isReadingSlots = false
-    /// Of the next delay.
+    /// The random state for the jitter of the next delay.
     var seed: UInt64
     /// Commands with an id that are under way, or whose outcome is unknown.
     var commands: [UInt128: KnownCommand] = [:]
-    /// Those of them whose outcome is unknown, the oldest first.
+    /// The ids in `commands` whose outcome is unknown, oldest first.
     var unsettled: [UInt128] = []
 
-    /// Why nothing is sent any more.
+    /// The failure that shut the client down.
     var ending: Failure?
 
-    // When to look through what. The first two may be too early, never too late.
+    // The next times to check deadlines and delays. Both may be too early, but never too late.
     var deadlineNext = Self.never
     var delayNext = Self.never
     /// Groups that can't serve now, in the order in which that was noticed.
     var troubled: [UInt64] = []
-    /// Requests that wait for reasons of their own, not of their group.
+    /// Requests that are delayed individually, not because their group is unavailable.
     var delayed: [(due: Duration, caller: UInt64)] = []
 
     /// Requests that were sent again.
     package internal(set) var retryCount = 0
     package var requestCount: Int { requests.count }
-    /// Since when a node owes an answer.
+    /// The send time of the oldest unanswered request.
     package var owedSince: Duration? { requests.values.lazy.compactMap(\.sentAt).min() }
 
-    /// It has the slot table.
+    /// The group that has the slot table.
     static let controlGroup: UInt64 = 0
     static let ownFirst: UInt64 = 1 << 51
     static let never = Duration.seconds(Int64.max)
-    /// Requests that wait for the control group of the client's own accord.
+    /// The timeout of the client's own requests to the control group.
     static let ownTimeout = Duration.seconds(10)
 
     /// `seed` spreads the retries of different clients.
@@ -201,7 +203,7 @@ package struct GroupClient: Sendable {
         }
     }
 
-    /// Nil while nothing waits for a time.
+    /// The time at which `timePassed` is due; nil if no timer is running.
     package var dueAt: Duration? {
         var due = min(deadlineNext, delayNext)
         for group in troubled {

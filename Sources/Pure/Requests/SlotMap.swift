@@ -1,9 +1,10 @@
 package import Schema
 
-/// Which shard has a drive, as far as this node knows. The map may be out of date: a shard that no longer
-/// has a drive refuses requests and names the new one. The control group's slot table is authoritative.
+/// The shard of each drive, as far as this node knows. The map may be out of date: a shard that no
+/// longer has a drive refuses requests and names the new shard. The control group's slot table is
+/// authoritative.
 package struct SlotMap: Sendable {
-    /// By slot.
+    /// The shard of each slot.
     private var shards: [UInt64]
     /// The epoch of the slot table that was read last; 0 before that.
     package private(set) var epoch: UInt64 = 0
@@ -14,15 +15,17 @@ package struct SlotMap: Sendable {
 
     package func shard(of drive: UInt64) -> UInt64 { shards[Int(Slots.slot(of: drive))] }
 
-    /// The drive's former shard has named the new one. A late answer may name one that is former itself
-    /// by now, and removed. So the next read asks for the whole table, and not for changes only.
+    /// Records the new shard that a drive's former shard has named. A late answer may name a shard
+    /// that has since lost the drive and was removed. So the next read asks for the whole table,
+    /// not only for changes.
     package mutating func learn(_ drive: UInt64, isIn shard: UInt64) {
         shards[Int(Slots.slot(of: drive))] = shard
         epoch = 0
     }
 
     package mutating func take(_ answer: SlotsAnswer) {
-        // Changes alone say nothing about what was learned otherwise.
+        // After `learn`, only a whole table is accepted, because changes can't correct learned
+        // slots.
         guard answer.epoch >= epoch, epoch > 0 || !answer.runs.isEmpty else { return }
         let table = answer.runs.flatMap {
             Array(repeating: $0.shard, count: Int(min($0.slotCount, Slots.count)))
