@@ -2,7 +2,7 @@
 package struct PlacementChange: Equatable, Sendable {
     /// Copies of partitions that a node gets and did not have.
     package let moveCount: Int
-    /// What would have to move if any copy could go anywhere: how much members hold too little.
+    /// The lower bound on moves if any copy could go anywhere: the sum of the members' deficits.
     package let moveCountLeast: Int
 
     package init(from old: PlacementTable, to new: PlacementTable) {

@@ -1,9 +1,9 @@
 extension PlacementTable {
-    /// The table for these members. `previous` is the one that counts now.
+    /// Computes the table for these members. `previous` is the current table.
     ///
-    /// Takes what is in order from the previous table and moves the rest: from members that hold too
-    /// much to members that hold too little. Where no such move is allowed directly, it goes over
-    /// others, along the shortest way.
+    /// Keeps the valid assignments of the previous table, and moves the rest from overloaded to
+    /// underloaded members. If no direct move is allowed, it uses the shortest chain of moves
+    /// through other members.
     package init(for members: [PlacementMember], after previous: PlacementTable?) {
         let members = members.filter { $0.weight > 0 }.sorted { $0.node < $1.node }
         var assignment = Assignment(members, after: previous)
@@ -12,7 +12,7 @@ extension PlacementTable {
     }
 }
 
-/// A table on its way from one set of members to the next.
+/// The working state while a table is adapted to a new set of members.
 private struct Assignment {
     private static let width = PlacementTable.copyCountMax
     private static let nobody = PlacementTable.nobody
@@ -21,9 +21,9 @@ private struct Assignment {
     private let shares: Shares
     private let copyCount: Int
     private var loads: [Int]
-    /// Members that lack partitions, by zone, so that a search looks at few.
+    /// Members that lack partitions, grouped by zone to keep searches short.
     private var wanting: [[Int]]
-    /// Always the same draws: equal members get equal tables.
+    /// A fixed random sequence, so that equal members get equal tables.
     private var draws = Draws()
 
     init(_ members: [PlacementMember], after previous: PlacementTable?) {
@@ -54,8 +54,8 @@ private struct Assignment {
         for member in loads.indices where loads[member] < shares.quotas[member] {
             wanting[shares.zones[member]].append(member)
         }
-        // In a mixed order: the partitions of a node then have owners all over its cluster, and so
-        // its load is spread when it fails.
+        // Shuffle, so that a node shares its partitions with nodes all over the cluster. Its load
+        // is then spread when it fails.
         var partitions = Array(0..<PlacementTable.partitionCount)
         partitions.shuffle(using: &draws)
         var left: [Int] = []
@@ -82,7 +82,8 @@ private struct Assignment {
         return place == Self.nobody || loads[Int(place)] > shares.quotas[Int(place)]
     }
 
-    /// Members may have moved to other zones, or there are more zones now.
+    /// Separates copies that share a zone, because members may have changed zones or zones were
+    /// added.
     private mutating func separateZones() {
         for partition in 0..<PlacementTable.partitionCount {
             for slot in slots(of: partition) where places[slot] != Self.nobody {
@@ -112,7 +113,8 @@ private struct Assignment {
             }
     }
 
-    /// Drawn in proportion to the missing partitions, so that all members fill up together.
+    /// Picks a member at random, weighted by its missing partitions, so that all members fill up
+    /// together.
     private mutating func wantingMember(for slot: Int) -> Int? {
         var total = 0
         var allowed: [(member: Int, upTo: Int)] = []
@@ -137,8 +139,8 @@ private struct Assignment {
         }
     }
 
-    /// Finds the shortest chain: a member takes the slot and gives another one to the next member,
-    /// until one lacks a partition.
+    /// Finds the shortest chain of moves: each member takes a slot and passes another one on. The
+    /// chain ends at a member that lacks a partition.
     private mutating func moveOverOthers(_ slot: Int) {
         var held = [[Int]](repeating: [], count: loads.count)
         for (slot, place) in places.enumerated() where place != Self.nobody {

@@ -4,8 +4,9 @@
 /// owners, or as many as there are nodes:
 ///
 /// 1. The owners of a partition are different nodes, in different zones as far as there are zones.
-/// 2. Each node holds its share by weight, rounded to whole partitions. A zone can't hold more than
-///    one copy of everything (of two zones: two copies), so the excess of a heavy zone goes to others.
+/// 2. Each node holds its share by weight, rounded to whole partitions. A zone holds at most one
+///    copy of each partition, or two if there are only two zones. So the excess of a heavy zone
+///    goes to other zones.
 /// 3. The next table is computed from this one, and moves only what (1) and (2) demand.
 ///
 /// Computing a table from the members alone, by rendezvous hashing, would need no storage. But the
@@ -17,7 +18,7 @@ package struct PlacementTable: Equatable, Sendable {
 
     /// In the order of their nodes; no node twice, and each with a weight above 0.
     package let members: [PlacementMember]
-    /// Places in `members`: three for each partition, the missing ones last as `nobody`.
+    /// Indexes into `members`, three for each partition. Missing owners come last, as `nobody`.
     private(set) var places: [UInt16]
 
     init(members: [PlacementMember], places: [UInt16]) {
@@ -25,7 +26,7 @@ package struct PlacementTable: Equatable, Sendable {
         self.places = places
     }
 
-    /// Nil if these bytes are no table of these members.
+    /// Nil if the bytes aren't a valid table for these members.
     package init?(members: [PlacementMember], encoded bytes: [UInt8]) {
         guard bytes.count == 2 * Self.partitionCount * Self.copyCountMax else { return nil }
         places = stride(from: 0, to: bytes.count, by: 2).map {
@@ -64,7 +65,7 @@ package struct PlacementTable: Equatable, Sendable {
         return loads
     }
 
-    /// (1), but for the zones: members may have moved to other zones since.
+    /// Checks (1), except for zones, because members may have changed zones since.
     private var isSound: Bool {
         guard zip(members, members.dropFirst()).allSatisfy({ $0.node < $1.node }) else {
             return false
@@ -83,7 +84,7 @@ package struct PlacementTable: Equatable, Sendable {
 /// A storage node as the placement sees it.
 package struct PlacementMember: Hashable, Sendable {
     package var node: UInt64
-    /// Its share is in proportion to it.
+    /// The node's share is proportional to its weight.
     package var weight: UInt32
     /// Nodes of one zone may fail together. Nil: the node is a zone of its own.
     package var zone: String?

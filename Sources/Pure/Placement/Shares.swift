@@ -5,12 +5,12 @@ struct Shares {
     let zoneCount: Int
     /// Copies of one partition that a zone may hold.
     let copyCountPerZone: Int
-    /// Before rounding.
+    /// Each member's share before rounding.
     let ideal: [Double]
-    /// Whole partitions. They add up to all copies of all partitions.
+    /// Each member's share in whole partitions. They add up to all copies of all partitions.
     let quotas: [Int]
 
-    /// `loads` is what the members hold now: where rounding leaves a choice, nothing moves.
+    /// `loads` are the members' current loads. Where rounding leaves a choice, it avoids moves.
     init(of members: [PlacementMember], holding loads: [Int]) {
         var numbers: [String: Int] = [:]
         var zoneCount = 0
@@ -49,7 +49,8 @@ struct Shares {
             }, holding: loads)
     }
 
-    /// In proportion to the weights. What is above a part's limit goes to the others.
+    /// Divides `total` in proportion to the weights. The excess over a part's limit goes to the
+    /// other parts.
     private static func divide(
         _ total: Double, by weights: [Double], atMost limits: [Double]
     ) -> [Double] {
@@ -72,8 +73,8 @@ struct Shares {
         return parts
     }
 
-    /// Rounds each share down, and gives the rest to members one by one: first to members that
-    /// already hold one more, then to those whose share it exceeds least. Members that would exceed
+    /// Rounds each share down, and distributes the rest one by one. Members that already hold one
+    /// more come first, then members that would exceed their share least. Members that would exceed
     /// their share by a hundredth come last.
     private static func round(
         _ ideal: [Double], to total: Int, inZone: [[Int]], zoneMax: [Int], holding loads: [Int]
