@@ -1,12 +1,13 @@
 internal import World
 
-/// Term, vote and what else a group must not forget. Each is whole: it replaces the one before.
+/// A group's term, vote and other durable state. Each record replaces the previous one completely.
 package struct HardState: Equatable, Sendable {
     package var group: UInt64
     package var term: UInt64
-    /// As the runtime encodes it; the journal only keeps it.
+    /// Encoded by the runtime. The journal doesn't interpret it.
     package var vote: UInt64
-    /// Of this replica's store. Writing another one than before makes a group vouched for again.
+    /// The incarnation of this replica's store. Writing a new one makes the group vouched for
+    /// again.
     package var incarnation: UInt64
     /// At most `Batch.opaqueByteCountMax`.
     package var opaque: [UInt8]
@@ -30,23 +31,23 @@ package struct HardState: Equatable, Sendable {
 /// can be filled while another is written.
 package final class Batch: @unchecked Sendable {
     package static let opaqueByteCountMax = 4096
-    /// What 24 bits can say.
+    /// The largest size that fits into 24 bits.
     static let entryByteCountMax = 1 << 24 - 1
     /// The longest record without opaque bytes: a tag, a kind, five numbers.
     private static let recordByteCountMax = 2 + 5 * 10
     private static let bufferByteCount = 64 << 10
 
     let sectorCountMax: Int
-    /// Those that are in use come first; the others are empty and kept.
+    /// Buffers in use come first. The others are empty, and kept for reuse.
     private(set) var buffers: [AlignedBuffer] = []
     private var bufferCount = 0
-    /// Left in the sector that is being filled.
+    /// The free bytes in the sector that is being filled.
     private var byteCountRoom = 0
     private var records: [UInt8] = []
     private var recordCount = 0
-    /// Entries that no record stands for yet, because more of their kind may follow.
+    /// Entries that have no record yet, because more entries may extend the run.
     private var pending: EntryRun?
-    /// What a further entry may go on from without naming its group and term.
+    /// The last recorded run. An entry that continues it needn't repeat the group and term.
     private var described: EntryRun?
     private var isFinished = false
 
@@ -68,8 +69,8 @@ package final class Batch: @unchecked Sendable {
         Sector.wholeBlocks(sectorCount(adding: 0, records: 0)) * Sector.byteCount
     }
 
-    /// An entry. Together with the ones before, those of a group have to be in order; an entry at
-    /// an index that the log has already replaces it, and whatever follows it.
+    /// Adds an entry. A group's entries must be in order, also across batches. An entry at an
+    /// existing index replaces that entry and all later ones.
     package func append(group: UInt64, term: UInt64, index: UInt64, kind: UInt8, payload: RawSpan)
         throws(JournalError)
     {
@@ -88,7 +89,7 @@ package final class Batch: @unchecked Sendable {
         add(payload)
     }
 
-    /// An entry whose payload was lost, as it came back from a peer. What is known of it stays.
+    /// Restores a lost payload that was fetched from a peer. The rest of the log is unchanged.
     package func repair(group: UInt64, term: UInt64, index: UInt64, kind: UInt8, payload: RawSpan)
         throws(JournalError)
     {
@@ -119,7 +120,7 @@ package final class Batch: @unchecked Sendable {
         try addRecord(Record.Tag.reset, group, index, term)
     }
 
-    /// Entries from `index` on are gone.
+    /// Removes the entries from `index` on.
     package func truncate(group: UInt64, from index: UInt64) throws(JournalError) {
         try addRecord(Record.Tag.truncate, group, index)
     }
@@ -266,8 +267,8 @@ package final class Batch: @unchecked Sendable {
             records: records, recordCount: recordCount, payloadByteCount: payloadByteCount)
     }
 
-    /// Adds both copies of the directory; called once, though a batch may be written more often.
-    /// Returns how many sectors the batch has.
+    /// Adds both copies of the directory, and returns the batch's sector count. The copies are
+    /// added only once, even if the batch is written again.
     func finish() -> Int {
         guard !isFinished else { return shape.sectorCount }
         describePending()
@@ -295,7 +296,7 @@ package final class Batch: @unchecked Sendable {
         return (payload, directory, Sector.wholeBlocks(payload + 2 * directory))
     }
 
-    /// Where a batch is written, and after what.
+    /// The position of a batch in the journal, and its predecessor.
     struct Place {
         var sequence: UInt64
         var sequenceBefore: UInt64

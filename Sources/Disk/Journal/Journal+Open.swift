@@ -1,8 +1,8 @@
 package import World
 
 extension Journal {
-    /// Makes the first segment of a new journal. The folder is there and empty. After a crash in
-    /// between there may be a journal already: then it is opened.
+    /// Creates the first segment of a new journal, in an existing empty folder. If an earlier
+    /// attempt left a journal before it crashed, that journal is opened.
     package static func create(
         files: any FileSystem, folder: String, store: StoreID, settings: Settings = Settings(),
         clock: any Clock
@@ -11,7 +11,8 @@ extension Journal {
             files: files, folder: folder, store: store, settings: settings, clock: clock)
         var findings: [Finding] = []
         guard try journal.list(&findings).isEmpty else { throw .exists(folder: folder) }
-        // Sequences begin anew, and what an earlier journal left in its spares must not seem newer.
+        // Sequences restart, so data in an earlier journal's spares could be mistaken for newer
+        // batches.
         for spare in journal.spares { try journal.remove(spare.name) }
         journal.spares.removeAll()
         try journal.roll(holdsEntries: true)
@@ -19,7 +20,8 @@ extension Journal {
         return journal
     }
 
-    /// Reads what is there, cuts off what was being written in a crash, and says what is known.
+    /// Replays the journal, discards a batch that a crash interrupted, and reports the recovered
+    /// state.
     package static func open(
         files: any FileSystem, folder: String, store: StoreID, settings: Settings = Settings(),
         clock: any Clock
@@ -34,7 +36,7 @@ extension Journal {
         var findings: [Finding] = []
         let names = try list(&findings)
         guard !names.isEmpty else { throw .absent(folder: folder) }
-        // A process that was killed may have left names that no crash would keep yet.
+        // A killed process may have left file names that aren't durable yet.
         do { try files.syncFolder(folder) } catch { throw fail(error) }
         for name in names { segments.append(try open(name, &findings)) }
 
@@ -54,14 +56,14 @@ extension Journal {
             findings: replay.findings)
     }
 
-    /// Makes durable what was decided, so that no later opening decides otherwise.
+    /// Makes the replay's decisions durable, so that no later `open` decides differently.
     private func settle(_ replay: Replay) throws(JournalError) {
         let newest = segments[segments.count - 1]
         if let last = replay.lastBatch {
             try writeAgain(last.sector, last.sectorCount, newest)
         }
-        // Where the seal of a full segment is damaged, there is no place for another; nor is there always
-        // one for a checkpoint behind other batches.
+        // A full segment with a damaged seal has no room for another seal. Nor is there always room
+        // for a checkpoint after other batches.
         let hasRoom = replay.lastBatch?.isSeal == true || tail < newest.sectorCount
         let isWhole =
             newest.isReusable && hasRoom && !replay.isDamaged
@@ -71,7 +73,8 @@ extension Journal {
             if needsCheckpoint { try writeCheckpoint() }
             if isTailDirty { try putSeal() }
         } else {
-            // The next segment's checkpoint says what is left, and for whom nobody vouches.
+            // The next segment's checkpoint records what survived, and which groups aren't vouched
+            // for.
             needsCheckpoint = false
             try roll(holdsEntries: false)
         }
@@ -199,7 +202,8 @@ extension Journal {
         return segment
     }
 
-    /// A header that can't be read or verified is nil; one that belongs elsewhere is an error.
+    /// Returns nil for a header that is unreadable or damaged. A header from another store or file
+    /// is an error.
     private func openFile(_ name: String, _ id: UInt32)
         throws(JournalError) -> (any File, SegmentHeader?, byteCount: Int)
     {

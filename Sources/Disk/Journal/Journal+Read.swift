@@ -15,9 +15,9 @@ package struct StoredEntries: Equatable, Sendable {
 }
 
 extension Journal {
-    /// Reads from `index` on, at least one entry and then as many as fit into `byteCountMax`;
-    /// none if the log ends before. Each sector is checked again: what has rotted since it was
-    /// written is reported as lost.
+    /// Reads entries from `index` on: at least one, and then as many as fit into `byteCountMax`.
+    /// Returns none if the log ends before `index`. Each sector is verified again, and entries that
+    /// were damaged since they were written are reported as lost.
     package func read(group: UInt64, from index: UInt64, byteCountMax: Int)
         throws(JournalError) -> StoredEntries
     {
@@ -64,7 +64,7 @@ extension Journal {
         }
     }
 
-    /// Nil if a sector is not what was written.
+    /// Nil if a sector is damaged or stale.
     func payload(at location: Location, _ reader: inout SectorReader)
         throws(JournalError) -> [UInt8]?
     {

@@ -1,6 +1,6 @@
 internal import World
 
-/// Where reading the journal through has got to.
+/// The progress of scrubbing a segment.
 struct Scrubbing {
     struct Place {
         let group: UInt64
@@ -9,11 +9,11 @@ struct Scrubbing {
     }
 
     let segment: UInt32
-    /// What is left of it: the next one last.
+    /// The entries that remain to be checked, with the next one last.
     var places: [Place]
 }
 
-/// An entry that was good when it was written or last read.
+/// A damaged entry that was still good when it was written or last read.
 package struct RottenEntry: Equatable, Sendable {
     package let group: UInt64
     package let index: UInt64
@@ -24,11 +24,11 @@ package struct RottenEntry: Equatable, Sendable {
     }
 }
 
-/// Reads old entries again, so that damage is found while other nodes still have good copies. Reads
-/// one segment after the other, and in it each entry that is still needed. The newest segment was
-/// just written and is left out.
+/// Reads old entries again, so that damage is found while other nodes still have good copies.
+/// Checks the live entries of one segment at a time. The newest segment was just written and is
+/// left out.
 extension Journal {
-    /// Goes on by about so many bytes, and returns what turned out to be lost.
+    /// Scrubs about `byteCountMax` more bytes, and returns the entries that turned out to be lost.
     package func scrub(byteCountMax: Int) throws(JournalError) -> [RottenEntry] {
         try checkUsable()
         guard var progress = scrubbing ?? nextScrubbing() else { return [] }
@@ -37,7 +37,7 @@ extension Journal {
             var reader = SectorReader(segment, window: windowForReads, block: block)
             var byteCount = 0
             while byteCount < byteCountMax, let place = progress.places.popLast() {
-                // It may have been released meanwhile, or written elsewhere.
+                // The entry may have been released or moved meanwhile.
                 guard catalog.groups[place.group]?.location(at: place.index) == place.location
                 else { continue }
                 byteCount += place.location.byteCount + Sector.byteCount
@@ -54,8 +54,8 @@ extension Journal {
         return rotten
     }
 
-    /// The next segment's turn. Looks at each entry there is: some milliseconds for a million, once
-    /// for each segment.
+    /// Collects the entries of the next segment. This scans all entries once per segment, which
+    /// takes a few milliseconds per million.
     private func nextScrubbing() -> Scrubbing? {
         let cold = segments.dropLast()
         guard let segment = cold.first(where: { $0.number > scrubbedLast }) ?? cold.first else {

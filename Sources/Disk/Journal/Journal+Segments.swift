@@ -1,6 +1,6 @@
 internal import World
 
-/// Where copying entries out of the oldest segment has got to.
+/// The progress of copying entries out of the oldest segment.
 struct Copying {
     let segment: UInt32
     /// In the order of their ids.
@@ -9,14 +9,14 @@ struct Copying {
     var index: UInt64 = 0
 }
 
-/// Making, filling and freeing files. Files are renamed and their folder is synced one at a time,
-/// in order, so that a crash leaves no gap in the numbers.
+/// Creating, filling and freeing files. Files are renamed one at a time and in order, each followed
+/// by a sync of the folder. So a crash leaves no gap in the numbers.
 extension Journal {
     func path(_ name: String) -> String { "\(folder)/\(name)" }
 
     var modeOfFiles: OpenMode { OpenMode(.mustExist, isDirect: settings.isDirect) }
 
-    /// Makes a file now rather than in the middle of a write, if one may be wanted soon.
+    /// Creates a spare file if one may be needed soon, so that a write doesn't have to wait for it.
     package func prepare() throws(JournalError) {
         try checkUsable()
         if spares.count < 2 && segments.count + spares.count < settings.segmentCountMax {
@@ -24,7 +24,7 @@ extension Journal {
         }
     }
 
-    /// Goes on in a new segment. One spare is left for batches without entries.
+    /// Continues in a new segment. One spare is reserved for batches without entries.
     func roll(holdsEntries: Bool) throws(JournalError) {
         if isTailDirty { try putSeal() }
         while spares.count < (holdsEntries ? 2 : 1) {
@@ -44,7 +44,7 @@ extension Journal {
         needsCheckpoint = true
     }
 
-    /// Batches without entries go into the segment that is kept for them.
+    /// Whether the reserved segment is in use. It takes only batches without entries.
     var isReserveBegun: Bool { spares.isEmpty && segments.count >= settings.segmentCountMax }
 
     var full: JournalError {
@@ -52,7 +52,7 @@ extension Journal {
             segmentCount: segments.count, byteCount: segments.count * settings.segmentByteCount)
     }
 
-    /// Makes a file and writes it through. Only then does it get the name of a spare.
+    /// Creates a file and writes all of its blocks. Only then is it renamed to a spare.
     func makeSpare() throws(JournalError) {
         let id = fileIDNext
         fileIDNext += 1
@@ -64,7 +64,7 @@ extension Journal {
             try fill(file, id)
             spare = Spare(fileID: id, file: file, sectorCount: settings.sectorCountInSegment)
         } catch {
-            // What is left of it is removed at the next start, if it can't be now.
+            // If the partial file can't be removed now, the next start removes it.
             try? files.remove(path(name))
             if error.kind == .full { throw .diskFull(error) }
             throw error.isOfMedium ? fail(error) : .file(error)
@@ -99,8 +99,8 @@ extension Journal {
 
     // MARK: Freeing
 
-    /// After a write, which has succeeded whatever happens here: a full disk only means that files
-    /// are freed later, and everything else is remembered and said by the next call.
+    /// Frees segments after a write, whose success does not depend on this. A full disk only delays
+    /// the freeing. A file error is remembered and reported by the next call.
     func tidyUp(byteCountWritten: Int) {
         do {
             try recycle()
@@ -111,7 +111,7 @@ extension Journal {
         }
     }
 
-    /// Only from the front, so that what is left can be replayed in order.
+    /// Recycles segments, oldest first only, so that the remaining ones can be replayed in order.
     private func recycle() throws(JournalError) {
         while segments.count > 1, !needsCheckpoint,
             catalog.live[segments[0].number].entries == 0
@@ -139,14 +139,14 @@ extension Journal {
         }
     }
 
-    /// Writes what a slow group still needs of the oldest segment again, a bounded piece for each
-    /// write, when segments run short and copying would free some.
+    /// Copies a slow group's live entries out of the oldest segment, a bounded amount per write.
+    /// Runs only when segments are scarce and copying would free some.
     private func copyForward(byteCountMax: Int) throws(JournalError) {
         guard segments.count >= settings.segmentCountBeforeCopying,
             catalog.live.byteCount <= settings.segmentByteCount * settings.segmentCountMax / 2
         else { return }
         let oldest = segments[0]
-        // Parts of it would only take up the reserve.
+        // Copying only part of the segment would use up the reserve and free nothing.
         if isReserveBegun, !hasRoom(for: catalog.live[oldest.number]) { return }
         var progress = copying ?? Copying(segment: 0, groups: [])
         if progress.segment != oldest.number {
@@ -160,7 +160,7 @@ extension Journal {
             try put(copies)
             counters.byteCountCopied += copies.payloadByteCount
         }
-        // Kept only now: what was not written is collected again.
+        // Save the progress only now, so that entries are collected again after a failed write.
         copying = progress
     }
 

@@ -3,12 +3,13 @@ internal import World
 /// The log of one node: the entries, terms and votes of all its Raft groups in one sequence of
 /// batches. One write and one sync make many groups' records durable.
 ///
-/// **Using it.** An actor on a blocking lane owns the journal. `create` makes one, once in a
-/// store's life; `open` reads one. The owner collects records in a `Batch` and calls `write`. When
-/// that returns, all of the batch is durable and may be acknowledged. One batch is written at a
-/// time, and others can be filled meanwhile. `seal` says that everything before is complete; call
-/// it when nothing is written for a while, and before a clean stop. `prepare`, called when idle,
-/// makes new files ahead of time.
+/// **Using it.** An actor on a blocking lane owns the journal. `create` makes a journal, once in a
+/// store's life; `open` reads an existing one. The owner collects records in a `Batch` and calls
+/// `write`. When that returns, the whole batch is durable and may be acknowledged. One batch is
+/// written at a time, and others can be filled meanwhile.
+///
+/// `seal` records that all earlier batches are complete. Call it when nothing is written for a
+/// while, and before a clean stop. Call `prepare` when idle, to create new files ahead of time.
 ///
 /// **Errors.** `failed` ends the process. After `full` and `diskFull` nothing of the batch was
 /// done: it can be written again later, or emptied. All other errors say what to do. A gap in a
@@ -50,7 +51,8 @@ package final class Journal {
 
     /// Where the next batch goes: a sector of the last segment.
     var tail = Sector.first
-    /// The last segment has no checkpoint yet; nothing else is written before it.
+    /// The last segment has no checkpoint yet. The checkpoint must be written before any other
+    /// batch.
     var needsCheckpoint = false
     /// At the tail there may be parts of a batch that failed. They are overwritten with a higher
     /// sequence before the segment is left.
@@ -58,9 +60,9 @@ package final class Journal {
     private var isSealed = false
     private var sequenceIssued: UInt64 = 0
     private var sequenceDurable: UInt64 = 0
-    /// Set once, by the error that ended it.
+    /// The error that stopped the journal. Set only once.
     private var failure: FileError?
-    /// An upper bound, made exact when it gets near the limit.
+    /// An upper bound on the checkpoint's size, made exact when it gets near the limit.
     private var checkpointByteCount = 0
 
     /// For seals and checkpoints.
@@ -71,7 +73,7 @@ package final class Journal {
     let block = AlignedBuffer(capacity: SegmentHeader.byteCount)
     var copying: Copying?
     var scrubbing: Scrubbing?
-    /// The segment that was read through last.
+    /// The number of the segment that was scrubbed last.
     var scrubbedLast: UInt32 = 0
     var counters = Statistics()
 
@@ -98,7 +100,7 @@ package final class Journal {
         let sectorCount = batch.finish()
         try admit(CatalogPreview(batch.directory, over: catalog), entryCount: batch.entryCount)
         if batch.entryCount > 0, isReserveBegun {
-            tidyUp(byteCountWritten: 0)  // while nothing is written nobody else does
+            tidyUp(byteCountWritten: 0)  // otherwise only successful writes free segments
             if isReserveBegun { throw full }
         }
         try makeRoom(for: sectorCount, holdsEntries: batch.entryCount > 0)
@@ -107,7 +109,8 @@ package final class Journal {
         tidyUp(byteCountWritten: sectorCount * Sector.byteCount)
     }
 
-    /// Says durably that all before is complete. Costs nothing if nothing was written since.
+    /// Records durably that all earlier batches are complete. Does nothing if nothing was written
+    /// since the last seal.
     package func seal() throws(JournalError) {
         try checkUsable()
         if needsCheckpoint { try writeCheckpoint() }
@@ -131,7 +134,7 @@ package final class Journal {
     }
 
     private func checkpointByteCountMax(for preview: CatalogPreview, entryCount: Int) -> Int {
-        // Or more go than are made.
+        // New groups get the strictest limit, unless the batch removes at least as much as it adds.
         if preview.makesGroups && preview.checkpointByteCount > 0 {
             return settings.checkpointByteCountMax
         }
@@ -202,11 +205,11 @@ package final class Journal {
         counters.syncDurationLast = clock.now() - start
     }
 
-    /// Of the last batch that is durable: never goes back, unless the disk does.
+    /// The sequence of the last durable batch. It never decreases, unless the disk is rolled back.
     package var sequenceLast: UInt64 { sequenceDurable }
 
-    /// A peer knows of a batch that this journal had and has lost. No group is vouched for from now
-    /// on, and the next batches get higher sequences than that batch.
+    /// Call this when a peer knows of a batch that this journal has lost. No group is vouched for
+    /// from now on, and later batches get higher sequences than the lost one.
     package func disown(through sequence: UInt64) throws(JournalError) {
         try checkUsable()
         catalog.vouchForNone()
@@ -224,13 +227,13 @@ package final class Journal {
         if let failure { throw .failed(failure) }
     }
 
-    /// The journal stops for good: what the disk holds can't be told from here any more.
+    /// Stops the journal permanently, because the contents of the disk are now unknown.
     func fail(_ error: FileError) -> JournalError {
         if failure == nil { failure = error }
         return .failed(error)
     }
 
-    /// Goes on from where a replay ended.
+    /// Continues from the end of a replay.
     func resume(_ replay: Replay) {
         catalog = replay.catalog
         tail = replay.tail
@@ -242,7 +245,7 @@ package final class Journal {
         checkpointByteCount = catalog.checkpointByteCountMax
     }
 
-    /// The term of an entry, or of the one that the log begins behind; nil outside the log.
+    /// The term of an entry, or of the log's base; nil outside the log.
     package func term(group: UInt64, index: UInt64) -> UInt64? {
         catalog.groups[group]?.term(at: index)
     }

@@ -1,12 +1,12 @@
 package import World
 
-/// Why the journal did not do what it was asked. After `failed` it is unknown whether a batch will
-/// be found later; after anything else it was not written.
+/// The reason why a journal operation failed. After `failed` it is unknown whether a batch will be
+/// found later. After any other error the batch was not written.
 package enum JournalError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// Opening or reading met this; nothing is lost by it.
+    /// A file error while opening or reading. No data is lost.
     case file(FileError)
-    /// A write or sync failed. What the disk holds is unknown, and stays so until the process ends
-    /// and reads its files anew. Each later call says the same.
+    /// A write or sync failed. The contents of the disk are unknown until the process restarts and
+    /// reads its files again. Every later call throws the same error.
     case failed(FileError)
     /// All segments are in use. Releases, removals and hard states are still taken.
     case full(segmentCount: Int, byteCount: Int)
@@ -15,7 +15,7 @@ package enum JournalError: Error, Equatable, Sendable, CustomStringConvertible {
     /// be found whole.
     case diskFull(FileError)
     case tooManyEntries(max: Int)
-    /// There are too many terms in too many groups' logs. As when it is full.
+    /// The groups' logs have too many terms in total. Handle it like `full`.
     case checkpointFull(byteCount: Int, max: Int)
     case checkpointTooLarge(byteCount: Int, max: Int)
 
@@ -34,7 +34,8 @@ package enum JournalError: Error, Equatable, Sendable, CustomStringConvertible {
     case unknownGroup(UInt64)
     case released(group: UInt64, index: UInt64, indexFirst: UInt64)
 
-    /// There is no room just now: nothing was done, and it can be tried again when there is.
+    /// Whether the error is a lack of room. Nothing was done, and the call can be retried when
+    /// there is room.
     package var isOfRoom: Bool {
         switch self {
         case .full, .diskFull, .tooManyEntries, .checkpointFull: true

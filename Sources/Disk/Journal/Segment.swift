@@ -1,10 +1,10 @@
 internal import World
 
-/// A file of the journal that is in use. Batches stand one behind the other from `Sector.first` on;
-/// the first of them is a checkpoint.
+/// A file of the journal that is in use. Its batches follow each other from `Sector.first` on, and
+/// the first is a checkpoint.
 struct Segment {
     let number: UInt32
-    /// No batch that was written to this lap of the file has a lower one.
+    /// A lower bound on the sequences of batches written since the file was last recycled.
     let sequenceFirst: UInt64
     let fileID: UInt32
     let file: any File
@@ -13,7 +13,7 @@ struct Segment {
     /// A file whose header is damaged, or that is too short, is not used again.
     var isReusable = true
 
-    /// The last block is for a seal, which always has a place.
+    /// Excludes the last block, which is reserved so that a seal always fits.
     var sectorCountForBatches: Int { sectorCount - Sector.countInBlock }
 
     var name: String {
@@ -21,7 +21,8 @@ struct Segment {
     }
 }
 
-/// A file that waits to become a segment: as long as one, written through, synced.
+/// A file that is ready to become a segment: it has the full size, and is completely written and
+/// synced.
 struct Spare {
     let fileID: UInt32
     let file: any File

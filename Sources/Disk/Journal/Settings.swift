@@ -1,39 +1,40 @@
 /// How large a journal may grow, and in which steps.
 package struct Settings: Sendable, Equatable {
-    /// Of each file. Whole blocks of 4096 bytes.
+    /// The size of each file. Must be a multiple of 4096.
     package var segmentByteCount = 64 << 20
     /// The largest number of files, including spare ones. One is reserved, so that a full journal
     /// can still record which entries are no longer needed.
     package var segmentCountMax = 64
-    /// Of what is written at once.
+    /// The size limit of one batch.
     package var batchByteCountMax = 4 << 20
-    /// Kept in memory with 16 bytes each.
+    /// The limit on live entries. Each takes 16 bytes of memory.
     package var entryCountMax = 32 << 20
-    /// Past the page cache: what is read at the next start is then what the disk holds.
+    /// Bypass the page cache, so that the next start reads the actual contents of the disk.
     package var isDirect = true
 
     package init() {}
 
     var sectorCountInSegment: Int { segmentByteCount / Sector.byteCount }
-    /// Each segment begins with what is known of all groups, twice; half of it is for batches. Up to
-    /// here groups can be made.
+    /// The checkpoint size up to which new groups are accepted. Each segment begins with two copies
+    /// of the checkpoint, and half of the segment must remain for batches.
     var checkpointByteCountMax: Int {
         min(segmentByteCount / 8, Sector.countInBatchMax * Sector.byteCount / 4)
     }
-    /// As much as there is place for. So far those that are there may grow by what takes nothing
-    /// new in: refused a term, a vote or a release, a node could only end, and would again after
-    /// each start.
+    /// The largest checkpoint that fits. Up to this size, existing groups may write records other
+    /// than entries. If a term, a vote or a release were refused, the node would have to stop, and
+    /// again after each restart.
     var checkpointByteCountHeld: Int {
         let sectorCount = min(
             sectorCountInSegment / 2 - Sector.first - Sector.countInBlock, Sector.countInBatchMax)
         return sectorCount / Sector.countInBlock * Sector.countInBlock / 2
             * Sector.payloadByteCount - Directory.fixedByteCount
     }
-    /// Half-way: so far entries are taken, each of which may begin a term.
+    /// The checkpoint size up to which entries are accepted, since each may begin a term. Halfway
+    /// between the other two limits.
     var checkpointByteCountWithEntries: Int {
         (checkpointByteCountMax + checkpointByteCountHeld) / 2
     }
-    /// From here on entries of slow groups are written again, so that old segments become free.
+    /// The segment count at which entries of slow groups are copied forward, to free old segments.
     var segmentCountBeforeCopying: Int { max(2, segmentCountMax * 3 / 4) }
 
     func check() {

@@ -1,6 +1,7 @@
 internal import Coding
 
-/// Goes on from `seed`: the checksum of two parts is that of the second with the first's as seed.
+/// Continues a checksum from `seed`. To checksum two parts, pass the first part's checksum as the
+/// second's seed.
 func checksum(_ bytes: RawSpan, seed: UInt32) -> UInt32 {
     var checksum = CRC32C(seed)
     checksum.update(bytes)

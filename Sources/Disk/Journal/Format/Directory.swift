@@ -1,6 +1,6 @@
-/// What a batch says: everything but the entries' payloads. It stands twice at the end of the
-/// batch, so that one damaged sector costs at most the payloads in it: which entries those were,
-/// and every term and vote, is still known.
+/// The contents of a batch, except for the entries' payloads. The directory is stored twice at the
+/// end of the batch. So one damaged sector loses at most the payloads in it. The identities of
+/// those entries, and every term and vote, survive.
 ///
 ///      0           4               8            16        24          28     32
 ///      +-----------+---------------+------------+---------+-----------+------+---------
@@ -73,7 +73,7 @@ struct Directory {
         return bytes
     }
 
-    /// As in a seal.
+    /// A seal has an empty directory.
     var isEmpty: Bool { recordCount == 0 }
 
     func forEach<Failure: Error>(
@@ -90,7 +90,7 @@ struct Directory {
     }
 }
 
-/// The sectors are intact, but what they say is not of this format.
+/// The sectors are intact, but their contents don't follow this format.
 struct DirectoryDamage: Error, Equatable {}
 
 enum Record: Equatable {
@@ -122,17 +122,18 @@ enum Record: Equatable {
 struct EntryRun: Equatable {
     var group: UInt64
     var term: UInt64
-    /// Of the first.
+    /// The index of the first entry.
     var index: UInt64
     var kind: UInt8
-    /// Of each.
+    /// The size of each payload.
     var byteCount: Int
     var count: Int
 
     var indexNext: UInt64 { index + UInt64(count) }
 }
 
-/// What a segment's checkpoint says of a group, so that no earlier segment is needed to know it.
+/// A group's state in a segment's checkpoint. With it, no earlier segment is needed to restore that
+/// state.
 struct GroupCheckpoint: Equatable {
     var isVouched: Bool
     var hardState: HardState
@@ -150,7 +151,7 @@ struct GroupCheckpoint: Equatable {
 private struct RecordReader {
     let bytes: [UInt8]
     private var offset = 0
-    /// What `more` goes on from.
+    /// The run that a `more` record continues.
     private var last: EntryRun?
 
     init(bytes: [UInt8]) {
@@ -230,7 +231,7 @@ private struct RecordReader {
         throw DirectoryDamage()
     }
 
-    /// A number that counts things in memory.
+    /// Reads a number that is used as a count in memory.
     private mutating func count() throws(DirectoryDamage) -> Int {
         let value = try number()
         guard value <= UInt32.max else { throw DirectoryDamage() }

@@ -1,5 +1,5 @@
-/// Little-endian integers at any offset. The loads check their bounds, and each pattern of bits is
-/// an integer, so nothing can go wrong that the word `unsafe` warns of.
+/// Little-endian integers at any offset. The loads are safe in spite of `unsafe`: they check their
+/// bounds, and every bit pattern is a valid integer.
 extension RawSpan {
     func uint8(at offset: Int) -> UInt8 {
         unsafe unsafeLoad(fromByteOffset: offset, as: UInt8.self)

@@ -1,5 +1,5 @@
-/// What one sector says of itself. A sector is the unit that a disk writes whole or not at all, so
-/// each is checked by itself, and after a crash each is wholly new, wholly old, or damaged.
+/// The header of one sector. A disk writes a sector atomically, so each has its own checksum. After
+/// a crash, a sector is entirely new, entirely old, or damaged.
 ///
 ///      0       4          10         12        14          16                          512
 ///      +-------+----------+----------+---------+-----------+----------------------------+
@@ -7,23 +7,23 @@
 ///      | u32   | u48      | u16      | u16     | u16       | 496                        |
 ///      +-------+----------+----------+---------+-----------+----------------------------+
 ///
-/// Little-endian; format version 1. The CRC-32C covers bytes 4 to 511. Its seed is made of the
-/// store, the file and the sector's place in the file, none of which is stored: a sector that was
-/// swapped, misdirected, or comes from another node fails. A file keeps its id when it is recycled,
-/// so that what an earlier lap left behind is still known to be intact, and old.
+/// Little-endian; format version 1. The CRC-32C covers bytes 4 to 511. Its seed is derived from the
+/// store, the file and the sector's position, none of which is stored. So a sector fails the check
+/// if it was swapped, misdirected, or comes from another node. A file keeps its id when it is
+/// recycled, so sectors from its earlier use are still recognised as intact and old.
 struct SectorHeader: Equatable {
     static let byteCount = 16
 
-    /// Of the batch. Grows with every batch that is written, over all segments.
+    /// The batch's sequence. Grows with every batch that is written, across all segments.
     var sequence: UInt64
-    /// Of the sector in its batch, from 0.
+    /// The sector's position in its batch, from 0.
     var position: Int
     /// How many sectors the batch has: whole blocks.
     var sectorCount: Int
     /// How many sectors one copy of the batch's directory takes.
     var directorySectorCount: Int
 
-    /// Checks nothing but bounds that hold for every batch; nil if they don't.
+    /// Checks only the bounds that hold for every batch; nil if they are violated.
     init?(_ sector: RawSpan) {
         sequence = UInt64(sector.uint32(at: 4)) | UInt64(sector.uint16(at: 8)) << 32
         position = Int(sector.uint16(at: 10))
@@ -54,14 +54,14 @@ struct SectorHeader: Equatable {
     }
 }
 
-/// What was found where a sector should be.
+/// The result of reading a sector.
 enum Sector: Equatable {
     static let byteCount = 512
     static let payloadByteCount = byteCount - SectorHeader.byteCount
-    /// A batch takes whole blocks, so that it can go past the page cache, and so that no write has
-    /// to read first.
+    /// A batch takes whole blocks, so that it can bypass the page cache and no write has to read
+    /// first.
     static let countInBlock = 8
-    /// What a position of 16 bits can name, in whole blocks.
+    /// The most sectors that a 16-bit position can address, rounded down to whole blocks.
     static let countInBatchMax = 65_528
     /// The first block of a segment is its header.
     static let first = countInBlock

@@ -1,6 +1,6 @@
 internal import World
 
-/// Names the store that a journal belongs to: made at random when the store is, and never again.
+/// Identifies the store that a journal belongs to. Drawn at random once, when the store is created.
 package struct StoreID: Hashable, Sendable, CustomStringConvertible {
     package let high: UInt64
     package let low: UInt64
@@ -13,8 +13,8 @@ package struct StoreID: Hashable, Sendable, CustomStringConvertible {
     package var description: String { hexadecimal(high, digits: 16) + hexadecimal(low, digits: 16) }
 }
 
-/// The first block of a segment file. Written once, when the file is made, and never changed, so
-/// that it can't be torn: what changes when a file is recycled is its name.
+/// The first block of a segment file. It is written once, when the file is created, so it can't be
+/// torn. Recycling a file changes only its name.
 ///
 ///      0          8         12      16         24         32     36          40       44     4096
 ///      +----------+---------+-------+----------+----------+------+-----------+--------+--------+
@@ -30,7 +30,7 @@ struct SegmentHeader: Equatable {
 
     var version = Self.versionKnown
     var store: StoreID
-    /// Which file this is. Kept through renames, so it is part of the seed of each checksum.
+    /// The file's id. It survives renames, so it can be part of each checksum's seed.
     var file: UInt32
     /// The file's size, this header included.
     var sectorCount: Int
@@ -69,7 +69,7 @@ struct SegmentHeader: Equatable {
     }
 }
 
-/// What the name of a file in the journal's folder says.
+/// The meaning of a file name in the journal's folder.
 ///
 /// - `00000007-0000000000a1-00000003.journal`: segment 7. No batch of this lap has a sequence
 ///   below a1, and the file is number 3.

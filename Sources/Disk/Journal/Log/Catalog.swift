@@ -1,14 +1,15 @@
-/// All groups. What a batch says is applied here once it is durable, and again, by the same code,
-/// when the journal is opened.
+/// The in-memory state of all groups. A batch is applied to it once it is durable, and again, by
+/// the same code, when the journal is opened.
 struct Catalog {
-    /// More lost entries in a row than this are not kept track of: the log begins anew behind them.
-    /// Only a journal that has lost whole batches gets here, and its groups are not vouched for.
+    /// The longest run of lost entries that is tracked. After a longer gap, the log restarts behind
+    /// the gap. This happens only if whole batches were lost, and then the groups are not vouched
+    /// for.
     private static let gapMax: UInt64 = 1 << 20
 
     private(set) var groups: [UInt64: GroupLog] = [:]
     private(set) var live = LiveCounts()
 
-    /// Where the batch was found, and what of it can't be read.
+    /// Where the batch was found, and which of its sectors are unreadable.
     struct Placement {
         var segment: UInt32
         var sector: Int
@@ -16,7 +17,8 @@ struct Catalog {
         /// Positions in the batch, ascending.
         var damaged: [Int] = []
 
-        /// How many sectors from `offset`, in bytes of payload, are needed and can be read.
+        /// Whether all sectors are readable that hold `byteCount` bytes of payload from `offset`
+        /// on.
         func isIntact(offset: Int, byteCount: Int) -> Bool {
             guard !damaged.isEmpty, byteCount > 0 else { return true }
             let first = offset / Sector.payloadByteCount
@@ -25,7 +27,7 @@ struct Catalog {
         }
     }
 
-    /// Whether a batch holds a whole checkpoint, after which all is known again.
+    /// Whether a batch holds a whole checkpoint, which restates all groups.
     struct Outcome {
         var isCheckpoint = false
         var damage: DirectoryDamage?
@@ -70,7 +72,7 @@ struct Catalog {
             update(group) { $0.truncate(from: index, &$1) }
         case .release(let group, let index) where groups[group] != nil:
             update(group) { $0.release(below: index, &$1) }
-        case .truncate, .release: break  // of a group that is not there
+        case .truncate, .release: break  // the group doesn't exist
         case .removed(let group): remove(group)
         case .entries, .restated, .group, .checkpointEnd:
             preconditionFailure("applied where the payload's offset is known")
@@ -80,7 +82,7 @@ struct Catalog {
     private mutating func append(_ run: EntryRun, at offset: Int, _ placement: Placement) {
         update(run.group) { log, live in
             if run.index <= log.lastIndex { log.truncate(from: run.index, &live) }
-            // Only after a batch was lost whole.
+            // A gap occurs only after a whole batch was lost.
             if run.index > log.lastIndex + 1 {
                 if run.index - log.lastIndex > Self.gapMax {
                     log.reset(index: run.index - 1, term: 0, &live)
@@ -130,7 +132,7 @@ struct Catalog {
 
     // MARK: Upkeep
 
-    /// An entry could be read once, and can't be any more.
+    /// Marks an entry as lost because it has become unreadable.
     mutating func lose(group: UInt64, index: UInt64) {
         update(group) { $0.relocate(index, to: .lost, &$1) }
     }
@@ -153,8 +155,8 @@ struct Catalog {
     }
 }
 
-/// Follows what a batch would do, before it is written: a log with a gap is a bug of our own, and
-/// is stopped here, where it has not become durable yet.
+/// Simulates a batch before it is written. A gap in a log is a bug, and is caught here before it
+/// becomes durable.
 struct CatalogPreview {
     private struct Bounds {
         var base: UInt64
@@ -162,9 +164,9 @@ struct CatalogPreview {
     }
 
     private var bounds: [UInt64: Bounds] = [:]
-    /// What the checkpoint grows by at most.
+    /// An upper bound on the checkpoint's growth.
     private(set) var checkpointByteCount = 0
-    /// There are groups in it that the catalog does not know.
+    /// The batch has groups that the catalog does not know.
     private(set) var makesGroups = false
 
     init(_ directory: Directory, over catalog: Catalog) {

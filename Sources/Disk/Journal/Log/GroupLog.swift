@@ -2,7 +2,7 @@
 struct Location: Equatable {
     /// 0 for an entry whose payload is lost.
     var segment: UInt32
-    /// In the segment, counting the bytes in its sectors without their headers.
+    /// The offset in the segment, not counting sector headers.
     var offset: UInt32
     /// The low half of the batch's sequence. A sector with another sequence missed its write.
     var sequence: UInt32
@@ -22,7 +22,7 @@ struct Location: Equatable {
     var byteCount: Int { Int(kindAndByteCount & 0xFF_FFFF) }
 }
 
-/// How much each segment holds that is still needed.
+/// The amount of live data in each segment.
 struct LiveCounts {
     struct Count: Equatable {
         var entries = 0
@@ -55,21 +55,22 @@ struct LiveCounts {
     }
 }
 
-/// What is known of one group: its hard state, and of each entry the term and the place.
+/// The state of one group: its hard state, and each entry's term and location.
 ///
 /// 1. There is a location for each index in `baseIndex + 1 ... lastIndex`.
 /// 2. `runs` has the terms of the same indexes, ascending, each run once.
-/// 3. Whatever is dropped is taken off the live counts.
+/// 3. Dropped entries are subtracted from the live counts.
 struct GroupLog {
     var hardState: HardState
-    /// False when records of this group may be lost: it must not vote with what is here.
+    /// False if records of this group may be lost. The replica must not vote with this store then.
     var isVouched = true
     private(set) var baseIndex: UInt64 = 0
     private(set) var baseTerm: UInt64 = 0
     private(set) var runs: [TermRun] = []
     private(set) var lostCount = 0
     private var locations: [Location] = []
-    /// Locations at the start that are dropped already; they are moved out when they are many.
+    /// The number of dropped locations at the start of the array. They are removed when they are
+    /// many.
     private var droppedCount = 0
 
     init(group: UInt64) {
@@ -112,7 +113,7 @@ struct GroupLog {
         live.add(location)
     }
 
-    /// Replaces the place of an entry, whose identity stays.
+    /// Changes an entry's location. Its index and term stay.
     mutating func relocate(_ index: UInt64, to location: Location, _ live: inout LiveCounts) {
         let position = droppedCount + Int(index - baseIndex - 1)
         lostCount += (location.isLost ? 1 : 0) - (locations[position].isLost ? 1 : 0)
@@ -166,10 +167,10 @@ struct GroupLog {
             runs: zip(runs, ends).map { (count: Int($1 - $0.index), term: $0.term) })
     }
 
-    /// Reserved for each group from the beginning: three members and some terms. So the groups that
-    /// a journal has accepted can't outgrow it later.
+    /// Bytes reserved for each group from the start, enough for three members and some terms. So
+    /// the groups that a journal has accepted can't outgrow it later.
     static let checkpointByteCountMin = 384
-    /// Of one more term.
+    /// The most that one more term adds to a checkpoint.
     static let termByteCountMax = 20
 
     /// An upper bound of what a checkpoint takes for this group.
@@ -179,8 +180,8 @@ struct GroupLog {
             96 + hardState.opaque.count + Self.termByteCountMax * runs.count)
     }
 
-    /// Makes the log what a checkpoint says it was. Places stay where the identity agrees; what is
-    /// left is lost, unless it is found elsewhere later.
+    /// Makes the log match a checkpoint. Entries with the same index and term keep their locations.
+    /// The others count as lost, unless they are found elsewhere later.
     mutating func reconcile(with checkpoint: GroupCheckpoint, _ live: inout LiveCounts) {
         hardState = checkpoint.hardState
         isVouched = checkpoint.isVouched

@@ -1,13 +1,13 @@
-/// What opening a journal came upon, for the operator's eyes. The consequences for each group are
-/// in its `RecoveredGroup`; nothing that is damaged is ever returned as good.
+/// A problem that was found while opening a journal, for the operator. `RecoveredGroup` has the
+/// consequences for each group. Damaged data is never returned as good.
 package enum Finding: Equatable, Sendable, CustomStringConvertible {
     /// The end of a batch that a crash interrupted. It was never acknowledged.
     case tornTail(file: String, sector: Int)
     case damagedSectors(file: String, sector: Int, count: Int)
-    /// What a batch said can't be known. Unless a later checkpoint restates all groups, none of
-    /// them is vouched for.
+    /// A batch's directory is unreadable. No group is vouched for, unless a later checkpoint
+    /// restates all groups.
     case lostBatch(file: String, sector: Int)
-    /// Batches were written here, by the word of their successor, and are not here.
+    /// A later batch shows that batches were written here, but they are missing.
     case missingBatches(file: String, sector: Int)
     case missingSegments(first: UInt32, last: UInt32)
     case damagedHeader(file: String)
@@ -42,17 +42,17 @@ package enum Finding: Equatable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// Whether an operator should look at it; a torn tail is what every power cut leaves.
+    /// Whether an operator should investigate. A torn tail is normal after a power cut.
     package var isAlarming: Bool {
         if case .tornTail = self { false } else { true }
     }
 }
 
-/// Entries of which only the identity is left, in index order.
+/// A run of entries whose payloads are lost. Only their indexes and term are known.
 package struct LostEntries: Equatable, Sendable {
     package var index: UInt64
     package var count: UInt64
-    /// 0 where not even the term is known; that happens in groups that are not vouched for only.
+    /// 0 if the term is unknown too. That happens only in groups that are not vouched for.
     package var term: UInt64
 }
 
@@ -74,11 +74,11 @@ package struct RecoveredGroup: Equatable, Sendable {
     /// must not vote or acknowledge with this store; it gets a new incarnation, and its log from
     /// its peers.
     package var isVouched: Bool
-    /// The log begins behind this index; what is at or below it was released or is in a snapshot.
+    /// The log begins after this index. Entries up to it were released or are in a snapshot.
     package var baseIndex: UInt64
     package var baseTerm: UInt64
     package var lastIndex: UInt64
-    /// From each index on, up to the next.
+    /// The terms of the entries, run by run.
     package var terms: [TermRun]
     /// To be fetched from peers and handed to `Batch.repair`.
     package var lost: [LostEntries]
@@ -88,10 +88,10 @@ package struct RecoveredGroup: Equatable, Sendable {
 /// its data is lost. Either way its replica begins without a vote.
 package struct Recovery: Equatable, Sendable {
     package var groups: [RecoveredGroup]
-    /// False where the journal may have had groups that it does not know any more, and newer words
-    /// on those that it knows. So it is also before the first batch is durable.
+    /// False if the journal may have lost whole groups, or newer records of known groups. Also
+    /// false before the first batch is durable.
     package var isVouched: Bool
-    /// Of the last batch that was found, 0 for none.
+    /// The sequence of the last batch that was found; 0 if there is none.
     package var sequenceLast: UInt64
     package var findings: [Finding]
 }

@@ -8,11 +8,13 @@ internal import World
 ///   file, or by a batch that was torn in an earlier crash;
 /// - **damaged**: anything else.
 ///
-/// A batch is written only after the one before is durable, so only the last one can be unfinished.
-/// If it has an old sector, its sync had not returned: it is *torn*, and nobody relied on it. If
-/// all its sectors are new or damaged, it may have been acknowledged, and is *damaged*. A batch
-/// with a successor was durable, and is never torn. When the journal is opened, a new batch with a
-/// higher sequence is written over a torn one, whose remains are old from then on.
+/// A batch is written only after the previous one is durable, so only the last batch can be
+/// unfinished.
+/// - If it has an old sector, it is *torn*: its sync never returned, so it wasn't acknowledged.
+/// - If all its sectors are new or damaged, it is *damaged*, and may have been acknowledged.
+///
+/// A batch with a successor was durable, and is never torn. Opening the journal overwrites a torn
+/// batch with a batch of a higher sequence, so its remains count as old.
 struct Replay {
     private let folder: String
     private let window: AlignedBuffer
@@ -22,24 +24,24 @@ struct Replay {
     var findings: [Finding] = []
     /// Nil before the first batch.
     private(set) var sequenceLast: UInt64?
-    /// The highest that any sector shows that could be taken for a new one.
+    /// The highest sequence in any sector that could be mistaken for a new one.
     private(set) var sequenceSeen: UInt64 = 0
-    /// False after a batch was lost whole, until a checkpoint restates all.
+    /// False after a whole batch was lost, until a checkpoint restates all groups.
     private(set) var isVouched = false
 
     /// Where a batch may have been lost. A later batch can prove that there was none.
     private var doubt: (file: String, sector: Int)?
 
-    /// Of the segment that was read last: where the next batch goes.
+    /// The sector for the next batch, in the segment that was read last.
     private(set) var tail = Sector.first
     private(set) var hasCheckpoint = false
     private var hasBatch = false
-    /// At the tail something is left of a torn batch, or damaged.
+    /// The tail holds damaged sectors or the remains of a torn batch.
     private(set) var isTailDirty = false
-    /// Blocks behind the tail that hold damage. Nothing is lost by it, but where a batch ends right
-    /// before one, the next opening could not tell it from a damaged batch.
+    /// Damaged blocks after the tail. They hold no data. But if a batch ended right before one, the
+    /// next `open` would mistake it for a damaged batch.
     private(set) var blocksToClear: Set<Int> = []
-    /// Something was lost for good here: nothing more is written to this file.
+    /// Data was permanently lost in this file, so nothing more is written to it.
     private(set) var isDamaged = false
     /// The last batch, if it is complete: its place, and whether it is a seal.
     private(set) var lastBatch: (sector: Int, sectorCount: Int, isSeal: Bool)?
@@ -159,7 +161,7 @@ struct Replay {
 
     // MARK: The end, and damage
 
-    /// What there is from the tail to the end of the segment.
+    /// The result of scanning from the tail to the end of the segment.
     private struct Survey {
         /// The latest batch that was begun at the tail.
         var begun: SectorHeader?
@@ -170,7 +172,8 @@ struct Replay {
         var damagedBlocks: Set<Int> = []
     }
 
-    /// Called where no whole batch follows. Returns false where the segment's batches end.
+    /// Skips damage where no complete batch follows. Returns false at the end of the segment's
+    /// batches.
     private mutating func passDamage(
         _ segment: Segment, isNewest: Bool, _ reader: inout SectorReader
     ) throws(FileError) -> Bool {
@@ -193,7 +196,7 @@ struct Replay {
             return true
         }
         if let laterStart = survey.laterStart {
-            // Nothing is left of what was here. The next batch tells whether it mattered.
+            // These sectors are unrecoverable. The next batch shows whether a batch was lost here.
             findings.append(
                 .damagedSectors(file: path(segment), sector: tail, count: laterStart - tail))
             tail = laterStart
@@ -229,7 +232,7 @@ struct Replay {
         return survey
     }
 
-    /// Which sectors of a batch at the tail are not there, and whether one of them is old.
+    /// The missing sectors of a batch at the tail, and whether any of them is old.
     private mutating func missing(of batch: SectorHeader, _ reader: inout SectorReader)
         throws(FileError) -> (positions: [Int], hasOld: Bool)
     {
@@ -244,7 +247,7 @@ struct Replay {
         return (positions, hasOld)
     }
 
-    /// Put together from both copies, since they agree sector by sector.
+    /// Assembles the directory from both copies, which are identical sector by sector.
     private mutating func directory(
         of batch: SectorHeader, _ segment: Segment, _ reader: inout SectorReader
     ) throws(FileError) -> Directory? {

@@ -35,7 +35,8 @@ struct SectorReader {
         }
     }
 
-    /// Where the sector is in the window, which is moved there; nil if it can't be read.
+    /// Moves the window to the sector and returns the sector's offset in it; nil if it is
+    /// unreadable.
     private mutating func offset(of index: Int) throws(FileError) -> Int? {
         if index < sectorFirst
             || (index - sectorFirst + 1) * Sector.byteCount > window.byteCount
@@ -82,6 +83,6 @@ struct SectorReader {
 }
 
 extension FileError {
-    /// The medium lost it; elsewhere on the same disk all may be well.
+    /// Whether the error is local damage of the medium. The rest of the disk may be fine.
     var isOfMedium: Bool { kind == .inputOutput || kind == .corrupt }
 }
