@@ -1,16 +1,16 @@
-/// Changes of rows, the latest of each, and what a store looks like with them on top.
+/// The latest change of each row, and a view of a store with these changes on top.
 ///
-/// They are found by hash, so that a change costs no search through an order; keys are sorted only
-/// for who asks for a range. Emptied and used again, it keeps its memory.
+/// Changes are found by hash, and keys are sorted only when a range is scanned. The memory is kept
+/// for reuse after `removeAll`.
 ///
-/// A class, because a copy is rarely wanted: `PendingWrites` makes a value of it.
+/// This is a class, because copies are rarely wanted. `PendingWrites` adds value semantics.
 package final class ChangedRows {
     /// One struct, so that a change needs one exclusivity check instead of five.
     private struct Rows {
         var keys = SortedKeys()
-        /// By the numbers of the keys; nil for what was removed.
+        /// Values by key number; nil for a removed row.
         var values: [[UInt8]?] = []
-        /// By the numbers of the keys: below there is nothing under that key.
+        /// By key number: whether the key is absent from the underlying store.
         var areNew: [Bool] = []
         var byteCount = 0
 
@@ -39,17 +39,17 @@ package final class ChangedRows {
 
     package var isEmpty: Bool { rows.values.isEmpty }
     package var count: Int { rows.values.count }
-    /// Of all changes since the last `removeAll`, those that were overwritten included.
+    /// The size of all changes since the last `removeAll`, including overwritten ones.
     package var byteCount: Int { rows.byteCount }
 
     package func put(_ key: [UInt8], _ value: [UInt8]) { rows.change(key, value) }
 
-    /// For a key under which there is nothing, neither here nor below.
+    /// Adds a row. The key must be absent both here and in the underlying store.
     package func insert(_ key: [UInt8], _ value: [UInt8]) { rows.change(key, value, isNew: true) }
 
     package func remove(_ key: [UInt8]) { rows.change(key, nil) }
 
-    /// A change that takes more memory than `countKept` rows do gives it back.
+    /// Forgets all changes. Frees the memory if there were more than `countKept` rows.
     package func removeAll(countKept: Int = .max) {
         if count <= countKept { rows.removeAll() } else { rows = Rows() }
     }
@@ -62,7 +62,7 @@ package final class ChangedRows {
 
     // MARK: Writing out
 
-    /// In the order in which the keys were first changed.
+    /// Adds the changes in the order in which their keys were first changed.
     package func add(to state: inout some OrderedState) throws(StoreError) {
         let rows = rows
         for number in rows.values.indices {
@@ -76,7 +76,7 @@ package final class ChangedRows {
         }
     }
 
-    /// In the order of the keys.
+    /// Adds the changes in key order.
     package func add(to batch: inout WriteBatch) {
         rows.keys.sort()
         let rows = rows
@@ -100,7 +100,7 @@ package final class ChangedRows {
         return rows.values[number]
     }
 
-    /// What was put here, or nil for what was removed; nothing for a key that was not touched.
+    /// The changed value: `.some(nil)` for a removed row, and nil for an unchanged key.
     package func known(_ key: [UInt8]) -> [UInt8]?? {
         guard !isEmpty, let number = unsafe rows.keys.number(of: key.span.bytes) else {
             return .none
@@ -115,14 +115,14 @@ package final class ChangedRows {
         return rows.values[number].map { unsafe body($0.span.bytes) }
     }
 
-    /// While it goes on, `body` may read and change nothing.
+    /// `body` may read rows during the scan, but must not change any.
     package func scan(
         _ range: KeyRange, descending: Bool, over base: any StoreReader,
         _ body: (_ key: RawSpan, _ value: RawSpan) -> Bool
     ) throws(StoreError) {
         guard !range.isEmpty else { return }
         rows.keys.sort()
-        // Its own, while `body` may scan in turn.
+        // Use a local copy, because `body` may start another scan.
         let rows = rows
         try rows.keys.scan(range, descending: descending, of: rows.values, over: base, body)
     }

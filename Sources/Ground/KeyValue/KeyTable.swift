@@ -1,11 +1,12 @@
 internal import Glibc
 
-/// Keys, numbered from 0 in the order in which they came: what is known of each lies in arrays
-/// beside the table. Finding one costs a hash and mostly one comparison, adding one no allocation,
-/// since all keys lie in one piece of memory. Emptied, it keeps that memory.
+/// Numbers keys from 0 in insertion order, so that callers can keep per-key data in arrays.
+///
+/// A lookup costs a hash and usually one comparison. All keys share one buffer, so adding a key
+/// needs no allocation of its own. The memory is kept when the table is emptied.
 package struct KeyTable: Sendable {
-    /// A key's number plus one in the lower half, a part of its hash in the upper; 0 where none is.
-    /// A power of two of them, of which at most half are taken.
+    /// Each slot has a key's number plus one in its lower half, and part of the hash in its upper
+    /// half; 0 means empty. The count is a power of two, and at most half are in use.
     private var slots: [UInt64] = []
     private var bytes: [UInt8] = []
     /// Where each key ends in `bytes`; the next begins there.
@@ -15,7 +16,7 @@ package struct KeyTable: Sendable {
 
     package var count: Int { ends.count }
 
-    /// Of the memory in use: the keys, their ends, and two to four places for each.
+    /// The memory in use: the keys, their ends, and two to four slots for each.
     package var byteCount: Int { bytes.count + 32 * ends.count }
 
     package func number(of key: RawSpan) -> Int? {
@@ -60,8 +61,8 @@ package struct KeyTable: Sendable {
         guard let first = numbers.first, numbers.count > 1 else { return Array(numbers) }
         let all = unsafe bytes.span.bytes
         let sample = all.extracting(range(of: first))
-        // Most keys begin alike. The eight bytes behind that nearly always decide, and comparing
-        // two numbers costs a tenth of comparing bytes somewhere in memory.
+        // Most keys share a prefix, and the next eight bytes nearly always decide. Comparing those
+        // as numbers costs a tenth of comparing bytes scattered in memory.
         var common = sample.byteCount
         for number in numbers {
             common = Self.commonByteCount(sample, all.extracting(range(of: number)), common)
@@ -105,7 +106,8 @@ package struct KeyTable: Sendable {
         return number
     }
 
-    /// How a key lies to another: below 0 before it, 0 if they are equal.
+    /// Compares a stored key with `key`: negative if the stored key comes first, 0 if they are
+    /// equal.
     package func compare(_ number: Int, to key: RawSpan) -> Int {
         unsafe order(bytes.span.bytes.extracting(range(of: number)), key)
     }

@@ -1,7 +1,7 @@
 internal import Synchronization
 
-/// The value of a pair, and whether the disk has lost it: then reading it is an error, as it is where
-/// a block on disk fails its checksum.
+/// A stored value, and whether it is damaged. Reading a damaged value fails, like a block on disk
+/// with a bad checksum.
 struct StoredRow: Equatable, Sendable {
     var bytes: [UInt8]
     var isDamaged = false
@@ -13,14 +13,14 @@ struct StoredRow: Equatable, Sendable {
 /// It keeps every state since the last flush, so a power cut can leave any of them. A real store
 /// also writes out batches at any time, but always whole and in order.
 package final class MemoryDevice: Sendable {
-    /// What the simulator decides: time, and failure. All of it may be left alone.
+    /// Hooks through which the simulator controls time and failures. All are optional.
     package struct Conditions: Sendable {
         package var time: @Sendable () -> UInt64 = { 0 }
-        /// No cut will come before this time any more.
+        /// A time before which no power cut can happen any more.
         package var pastTime: @Sendable () -> UInt64 = { 0 }
-        /// Before a flush: passes the time that it takes, or fails it.
+        /// Called before a flush, to let time pass or to fail the flush.
         package var flush: @Sendable () throws(StoreError) -> Void = { () throws(StoreError) in }
-        /// Before a write: fails it, as a full disk does.
+        /// Called before a write, to fail it as a full disk would.
         package var write: @Sendable () throws(StoreError) -> Void = { () throws(StoreError) in }
 
         package init() {}
@@ -37,7 +37,7 @@ package final class MemoryDevice: Sendable {
     }
 
     private struct State: Sendable {
-        /// The first is durable, the last is what readers see.
+        /// The first version is durable, and the last is visible to readers.
         var versions = [Version(writtenAt: 0, map: SortedMap())]
         /// Flushes that have ended, unless the power failed before their end.
         var flushes: [Flush] = []
@@ -51,8 +51,8 @@ package final class MemoryDevice: Sendable {
         self.conditions = conditions
     }
 
-    /// The power fails at `time`: what was done after it has not happened. Of the states since the
-    /// last flush one is left, which `choose` picks from their count.
+    /// Simulates a power cut at `time`, which undoes all later work. One of the states since the
+    /// last flush survives; `choose` picks it, given their count.
     package func losePower(at time: UInt64 = .max, keeps choose: (_ count: Int) -> Int) {
         state.withLock { state in
             Self.settle(&state, at: time)
@@ -65,14 +65,14 @@ package final class MemoryDevice: Sendable {
 
     /// How a row goes bad.
     package enum Rot: Sendable {
-        /// Noticed by whoever reads it.
+        /// Reading the row fails.
         case unreadable
         /// A bit of the value flips where no checksum shows it, as in a machine's memory.
         case silent
     }
 
-    /// Damages a row, which `choose` picks among those of `range` by their count. Returns its key;
-    /// nil if there is none.
+    /// Damages one row in `range`; `choose` picks it, given the number of rows. Returns its key, or
+    /// nil if the range is empty.
     package func damage(
         _ rot: Rot, in range: KeyRange = .all, _ choose: (_ count: Int) -> Int
     ) -> [UInt8]? {
@@ -107,10 +107,10 @@ package final class MemoryDevice: Sendable {
         state.withLock { $0 = State() }
     }
 
-    /// What would be left if it were copied now.
+    /// A copy of the device's current contents.
     package var image: Image { Image(map: current) }
 
-    /// Holds what it held when the image was made, and nothing else.
+    /// Replaces the device's contents with the image.
     package func restore(_ image: Image) {
         state.withLock { state in
             state = State()
@@ -122,7 +122,7 @@ package final class MemoryDevice: Sendable {
         fileprivate let map: SortedMap<StoredRow>
     }
 
-    /// A device of its own with what was copied to `folder`.
+    /// A new device with the checkpoint that was written to `folder`.
     package func checkpoint(in folder: String) -> MemoryDevice? {
         guard let map = state.withLock({ $0.checkpoints[folder] }) else { return nil }
         let device = MemoryDevice()
@@ -168,7 +168,7 @@ package final class MemoryDevice: Sendable {
         return last.map
     }
 
-    /// Makes durable what flushes that have ended by `time` covered.
+    /// Makes the writes durable that are covered by flushes completed by `time`.
     private static func settle(_ state: inout State, at time: UInt64) {
         // Flushes of several lanes may overlap.
         let beganAt = state.flushes.filter { $0.endedAt <= time }.map(\.beganAt).max()

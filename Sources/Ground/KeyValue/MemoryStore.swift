@@ -5,7 +5,7 @@ internal import Synchronization
 package final class MemoryStore: Store {
     private let device: MemoryDevice
 
-    /// What the device holds is what the store begins with.
+    /// The store begins with the device's contents.
     package init(on device: MemoryDevice) {
         self.device = device
     }

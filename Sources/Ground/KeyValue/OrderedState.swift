@@ -4,7 +4,7 @@ package protocol OrderedState: StoreReader {
     mutating func put(_ key: [UInt8], _ value: [UInt8]) throws(StoreError)
     mutating func remove(_ key: [UInt8]) throws(StoreError)
 
-    /// For a key that has no value, which saves looking for one; a bug where it has.
+    /// Like `put`, but saves a lookup. The key must not have a value yet.
     mutating func insert(_ key: [UInt8], _ value: [UInt8]) throws(StoreError)
 }
 
@@ -16,7 +16,8 @@ extension PendingWrites: OrderedState {
 }
 
 extension StoreReader {
-    /// For assertions about keys that nobody looks for. What can't be read is another's to report.
+    /// For assertions that a key is absent. A read error counts as absent, and is left for other
+    /// code to report.
     package func isAbsent(_ key: [UInt8]) -> Bool {
         do throws(StoreError) { return try read(key) == nil } catch { return true }
     }

@@ -28,7 +28,7 @@ package struct PendingWrites: StoreReader {
         if !isKnownUniquelyReferenced(&changes) { changes = changes.copy() }
     }
 
-    /// Costs a step for each pair that is there, unlike the same on a batch.
+    /// Takes one step per existing pair, unlike `WriteBatch.removeAll(in:)`.
     package mutating func removeAll(in range: KeyRange) throws(StoreError) {
         for pair in try pairs(in: range) { remove(pair.key) }
     }
@@ -37,7 +37,7 @@ package struct PendingWrites: StoreReader {
         changes.add(to: &batch)
     }
 
-    /// Writes the changes to the store that lies below, and forgets them.
+    /// Writes the changes to the underlying store, and forgets them.
     package mutating func write(to store: any Store) throws(StoreError) {
         var batch = WriteBatch()
         add(to: &batch)
@@ -45,7 +45,7 @@ package struct PendingWrites: StoreReader {
         removeAll()
     }
 
-    /// Makes the changes in another state.
+    /// Applies the changes to another state.
     package func add(to state: inout some OrderedState) throws(StoreError) {
         try changes.add(to: &state)
     }

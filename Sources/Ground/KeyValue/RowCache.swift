@@ -11,23 +11,25 @@ internal import Glibc
 /// 3. When three quarters of the memory are used, reading a row from the older half moves it to the
 ///    front.
 @safe package struct RowCache: ~Copyable {
-    /// Of all blocks. Below two of them nothing is kept. Lowered, it is reached as rows come.
+    /// The limit for all blocks together. Nothing is cached if it is below two blocks. A lowered
+    /// limit takes effect gradually, as rows are added.
     package var byteCountMax: Int
 
-    /// By the upper bits of the hash, so that each grows by itself, in a fraction of a millisecond.
+    /// Split by the upper bits of the hash, so that each table grows separately, in a fraction of a
+    /// millisecond.
     private var tables = [PlaceTable](repeating: PlaceTable(), count: 1 << RowCache.tableBitCount)
     /// Block `n` lies at `n` modulo their count, which is a power of two.
     private var blocks: [Block?] = [nil, nil]
-    /// Those that are there. Rows are written into the last.
+    /// The numbers of the allocated blocks. Rows are written into the last one.
     private var numbers = 0..<0
-    /// What is written of the last block.
+    /// The write offset in the last block.
     private var end: Int
-    /// What is forgotten of the first, (2).
+    /// The offset in the first block up to which rows are evicted (2).
     private var forgotten = RowCache.firstOffset
 
     fileprivate static let tableBitCount = 10
-    /// A place is the number of a block, as far as bits are left for it, and the offset there in
-    /// steps of eight bytes. So there are 32 GiB at the most, and none is 0.
+    /// A place is a block number, truncated to the remaining bits, and an offset in units of eight
+    /// bytes. So at most 32 GiB can be addressed. No place is 0.
     private let offsetBitCount: UInt32
     private static let firstOffset = 8
     private static let rowByteCountMax = 8 << 10
@@ -37,15 +39,15 @@ internal import Glibc
 
     package init(byteCountMax: Int) {
         self.byteCountMax = byteCountMax
-        // 128 KiB; or as much as a huge page, where one more of them is little.
+        // Blocks have 128 KiB, or the size of a huge page if the cache is large enough.
         offsetBitCount = byteCountMax < 64 * Block.hugeByteCount ? 14 : 18
         end = 8 << Int(offsetBitCount)
     }
 
     deinit { for block in blocks { block?.deallocate() } }
 
-    /// Hands over the value of a key, or nil if it is known to have none. Returns nil, without that,
-    /// if nothing is known.
+    /// Calls `body` with the key's value, or with nil if the key is known to have none. On a cache
+    /// miss, returns nil without calling `body`.
     package mutating func withValue<Result>(
         of key: RawSpan, _ body: (RawSpan?) -> Result
     ) -> Result? {
@@ -72,7 +74,7 @@ internal import Glibc
         tables[Self.table(hash)].insert(place, hash)
     }
 
-    /// Changes what is known of a key, if anything is.
+    /// Updates the key's value only if the key is cached.
     package mutating func replace(_ key: RawSpan, _ value: RawSpan?) {
         if find(key, Self.hash(key)) != nil { put(key, value) }
     }
@@ -128,7 +130,7 @@ internal import Glibc
 
     private mutating func beginBlock() {
         var spare: Block?
-        // Frees one block for the new one, and a second one while there are too many.
+        // Free one block for the new block, and a second one if the cache is over its limit.
         for _ in 0..<2 where numbers.count >= blockCountMax {
             forget(upTo: blockByteCount)
             let place = numbers.lowerBound & (blocks.count - 1)
@@ -150,7 +152,7 @@ internal import Glibc
         end = Self.firstOffset
     }
 
-    /// Of the first block.
+    /// Evicts the first block's rows up to `offset`.
     private mutating func forget(upTo offset: Int) {
         while forgotten < min(offset, blockByteCount) {
             let place = place(numbers.lowerBound, forgotten)
@@ -161,7 +163,7 @@ internal import Glibc
         }
     }
 
-    /// (3). What is being forgotten is gone in a moment.
+    /// Moves an old row to the front (3). Rows that are about to be evicted are left alone.
     private mutating func refresh(_ place: UInt32, _ hash: UInt32) {
         guard 4 * numbers.count > 3 * blockCountMax else { return }
         let number = Int(place >> offsetBitCount)
@@ -175,18 +177,18 @@ internal import Glibc
     }
 }
 
-/// Memory for rows, until it is let go.
+/// A piece of memory for rows, valid until it is freed.
 @safe private struct Block {
     private let start: UnsafeMutableRawPointer
 
-    /// What the processor finds by one entry of its table of pages. Where rows lie in pages of 4 KiB,
-    /// half of the time of a look goes into finding the page.
+    /// The size of a huge page, which needs one page table entry. With pages of 4 KiB, half of a
+    /// lookup's time goes into finding the page.
     static let hugeByteCount = 2 << 20
 
     init(byteCount: Int) {
         let isHuge = byteCount == Self.hugeByteCount
         unsafe start = .allocate(byteCount: byteCount, alignment: isHuge ? byteCount : 8)
-        // Where there are none, small ones serve.
+        // If huge pages are unavailable, normal pages work too.
         if isHuge { _ = unsafe madvise(start, byteCount, MADV_HUGEPAGE) }
     }
 
@@ -199,12 +201,12 @@ internal import Glibc
 ///
 ///     hash (4) | bytes of the key (2) | bytes of the value (2) | key | value | up to seven bytes
 ///
-/// Behind the last of a block that is not full, all eight bytes are 0.
+/// In a block that is not full, eight zero bytes follow the last row.
 @safe private struct Row {
     let start: UnsafeMutableRawPointer
 
     private static let headByteCount = 8
-    /// In place of the value's byte count where there is none.
+    /// Stored as the value's byte count if the key has no value.
     private static let noValue = UInt16.max
 
     static func byteCount(_ keyByteCount: Int, _ valueByteCount: Int) -> Int {
@@ -216,7 +218,7 @@ internal import Glibc
     private var valueByteCount: Int { valueMark == Self.noValue ? 0 : Int(valueMark) }
     var byteCount: Int { Self.byteCount(keyByteCount, valueByteCount) }
 
-    /// Nil behind the last.
+    /// Nil after the last row of a block.
     var hash: UInt32? { keyByteCount == 0 ? nil : unsafe start.load(as: UInt32.self) }
 
     func withValue<Result>(_ body: (RawSpan?) -> Result) -> Result {
@@ -251,7 +253,7 @@ internal import Glibc
 
     func writeEnd() { unsafe start.storeBytes(of: 0, as: UInt64.self) }
 
-    /// False if the other value wants another place.
+    /// Overwrites the value in place. Returns false if the new value needs a row of another size.
     func replace(_ value: RawSpan?) -> Bool {
         guard Self.byteCount(keyByteCount, value?.byteCount ?? 0) == byteCount else {
             return false
@@ -273,10 +275,10 @@ internal import Glibc
     }
 }
 
-/// Places by hash. Where a place stands already others move on to the next.
+/// A hash table of places, with linear probing.
 private struct PlaceTable {
-    /// A hash in the upper half and a place in the lower; 0 where nothing is. A power of two of
-    /// them, of which at most three quarters are taken.
+    /// Each slot has a hash in its upper half and a place in its lower half; 0 means empty. The
+    /// count is a power of two, and at most three quarters are in use.
     private var slots: [UInt64] = []
     private var count = 0
 
@@ -321,7 +323,7 @@ private struct PlaceTable {
             hole = (hole + 1) & mask
         }
         count -= 1
-        // Those behind it move up, except past where they belong.
+        // Shift the following entries back, but not before their home slots.
         var next = (hole + 1) & mask
         while slots[next] != 0 {
             let home = Int(slots[next] >> 32) & mask

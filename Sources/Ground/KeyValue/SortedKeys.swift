@@ -1,4 +1,4 @@
-/// What keys of changes have for values, by their numbers.
+/// The values of changed keys, by key number.
 package protocol ChangedValues {
     /// Nil where the pair was removed.
     func withValue<Result>(_ number: Int, _ body: (RawSpan) -> Result) -> Result?
@@ -10,10 +10,11 @@ extension [[UInt8]?]: ChangedValues {
     }
 }
 
-/// Keys of changes on top of a store, numbered as they come, and sorted for who asks for a range.
+/// The keys of changes on top of a store. They are numbered in insertion order, and sorted only for
+/// range scans.
 package struct SortedKeys: Sendable {
     private var keys = KeyTable()
-    /// Numbers of keys: of those that came first, in the order of the keys.
+    /// Key numbers in key order. Keys that were added since the last `sort` are missing.
     private var sorted: [Int] = []
 
     package init() {}
@@ -37,14 +38,14 @@ package struct SortedKeys: Sendable {
         sorted.removeAll(keepingCapacity: true)
     }
 
-    /// All numbers, in the order of the keys, which are sorted.
+    /// All key numbers in key order. Call `sort` first.
     package var order: [Int] {
         precondition(sorted.count == keys.count, "sorted before")
         return sorted
     }
 
-    /// Brings into the order what came since: sorted by itself, and then from the end on to where
-    /// it belongs. Few new ones among many old ones cost a search each, and no look at the others.
+    /// Sorts the keys that were added since the last call, and merges them in from the end. Each
+    /// new key costs one binary search, so most old keys are never compared.
     package mutating func sort() {
         let added = keys.sorted(sorted.count..<keys.count)
         guard !added.isEmpty else { return }
@@ -57,7 +58,7 @@ package struct SortedKeys: Sendable {
                 let middle = (low + high) / 2
                 if keys.precedes(sorted[middle], number) { low = middle + 1 } else { high = middle }
             }
-            // Those behind it move up by as many as still come before them.
+            // Shift the later keys up, to make room for this key and the remaining new ones.
             for old in stride(from: end - 1, through: low, by: -1) {
                 sorted[old + place + 1] = sorted[old]
             }
@@ -68,7 +69,7 @@ package struct SortedKeys: Sendable {
 
     // MARK: Reading
 
-    /// Shows the changes, whose keys are sorted, in the place of what `base` has.
+    /// Scans `base` with the changes on top. The keys must be sorted.
     package func scan(
         _ range: KeyRange, descending: Bool, of values: some ChangedValues,
         over base: any StoreReader, _ body: (_ key: RawSpan, _ value: RawSpan) -> Bool
@@ -82,7 +83,7 @@ package struct SortedKeys: Sendable {
             guard shownCount < end - first else { return nil }
             return sorted[descending ? end - 1 - shownCount : first + shownCount]
         }
-        /// Shows a change, unless it is a removal; says whether to go on.
+        /// Passes a change to `body`, unless it is a removal. Returns whether to continue.
         func show(_ number: Int) -> Bool {
             shownCount += 1
             return keys.withKey(number) { key in values.withValue(number) { body(key, $0) } ?? true
@@ -94,7 +95,7 @@ package struct SortedKeys: Sendable {
                 let difference = keys.compare(number, to: key)
                 if descending ? difference < 0 : difference > 0 { break }
                 goesOn = show(number)
-                // A change of this very key has taken its place.
+                // A change of the same key replaces the pair from `base`.
                 if !goesOn || difference == 0 { return goesOn }
             }
             goesOn = body(key, value)

@@ -1,8 +1,7 @@
-/// An ordered map of which a copy costs nothing: it shares everything until one of the two changes,
-/// and then all but what has changed.
+/// An ordered map with cheap copies. Copies share all chunks except those that have changed.
 ///
-/// The pairs lie in chunks of up to 64, none of them empty, all keys of a chunk before all keys of
-/// the next.
+/// The pairs are stored in non-empty chunks of up to 64. All keys of a chunk come before all keys
+/// of the next.
 struct SortedMap<Value: Sendable>: Sendable {
     typealias Element = (key: [UInt8], value: Value)
 

@@ -18,22 +18,22 @@ package protocol Store: StoreReader, AnyObject, Sendable {
     func flush() throws(StoreError)
     func snapshot() -> any StoreSnapshot
 
-    /// Reads many keys at once. `keys` has them one after the other, each with `keyByteCount` bytes. Calls
+    /// Reads many keys at once. `keys` has them concatenated, each with `keyByteCount` bytes. Calls
     /// `body` for each existing key with its position.
     func read(
         _ keys: RawSpan, keyByteCount: Int, _ body: (_ position: Int, _ value: RawSpan) -> Void
     ) throws(StoreError)
 
-    /// Loads pairs in strictly ascending order, bypassing the normal write path. When it returns,
-    /// they are visible and durable, and so are all earlier writes. No existing key may lie between
-    /// the first and the last pair.
+    /// Loads pairs in strictly ascending order, bypassing the normal write path. On return, the
+    /// pairs and all earlier writes are visible and durable. No existing key may lie between the
+    /// first and the last pair.
     func load(_ fill: (inout any StoreLoader) throws(StoreError) -> Void) throws(StoreError)
 
-    /// A guess of what a range takes up on the disk; what was not flushed may be left out.
+    /// An estimate of a range's size on disk. Unflushed writes may be left out.
     func approximateByteCount(of range: KeyRange) throws(StoreError) -> Int
 
-    /// Makes a durable copy in a folder that does not exist yet, as of now, which shares files
-    /// with this store where it can.
+    /// Makes a durable copy of the current state in a new folder. The copy shares files with this
+    /// store where it can.
     func checkpoint(to folder: String) throws(StoreError)
 }
 
@@ -49,7 +49,7 @@ extension Store {
 }
 
 package protocol StoreReader {
-    /// Hands the value of `key` to `body`, and returns what that returns; nil if there is none.
+    /// Calls `body` with the value of `key` and returns its result; nil if the key has no value.
     func read<Result>(_ key: RawSpan, _ body: (RawSpan) -> Result) throws(StoreError) -> Result?
 
     /// Calls `body` with each pair of the range, in ascending order or in descending, until it
@@ -89,7 +89,7 @@ extension StoreReader {
         return pairs
     }
 
-    /// All pairs into a store that is empty.
+    /// Copies all pairs into an empty store.
     package func copy(to store: any Store) throws(StoreError) {
         try store.load { (loader) throws(StoreError) in
             for pair in try pairs() {

@@ -1,5 +1,5 @@
-/// Changes that become visible together, in the order in which they were added. Emptied and used
-/// again, it keeps its memory.
+/// Changes that become visible together, in the order in which they were added. The memory is kept
+/// for reuse when the batch is emptied.
 package struct WriteBatch: Sendable {
     package enum Change {
         case put
@@ -13,8 +13,8 @@ package struct WriteBatch: Sendable {
         let valueByteCount: Int
     }
 
-    /// Keys and values, one behind the other. Of a range: its lower bound as the key, its upper
-    /// bound as the value.
+    /// Keys and values, concatenated. A range stores its lower bound as the key and its upper bound
+    /// as the value.
     private var bytes: [UInt8] = []
     private var entries: [Entry] = []
 
@@ -39,8 +39,8 @@ package struct WriteBatch: Sendable {
         unsafe add(.remove, key.span.bytes, RawSpan())
     }
 
-    /// Costs the same however many pairs there are. A range with no upper bound is refused: nobody
-    /// owns all keys above one.
+    /// The cost doesn't depend on the number of pairs. The range must have an upper bound, because
+    /// no caller owns all keys above some key.
     package mutating func removeAll(in range: KeyRange) {
         guard let upper = range.upper else { preconditionFailure("a range without an end") }
         guard !range.isEmpty else { return }

@@ -37,8 +37,8 @@ extension TypedRows {
         }
     }
 
-    /// The limits of a row are checked before. If a check is missing, only the command ends: a trap
-    /// would end every replica.
+    /// Callers check a row's limits beforehand. If a check is missing, only the command fails,
+    /// because a trap would crash every replica.
     package func encode(_ row: some Message) throws(CommandFailure<Refusal>) -> [UInt8] {
         guard let bytes = coder.encode(row) else { throw .refused(.malformed) }
         return bytes
