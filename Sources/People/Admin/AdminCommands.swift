@@ -4,7 +4,7 @@ internal import CommandLine
 internal import Schema
 internal import World
 
-/// Looking at a cluster, and changing who belongs to it. Each noun has a file of its own.
+/// Commands that inspect a cluster and change its members. Each noun has its own file.
 struct AdminCommands {
     static let dryRun = Key(
         "dry-run", .boolean, default: false, help: "Say what would be done, and do nothing.",
@@ -50,7 +50,7 @@ struct AdminCommands {
 
     func plan(_ steps: [String]) { settings.plan(steps) }
 
-    /// Does it; or, in a dry run, says `step` if the cluster would do it, and answers nil.
+    /// Runs the command. A dry run only validates it, prints `step` and returns nil.
     func change(_ command: ControlCommandBody, _ step: String) async throws -> ControlAnswer? {
         guard isDryRun else { return try await cluster.control(command) }
         try await cluster.attempt(command)
@@ -62,7 +62,7 @@ struct AdminCommands {
 extension Settings {
     var isDryRun: Bool { self[AdminCommands.dryRun] }
 
-    /// What a dry run says: the steps, one to a line.
+    /// Prints the steps of a dry run, one per line.
     func plan(_ steps: [String]) {
         say(
             steps.joined(separator: "\n") + "\nNothing was done: --dry-run.",
@@ -72,7 +72,7 @@ extension Settings {
     }
 }
 
-/// Times of the cluster, as people and programs read them.
+/// Formats a cluster timestamp for people and programs.
 func date(_ nanoseconds: UInt64) -> String {
     WallTime(nanosecondsSince1970: Int64(clamping: nanoseconds)).text
 }

@@ -3,7 +3,7 @@ package import CommandLine
 /// A command of the command line. `Replication` has a `Command` of its own, an entry of a group's log.
 typealias JobCommand = Command<AdminJob>
 
-/// What administrators' commands do.
+/// The action that an administrator's command performs.
 package enum AdminJob: Sendable {
     case tokenCreate, tokenList, tokenRevoke
     case status, watch, doctor, audit

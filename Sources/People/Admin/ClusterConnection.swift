@@ -7,7 +7,7 @@ internal import Schema
 internal import Synchronization
 internal import World
 
-/// How every command finds its cluster.
+/// The flags that tell every command where its cluster is.
 enum ClusterKeys {
     static let address = Key(
         "address", .list(of: .endpoint), default: [Endpoint(host: "127.0.0.1", port: 7402)],
@@ -28,7 +28,7 @@ enum ClusterKeys {
 
     static let section = Section("Cluster", [address, token, timeout, Terminal.json, traceparent])
 
-    /// Whose the command is.
+    /// The token of the administrator who runs the command.
     static func administratorToken(_ settings: Settings) throws -> AccessToken {
         let token: AccessToken
         do { token = try AccessToken(parsing: settings[Self.token]) } catch {
@@ -44,7 +44,7 @@ enum ClusterKeys {
     }
 }
 
-/// A cluster as a command asks it.
+/// A command's connection to the cluster.
 final class ClusterConnection: ControlAsking {
     let client: ClusterClient
     private let loop: EventLoop
@@ -95,10 +95,10 @@ final class ClusterConnection: ControlAsking {
             addresses, token: token, timeout: timeout, isRecovering: isAlone, on: loop)
     }
 
-    /// The fingerprint by which tokens know the cluster.
+    /// The fingerprint that identifies the cluster in tokens.
     var authority: [UInt8] { token.authority }
 
-    /// The same cluster, also where none of the nodes answers that were named.
+    /// A connection that also tries `others`, in case none of the given nodes answers.
     func knowing(_ others: [Endpoint]) throws -> ClusterConnection {
         let new = others.filter { !addresses.contains($0) }
         guard !new.isEmpty else { return self }
@@ -106,11 +106,12 @@ final class ClusterConnection: ControlAsking {
             asAdministratorOf: self, at: addresses + new, isAlone: isAlone)
     }
 
-    /// For commands that only read: this connection, or one that asks each node by itself if there
-    /// is no majority. The second comes with a sentence about that.
+    /// For read-only commands. Returns this connection or, without a quorum, one that reads each
+    /// node's local data. The latter comes with a caveat to print.
     func orAlone() async throws -> (ClusterConnection, caveat: String?) {
         do {
-            // Longer than an election takes; who has no majority is not to wait for one.
+            // The timeout is longer than an election, but short: a lost quorum isn't worth waiting
+            // for.
             let query = ControlQuery(actor: 0, question: .cluster(ClusterQuery()))
             let read = ClientRead(group: GroupMachines.control, query: try query.encoded())
             _ = try await ask(
@@ -120,7 +121,7 @@ final class ClusterConnection: ControlAsking {
         } catch let error as ClientError where error.isLeaderless {
             let alone = try ClusterConnection(
                 asAdministratorOf: self, at: addresses, isAlone: true)
-            // A node that can't help either has nothing to add.
+            // If the local read fails too, the first error is the useful one.
             do { _ = try await alone.control(.cluster(ClusterQuery())) } catch _ { throw error }
             return (
                 alone,
@@ -128,11 +129,11 @@ final class ClusterConnection: ControlAsking {
                     + "the cluster is as single nodes remember it."
             )
         } catch ClientError.timedOut where timeout > .seconds(3) {
-            return (self, nil)  // only slow: what is asked next has all the time
+            return (self, nil)  // only slow: the next request gets the full timeout
         }
     }
 
-    /// One node, again and again, for megabytes over any line.
+    /// A cached client for one node, suited to transferring megabytes over a slow network.
     func connection(to endpoint: Endpoint) throws -> ClusterClient {
         try connections.withLock { connections in
             if let client = connections[endpoint] { return client }
@@ -143,7 +144,7 @@ final class ClusterConnection: ControlAsking {
         }
     }
 
-    /// One node, which may not answer.
+    /// Asks one node with a short timeout, since it may be down.
     func ask(_ endpoint: Endpoint, _ body: ClientRequestBody) async throws -> ClientAnswerBody {
         try await ask([endpoint], body, isAlone: isAlone, timeout: .seconds(2))
     }
@@ -153,12 +154,12 @@ final class ClusterConnection: ControlAsking {
         do {
             return try await ask([endpoint], body, isAlone: true, timeout: .seconds(2))
         } catch ClientError.refused(_) where !isAlone {
-            // It has no copy of the control group, and can ask who has.
+            // The node has no replica of the control group, but it can ask a node that has.
             return try await ask(endpoint, body)
         }
     }
 
-    /// The same of a node that may have no cluster any more, by who recovers it.
+    /// Asks a single node during recovery, when it may have lost its cluster.
     func askAlone(
         _ endpoint: Endpoint, _ body: ClientRequestBody
     ) async throws -> ClientAnswerBody {
@@ -178,7 +179,7 @@ final class ClusterConnection: ControlAsking {
         return try result.get()
     }
 
-    /// Any node.
+    /// Asks any node.
     func ask(_ body: ClientRequestBody) async throws -> ClientAnswerBody {
         try await client.ask(body)
     }
@@ -189,7 +190,7 @@ final class ClusterConnection: ControlAsking {
 
     // MARK: The control group
 
-    /// Who asks is who the token says, whatever stands here.
+    /// The node replaces the command's actor with the account of the token.
     @discardableResult
     func control(_ body: ControlCommandBody) async throws -> ControlAnswer {
         let command = ControlCommand(actor: 0, body: body)
@@ -199,7 +200,7 @@ final class ClusterConnection: ControlAsking {
         return answer
     }
 
-    /// Refused as the command would be now; nothing is done.
+    /// Validates the command without running it. Throws if the command would be refused now.
     func attempt(_ body: ControlCommandBody) async throws {
         let command = ControlCommand(actor: 0, body: body)
         _ = try await control(.trial(TrialQuery(command: command, time: try await time())))
@@ -213,8 +214,8 @@ final class ClusterConnection: ControlAsking {
         try await control(question)
     }
 
-    /// Of the control group, which this machine's clock may be behind; a clock of the cluster's that
-    /// was ahead leaves it there.
+    /// The control group's time. It may be ahead of this machine's clock, because it doesn't go
+    /// back after a node's clock ran ahead.
     func time() async throws -> UInt64 {
         let mark = ClientRequestBody.mark(ClientMark(group: GroupMachines.control, after: 0))
         guard case .done(let done) = try await client.ask(mark) else { return 0 }
@@ -231,7 +232,7 @@ final class ClusterConnection: ControlAsking {
         }
     }
 
-    /// Returns how many; others have come too far.
+    /// Cancels the moves and returns how many were cancelled. The rest have progressed too far.
     func giveUp(_ moves: [MoveItem]) async throws -> Int {
         var count = 0
         for item in moves {
@@ -250,7 +251,7 @@ final class ClusterConnection: ControlAsking {
         return page.changes
     }
 
-    /// By number or by name.
+    /// Finds a node by number or by name.
     func node(_ word: String) async throws -> ClusterNodeItem {
         let query =
             UInt64(word).map { NodeQuery(node: $0) } ?? NodeQuery(name: word)
@@ -260,8 +261,7 @@ final class ClusterConnection: ControlAsking {
     }
 }
 
-/// An error as a person who typed a command reads it: with the next thing to try, where its author
-/// could not know that.
+/// The text of an error for the command line. Adds advice that the error's source couldn't know.
 package func explained(_ error: any Error) -> String {
     guard let error = error as? ClientError else { return "\(error)" }
     if error.isLeaderless {

@@ -4,10 +4,10 @@ package import NativeClient
 package import Schema
 package import World
 
-/// What commands do with the data folders of nodes on this machine. `Node` knows what is in them, and
-/// the program hands this in.
+/// Operations on the data folders of nodes on this machine. The `Node` module knows their layout,
+/// and the program injects the implementation.
 package protocol NodeFolders: Sendable {
-    /// Lets the owner of a folder in at its node, as the cluster itself.
+    /// A token that authenticates the folder's owner to its node, as the cluster itself.
     func ownersToken(in folder: String) throws -> (node: PeerName, token: AccessToken)
 
     /// Throws unless a new node may use the folder, which may be missing.
@@ -18,7 +18,7 @@ package protocol NodeFolders: Sendable {
         of manifest: BackupManifest, in archive: BackupArchive, _ files: any FileSystem
     ) async throws
 
-    /// Makes a cluster of one node in an empty folder, with all that a backup has at `time`.
+    /// Creates a single-node cluster in an empty folder, from a backup's state at `time`.
     func restore(
         _ archive: BackupArchive, _ manifest: BackupManifest, at time: UInt64,
         to folder: String, naming node: String
@@ -34,9 +34,9 @@ package protocol NodeFolders: Sendable {
 package struct ExportedFiles: Sendable {
     let count: Int
     let byteCount: Int
-    /// They were there already.
+    /// Files that already existed.
     let skippedCount: Int
-    /// Paths with reasons.
+    /// The paths that failed, each with the reason.
     let failures: [String]
 
     package init(count: Int, byteCount: Int, skippedCount: Int, failures: [String]) {

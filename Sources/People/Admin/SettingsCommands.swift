@@ -9,7 +9,7 @@ internal import World
 /// How a flag's value is read and written. `Setting` has a `Kind` of its own.
 private typealias FlagKind<Value: Sendable> = Kind<Value>
 
-/// What operators may change while the cluster runs.
+/// Commands for the settings that operators may change while the cluster runs.
 struct SettingsCommands {
     private static let name = Key(
         required: "name", .string, help: "As `cairn admin settings get` lists it.")
@@ -137,7 +137,7 @@ struct SettingsCommands {
 }
 
 extension Setting {
-    /// As people write it; what this gives, `value` takes.
+    /// Formats a value for people. `value` parses the result.
     fileprivate func text(_ value: SettingValue) -> String {
         switch kind {
         case .count: "\(value.number ?? 0)"

@@ -115,7 +115,7 @@ struct UserCommands {
         self.admin = admin
     }
 
-    /// Without an administrator's token: as the owner of a node's folder.
+    /// Connects as the owner of a node's folder, without an administrator's token.
     init(recovering settings: Settings, with folders: any NodeFolders) throws {
         let owner = try folders.ownersToken(in: settings[Self.data])
         admin = AdminCommands(settings, try ClusterConnection(settings, as: owner))
@@ -204,7 +204,7 @@ struct UserCommands {
         say(password, of: answer.number ?? 0, at: page, "(\(name)) is made")
     }
 
-    /// For the first log-in.
+    /// Prints the password for the first log-in.
     private func say(
         _ password: String, of account: UInt64, at page: String?, _ text: String
     ) {
@@ -224,7 +224,7 @@ struct UserCommands {
             ]))
     }
 
-    /// Nil if no node has said yet where people reach it.
+    /// Nil if no node has announced its web address yet.
     private func pageAddress() async throws -> String? {
         if let page = settings[Self.page] {
             return page.hasSuffix("/") ? String(page.dropLast()) : page

@@ -34,7 +34,7 @@ package struct AccessToken: Equatable, Sendable {
         self.secret = secret
     }
 
-    /// What is wrong with a text that is no token.
+    /// The reason why a text isn't a valid token.
     package struct Malformed: Error, CustomStringConvertible {
         package let description: String
     }

@@ -3,19 +3,19 @@ package import World
 
 /// Why a client has no answer.
 package enum ClientError: Error, CustomStringConvertible {
-    /// By the cluster, for good.
+    /// The cluster refused the request. Retrying won't help.
     case refused(Failure)
     /// None of the addresses leads to a node that lets the client in.
     case unreachable([Attempt])
-    /// The time was over. `last` is what kept the cluster from answering.
+    /// The deadline passed. `last` is the latest reason why the cluster didn't answer.
     case timedOut(after: Duration, last: Failure)
     /// The node speaks another protocol.
     case malformed(Endpoint)
 
-    /// To connect to a node.
+    /// A failed attempt to connect to a node.
     package struct Attempt: Equatable, Sendable, CustomStringConvertible {
         package let endpoint: Endpoint
-        /// `unreachable` unless it is the node's own word.
+        /// `unreachable`, unless the node itself reported the failure.
         package let failure: Failure
 
         package init(at endpoint: Endpoint, _ failure: Failure) {

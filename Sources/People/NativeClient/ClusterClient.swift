@@ -3,14 +3,15 @@ internal import Requests
 package import Schema
 package import World
 
-/// Asks a cluster over a link to one of its nodes, and over another link if that is of no use.
-/// `GroupClient` decides what is sent and when; the links are decided here.
+/// Sends requests over a link to one of a cluster's nodes, and switches nodes if that link fails.
+/// `GroupClient` decides what is sent and when. This type manages the links.
 ///
-/// 1. If a node has not let the client in after `attemptDelay`, the next one is tried as well. The
-///    first to let the client in is used. So a machine without power costs that delay and no more.
+/// 1. If a node hasn't admitted the client after `attemptDelay`, the next node is tried in
+///    parallel. The first to admit the client is used. So a machine without power costs only that
+///    delay.
 /// 2. If no node can be reached, and none ever was, requests fail at once. Otherwise the nodes are
-///    tried again for as long as a request has time.
-/// 3. A node that owes an answer and says nothing for `silenceMax` is left for another one.
+///    retried until the request's deadline.
+/// 3. The client switches nodes if an answer is due and the node is silent for `silenceMax`.
 package actor ClusterClient {
     private struct Race {
         /// How many of the addresses were tried, from `place` on.
@@ -27,9 +28,9 @@ package actor ClusterClient {
     private let isRecovering: Bool
     private let timeout: Duration
     private let silenceMax: Duration
-    /// On a link between a client and a node. An answer may have a chunk of a file.
+    /// The message size limit between a client and a node. An answer may contain a chunk.
     package static let byteCountMessageMax = 4 << 20 + 64 << 10
-    /// A quarter of a second, as RFC 8305 has it for addresses of one name.
+    /// A quarter of a second, as RFC 8305 recommends between the addresses of one name.
     package static let attemptDelay = Duration.milliseconds(250)
 
     private var requests: GroupClient
@@ -37,12 +38,12 @@ package actor ClusterClient {
     private var callers: [UInt64: CheckedContinuation<ClientAnswerBody, Never>] = [:]
     private var callerLast: UInt64 = 0
     private var requestTimer: (any LaneTimer)?
-    /// For which `requestTimer` is armed.
+    /// The time that `requestTimer` is armed for.
     private var requestDue: Duration?
 
-    /// In `addresses`: of the node that is asked, or is to be tried first.
+    /// The index in `addresses` of the current node, or of the node to try first.
     private var place = 0
-    /// The open one.
+    /// The open connection, if any.
     private var connection: Connection?
     private var race: Race?
     /// Why there is no link.
@@ -51,7 +52,7 @@ package actor ClusterClient {
     private var silenceTimer: (any LaneTimer)?
     private var raceTimer: (any LaneTimer)?
     private var isClosed = false
-    /// Of the node that answered last.
+    /// The cluster id of the node that answered last.
     package private(set) var cluster: FixedBytes<16>?
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
@@ -77,13 +78,13 @@ package actor ClusterClient {
         secret = token.accountSecret
         var settings = GroupClient.Settings()
         settings.needsLinks = true
-        // Programs have few groups, and as many callers as they like.
+        // A program uses few groups, but may have any number of callers.
         settings.requestCountMax = 1 << 17
         requests = GroupClient(
             settings, slots: SlotMap { _ in 1 }, seed: UInt64.random(in: 0 ... .max))
     }
 
-    /// The last call.
+    /// Closes the client. It can't be used afterwards.
     package func close() {
         step(.end(.notDone(.cancelled, "the client was closed")))
         isClosed = true
@@ -97,7 +98,7 @@ package actor ClusterClient {
 
     // MARK: Asking
 
-    /// Done once, whatever becomes of nodes and links meanwhile.
+    /// Runs a command once, even if nodes or links fail meanwhile.
     package func command(
         _ group: UInt64, _ operation: [UInt8], trace: RequestTrace? = nil
     ) async throws -> [UInt8] {
@@ -109,19 +110,19 @@ package actor ClusterClient {
         try bytes(await ask(.read(query), to: .group(group)))
     }
 
-    /// The same, once there is another answer than `known`, or again after a moment. Only writes of
-    /// the row at `key` are waited for.
+    /// A read that returns when the answer differs from `known`, or after a short wait. Only writes
+    /// to the row at `key` end the wait early.
     package func read(
         _ group: UInt64, _ query: [UInt8], unlike known: [UInt8], waitingFor key: [UInt8]
     ) async throws -> [UInt8] {
-        // A node that waits says nothing, and is not to be taken for a dead one (3).
+        // A waiting node is silent, and must not be mistaken for a dead node (3).
         let patience = silenceMax / 4
         let wait = ClientWait(
             key: key, known: known, milliseconds: UInt32(patience / .milliseconds(1)))
         return try bytes(await ask(.read(query, wait: wait), to: .group(group)))
     }
 
-    /// Anything that may be done twice.
+    /// Sends a request that is safe to repeat.
     package func ask(_ body: ClientRequestBody) async throws -> ClientAnswerBody {
         try await ask(.other(body), to: .node)
     }
@@ -131,8 +132,8 @@ package actor ClusterClient {
         return done.answer
     }
 
-    /// Without that preference, what comes after each wait would first go through the process's common
-    /// threads, which others may hold up.
+    /// Prefers the loop as task executor. Otherwise the task would resume on the shared thread pool
+    /// after each wait, where other work may delay it.
     private func ask(
         _ question: GroupClient.Question, to target: GroupClient.Target
     ) async throws -> ClientAnswerBody {
@@ -208,7 +209,7 @@ package actor ClusterClient {
         tryNext()
     }
 
-    /// (1). With nobody left to try, those under way may still come through.
+    /// Tries the next address (1). When none is left, pending attempts may still succeed.
     private func tryNext() {
         guard let triedCount = race?.triedCount, triedCount < addresses.count, !isClosed else {
             return
@@ -242,7 +243,7 @@ package actor ClusterClient {
             place = addresses.firstIndex(of: runner.endpoint) ?? place
             endRace()
             step(.linked(node: 0))
-        // Others may know more.
+        // Another node may be more up to date.
         case .failure(.refused(let failure)) where failure.remedy != .none: lose(runner, failure)
         case .failure(let error): fail(error, isFinal: true)
         }
@@ -283,7 +284,7 @@ package actor ClusterClient {
         step(.lost(node: 0, reason: reason))
     }
 
-    /// (3).
+    /// Leaves a node that has been silent for too long (3).
     private func lookForSilence() {
         let now = loop.clock.now()
         if let connection, let owed = requests.owedSince {

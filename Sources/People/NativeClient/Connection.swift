@@ -2,18 +2,18 @@ internal import Platform
 internal import Schema
 internal import World
 
-/// One link to one node: greets, and then carries requests and answers, each batch of them in a
-/// frame. Calls its owner back on the loop.
+/// A link to one node. After the handshake it carries requests and answers, one batch per frame.
+/// Calls its owner back on the loop.
 ///
 /// `@unchecked Sendable`: used on the loop only.
 final class Connection: LinkHandler, @unchecked Sendable {
     static let version: UInt32 = 1
     private static let byteCountFrameMax = 1 << 20
-    /// Some five lost packets in a row. Whatever was under way is asked again elsewhere.
+    /// About five lost packets in a row. Pending requests are then retried on another node.
     private static let unacknowledgedMax = Duration.milliseconds(1500)
 
     let endpoint: Endpoint
-    /// By which the node has to have let it in.
+    /// The time by which the node has to admit the client.
     let deadline: Instant
     private let secret: AccountSecret?
     private let isRecovering: Bool
@@ -23,9 +23,9 @@ final class Connection: LinkHandler, @unchecked Sendable {
     private let answered: (ClientAnswer) -> Void
     private var link: (any MessageLink)?
     private var isOpen = false
-    /// When the node last said something.
+    /// When the node last sent data.
     private(set) var heard: Instant
-    /// Why it was given up.
+    /// Why the connection was abandoned.
     private var failure: NetworkError?
     private var outgoing: [ClientRequest] = []
     private var byteCountOutgoing = 0
@@ -67,7 +67,7 @@ final class Connection: LinkHandler, @unchecked Sendable {
         link?.close()
     }
 
-    /// What is sent in one turn of the loop goes out together.
+    /// Requests sent in one turn of the loop share a frame.
     func send(_ request: ClientRequest) {
         outgoing.append(request)
         byteCountOutgoing += request.byteCountAbout
@@ -90,7 +90,7 @@ final class Connection: LinkHandler, @unchecked Sendable {
         do throws(SchemaError) { try coder.encode(message, into: &frame) } catch {
             preconditionFailure("limits are checked before: \(error)")
         }
-        // A node that takes nothing for so long is no use.
+        // Give up on a node that has stopped reading for this long.
         if unsafe link?.send(frame.span.bytes, RawSpan()) == .refused { link?.abort() }
     }
 

@@ -1,18 +1,18 @@
 package import Schema
 
 extension RequestTrace {
-    /// What is wrong with a text that is no `traceparent`.
+    /// The error for a text that isn't a valid `traceparent`.
     package struct Malformed: Error, CustomStringConvertible {
         package let description =
             "not a traceparent: those are 00-TRACE-SPAN-FLAGS, with 32, 16 and 2 hexadecimal digits"
     }
 
-    /// As W3C's Trace Context writes it; nil for a trace that its owner does not record either.
+    /// Parses a W3C Trace Context header. Returns nil if the sender doesn't record the trace.
     ///
     ///     00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01
     package static func parsing(_ text: String) throws(Malformed) -> RequestTrace? {
         let parts = text.split(separator: "-", omittingEmptySubsequences: false)
-        // Later versions begin the same way, and may go on.
+        // Later versions start with the same fields and may add more.
         guard parts.count >= 4, let version = number(parts[0], digitCount: 2), version != 0xff,
             version != 0 || parts.count == 4, parts[1].utf8.count == 32,
             let high = number(parts[1].prefix(16), digitCount: 16),

@@ -16,21 +16,21 @@ package final class NodeServer: Sendable {
         package var nativeListen: Endpoint
         /// Where other nodes connect for chunks.
         package var storageListen: Endpoint
-        /// What others call this machine; nil: as it listens.
+        /// The host name that others use for this machine. If nil, the listening address is used.
         package var host: String?
         /// New addresses of other nodes, by their numbers, if they have moved.
         package var peers: [String: Endpoint] = [:]
         /// Commands that take longer are logged.
         package var slowAfter: Duration = .seconds(1)
-        /// Where spans go, if anywhere.
+        /// The collector for spans. Nil turns tracing off.
         package var traces: SpanExporter.Settings?
-        /// Of the certificates that this node signs.
+        /// The lifetime of the certificates that this node signs.
         package var certificateLife = Authority.nodeLife
-        /// What the program says that it speaks.
+        /// The format versions that the program announces.
         package var versions = FormatVersions.program
         /// The program and its version, for people.
         package var software = "cairn"
-        /// Of what was read of the store, in memory.
+        /// The size of the store's read cache.
         package var cacheByteCount = Replicas.cacheByteCount
 
         package init(
@@ -42,7 +42,7 @@ package final class NodeServer: Sendable {
             self.host = host
         }
 
-        /// As others reach what listens there.
+        /// The address at which others reach the listener on `endpoint`.
         package func advertised(_ endpoint: Endpoint) -> Endpoint {
             Endpoint(host: host ?? endpoint.host, port: endpoint.port)
         }
@@ -78,7 +78,7 @@ package final class NodeServer: Sendable {
         }
         let certificates = try folder.readCertificates()
         self.folder = folder
-        // One that is out of date is renewed once the node runs.
+        // An expired certificate is renewed once the node runs.
         let now = SystemClock.shared.wallTime()
         let isGood = try CertificateAge(certificate: certificates.certificate).isGood(at: now)
         var (credentials, forClients) = (
@@ -171,8 +171,8 @@ package final class NodeServer: Sendable {
         advertised = settings.advertised
     }
 
-    /// From now on the node takes part in the cluster, and people are told that they reach it at
-    /// `endpoint`.
+    /// Starts taking part in the cluster, and announces `endpoint` as the node's address for
+    /// people.
     package func begin(servingPeopleAt endpoint: Endpoint) async {
         await storage.disk.tellProblems { [weak self] in await self?.problems() ?? [] }
         await maintenance.begin(addresses + [advertised(endpoint)])
@@ -185,7 +185,7 @@ package final class NodeServer: Sendable {
             .compactMap { $0.row.addressForPeople.map { "\($0)" } }
     }
 
-    /// Brings the metrics that are levels up to now.
+    /// Updates the gauges.
     package func refreshMetrics() async {
         metrics.levels.show(await Self.look(node, readiness, replicas, folder))
     }
@@ -194,7 +194,8 @@ package final class NodeServer: Sendable {
         Health(await Self.look(node, readiness, replicas, folder))
     }
 
-    /// On common threads, wherever the caller's task would rather be: it reads files.
+    /// Runs on the shared thread pool, whichever executor the caller prefers, because it reads
+    /// files.
     private static func look(
         _ node: UInt64, _ readiness: Readiness, _ replicas: Replicas, _ folder: DataFolder
     ) async -> NodeLook {
@@ -212,8 +213,8 @@ package final class NodeServer: Sendable {
         }
     }
 
-    /// Reads the certificates in the folder anew. Those that can't be used leave those in use in
-    /// force.
+    /// Reloads the certificates from the folder. If they are unusable, the current ones stay in
+    /// use.
     package let reload: @Sendable () throws -> Void
 
     private static func reload(
@@ -226,12 +227,12 @@ package final class NodeServer: Sendable {
         }
     }
 
-    /// Hands over what the node leads, answers what can be answered in time, and flushes.
+    /// Transfers leaderships, answers the requests that finish in time, and flushes.
     package func stop() async {
         await maintenance.end()
         await storage.stop()
         native.stop()
-        try? await replicas.stop()  // `whenFailed` has been told
+        try? await replicas.stop()  // `whenFailed` has already reported the error
         spans?.end()
     }
 }

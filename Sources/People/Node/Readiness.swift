@@ -4,18 +4,19 @@ package import Replication
 internal import Synchronization
 package import World
 
-/// Whether a node does its part, for those who decide whether to send it requests or to stop the
-/// next one.
+/// Whether a node is ready. Load balancers use this to route requests, and operators to decide
+/// whether to stop the next node.
 package final class Readiness: Sendable {
     private struct State {
         var obstacle: String? = "the node is starting; wait a moment"
         var lookedAt: Instant
     }
 
-    /// Several looks long. What was seen before says nothing of a process that has stood still since.
+    /// Several check intervals. An older result is stale, because the process may have been paused
+    /// since.
     package static let lookTimeMax: Duration = .seconds(2)
 
-    /// The obstacle of a node that is to do nothing.
+    /// The obstacle that a drained node reports.
     package static let drained =
         "the node is drained, and serves nothing; `cairn admin node undrain` takes it back"
 
@@ -38,7 +39,7 @@ package final class Readiness: Sendable {
         state = Mutex(State(lookedAt: clock.now()))
     }
 
-    /// Says whether that is news.
+    /// Returns whether the obstacle changed.
     package func set(_ obstacle: String?) -> Bool {
         let now = clock.now()
         return state.withLock { state in
@@ -47,8 +48,8 @@ package final class Readiness: Sendable {
         }
     }
 
-    /// `home` says which groups the node is to have, and whether it votes there: nothing, as long as
-    /// it has not read the cluster's tables.
+    /// `home` lists the groups that the node should have, and whether it votes in each. It is empty
+    /// until the node has read the cluster's tables.
     package static func obstacle(
         _ statuses: [GroupStatus], in home: [UInt64: Bool], through committed: [UInt64: LogIndex]
     ) -> String? {

@@ -8,7 +8,7 @@ internal import Replication
 internal import Schema
 internal import World
 
-/// Backups to a folder, and clusters made of them.
+/// Commands that back up to a folder and restore a cluster from it.
 struct BackupCommands {
     private static let backups = Key(
         required: "backups", .path,
@@ -147,8 +147,9 @@ struct BackupCommands {
         BackupArchive(FolderStore(try SystemFiles(root: folder)))
     }
 
-    /// For who writes in the folder, or needs all of a backup to stay. Waits, since backups of every
-    /// hour meet those of every minute. Nil where nobody can write.
+    /// Locks the folder, for commands that write to it or need a backup to stay complete. Waits for
+    /// the lock, because hourly backups overlap with those of every minute. Returns nil if the
+    /// folder is read-only.
     private func lock() async throws -> FolderLock? {
         for second in 0..<600 {
             do throws(FileError) { return try FolderLock(folder: folder) } catch {

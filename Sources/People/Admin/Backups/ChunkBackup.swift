@@ -10,10 +10,10 @@ struct ChunkBackup: Sendable {
     struct Copied: Sendable {
         var count = 0
         var byteCount = 0
-        /// No node has them, or can read them. In the end these are chunks of uploads whose bytes are still to
-        /// come.
+        /// Chunks that no node has or can read. In the final result, these belong to uploads whose
+        /// bytes haven't arrived yet.
         var absent: [Digest] = []
-        /// Of files.
+        /// Missing chunks that belong to files.
         var lost: [Digest] = []
 
         fileprivate mutating func add(_ other: Copied) {
@@ -27,7 +27,7 @@ struct ChunkBackup: Sendable {
     let archive: BackupArchive
     /// Whether what was written is read back.
     let isVerified: Bool
-    /// Each gets any chunk from those that have it.
+    /// Each of these nodes can fetch any chunk from the nodes that store it.
     let nodes: [Endpoint]
 
     private static let batchCount = 64
@@ -60,7 +60,7 @@ struct ChunkBackup: Sendable {
         return copied
     }
 
-    /// Asks the node at this place first.
+    /// Copies the chunks, starting with the node at index `place`.
     private func copy(_ chunks: ArraySlice<Digest>, from place: Int) async throws -> Copied {
         var copied = Copied()
         var rest = chunks

@@ -6,17 +6,17 @@ internal import Platform
 internal import Schema
 internal import World
 
-/// Carries out what a `BackupRun` asks for, at a cluster that works on meanwhile.
+/// Performs the requests of a `BackupRun` while the cluster keeps serving.
 struct ClusterBackup {
     private let cluster: ClusterConnection
     private let archive: BackupArchive
     /// Whether what was written is read back before it counts.
     private let isVerified: Bool
 
-    /// A run that met a node's end, or a log that was cut, is begun anew: what it has stored is
-    /// there already.
+    /// A run starts again if a node stopped or a log was truncated. It reuses the data that is
+    /// already stored.
     private static let attemptCountMax = 3
-    /// At once; each brings 8 MiB at most.
+    /// The limit on concurrent requests. Each returns at most 8 MiB.
     private static let askCountMax = 8
 
     init(_ cluster: ClusterConnection, _ archive: BackupArchive, isVerified: Bool) {
@@ -28,7 +28,7 @@ struct ClusterBackup {
     struct Made {
         let name: String
         let manifest: BackupManifest
-        /// Written by this backup, the rest was there; without the bytes of files.
+        /// The bytes that this backup added to the archive, not counting file contents.
         let byteCountNew: Int
         let chunks: ChunkBackup.Copied
     }
@@ -88,7 +88,8 @@ struct ClusterBackup {
                     return Made(
                         name: name, manifest: manifest, byteCountNew: byteCountNew, chunks: chunks)
                 }
-                // In turn, so that no state that is held waits for long.
+                // First in, first out, so that a state that a node holds open doesn't wait for
+                // long.
                 asks += effects.asks
                 while askCount < Self.askCountMax, !asks.isEmpty {
                     let ask = asks.removeFirst()
@@ -125,7 +126,7 @@ struct ClusterBackup {
     private func publish(_ manifest: BackupManifest, _ written: [[UInt8]]) throws -> String {
         for sum in written where isVerified {
             do throws(BackupError) { _ = try archive.blob(sum) } catch {
-                // Stored anew by the next attempt.
+                // The next attempt stores it again.
                 if case .damaged = error { try? archive.setAside(sum) }
                 throw error
             }
@@ -190,7 +191,7 @@ struct ClusterBackup {
         try await (cluster.shards().map(\.shard) + [GroupMachines.map]).sorted()
     }
 
-    /// Where each group may be read.
+    /// The members that each group can be read from.
     private func candidates() async throws -> [UInt64: [(leads: Bool, member: Endpoint)]] {
         var candidates: [UInt64: [(leads: Bool, member: Endpoint)]] = [:]
         for node in try await cluster.nodes() where node.row.state != .removed {

@@ -3,7 +3,7 @@ internal import CommandLine
 internal import Schema
 internal import World
 
-/// Replica groups, and who leads them.
+/// Commands for replica groups and their leaders.
 struct GroupCommands {
     private static let group = Key(
         required: "group", .integer(0...Int.max), help: "As `cairn admin group list` shows it.")
@@ -115,7 +115,8 @@ struct GroupCommands {
 
     // MARK: Balance
 
-    /// From the node that leads most to the one that leads least, for as long as that helps.
+    /// Moves leaderships from the node with the most to the node with the fewest, while that
+    /// improves the balance.
     static func moves(
         _ groups: [ClusterLook.Group], ready: [UInt64]
     ) -> [(group: UInt64, from: UInt64, to: UInt64)] {

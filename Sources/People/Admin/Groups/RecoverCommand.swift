@@ -10,11 +10,11 @@ internal import Replication
 internal import Schema
 internal import World
 
-/// Lets groups go on whose quorum is lost for good, with the nodes that are left.
+/// Recovers groups that have permanently lost their quorum, using the surviving nodes.
 ///
-/// There may be nobody to ask: so each node that is left is asked by itself, and believes the
-/// administrator's token by what it knows. Nothing is done before all that may be lost was shown, and
-/// the lost nodes were named.
+/// The control group may be unavailable. So each surviving node is asked directly, and checks the
+/// administrator's token against its local data. Nothing changes until the possible data loss was
+/// shown and the operator has named the lost nodes.
 struct RecoverCommand {
     private static let accepted = Key(
         optional: "accept-loss-of", .list(of: .string),
@@ -40,7 +40,7 @@ struct RecoverCommand {
         ],
         sections: [Section("Recovery", [accepted]), ClusterKeys.section], action: .recoverQuorum)
 
-    /// For a leader that was at rest to notice that it is alone.
+    /// The time that an idle leader needs to notice that it has no quorum.
     private static let noticeDuration: Duration = .seconds(2)
     private static let attemptCountMax = 40
 
@@ -60,10 +60,10 @@ struct RecoverCommand {
 
     private struct Picture {
         var reports: [UInt64: (endpoint: Endpoint, RecoveryReports)] = [:]
-        /// All that any of them knows of.
+        /// All nodes that any surviving node knows of.
         var nodes: [UInt64: RecoveryNode] = [:]
 
-        /// Members, too, of whom no node that is left knows more than the number.
+        /// Includes members that the surviving nodes know only by number.
         var lost: NodeSet {
             let members = groups.compactMap {
                 RecoverySurvey.membership(recoveryReports(of: $0))?.members.map(\.id)
@@ -82,14 +82,14 @@ struct RecoverCommand {
             }
         }
 
-        /// Empty replicas may have taken the places of those that are lost.
+        /// Whether the group has no data left. Empty replicas may have replaced the lost ones.
         func isGone(_ group: UInt64) -> Bool {
             guard groups.contains(group) else { return true }
             if case .hopeless = health(of: group, without: lost) { return true }
             return false
         }
 
-        /// Their nodes answer here, and perhaps not each other.
+        /// Groups without a leader. Their nodes answer this command, but may not reach each other.
         var leaderless: [UInt64] {
             groups.filter {
                 if case .electing = health(of: $0, without: lost) { true } else { false }
@@ -125,17 +125,17 @@ struct RecoverCommand {
 
     private enum Health {
         case led(by: UInt64, epoch: UInt64)
-        /// Members hear a leader that does not answer here.
+        /// Members hear from a leader that this command can't reach.
         case ledFarAway(by: UInt64)
         /// The quorum seems to be lost, and these members haven't reported yet.
         case unheard(NodeSet)
-        /// A quorum is left; it will find itself a leader.
+        /// A quorum is left and will elect a leader.
         case electing
         case lost(RecoverySurvey)
         case hopeless(String)
     }
 
-    /// Asks all nodes at once, as soon as one answer has named them.
+    /// Asks all nodes concurrently, each as soon as an answer names it.
     private func look() async throws -> Picture {
         let (picture, reasons) = await withTaskGroup(of: Answer.self) { asking in
             var picture = Picture()
@@ -187,7 +187,7 @@ struct RecoverCommand {
 
     func run() async throws {
         Terminal.say("Asking all nodes what they have; one that is off takes some seconds.\n")
-        // Asked twice: the first question wakes who is at rest.
+        // Ask twice: the first request wakes idle groups.
         _ = try await look()
         try await Task.sleep(for: Self.noticeDuration)
         let picture = try await look()
@@ -215,12 +215,12 @@ struct RecoverCommand {
         }
         Terminal.say("Recovering groups \(toRecover).\n")
         let after = try await recover(toRecover, without: lost, asOf: picture)
-        // Not who was only slow.
+        // Don't drain a node that was only slow.
         for node in lost.intersection(after.lost) where picture.nodes[node.rawValue] != nil {
             try await drain(node.rawValue)
         }
-        // A copy may have more of a slot than what is left of its shard, which an earlier try may have
-        // recovered.
+        // A move's copy of a slot may be newer than the remains of its source shard. An earlier
+        // attempt may have recovered that shard.
         let copied = try await cluster.moves().filter { $0.row.state != .planned }
         let count = try await cluster.giveUp(copied)
         if count > 0 { Terminal.say("\(count) moves of slots are given up; plan them again.\n") }
@@ -228,7 +228,7 @@ struct RecoverCommand {
         try await sayWhatIsGone(after)
     }
 
-    /// Shards of which no node that is left has anything: there is nothing to recover them from.
+    /// Reports shards that can't be recovered because no surviving node has their data.
     private func sayWhatIsGone(_ picture: Picture) async throws {
         let (source, _) = try await cluster.orAlone()
         let gone = try await source.shards().filter {
@@ -243,8 +243,8 @@ struct RecoverCommand {
         if !gone.isEmpty { Terminal.exit(.failed) }
     }
 
-    /// Until somebody leads each of them in a new epoch: a member may have been in the middle of
-    /// something. Returns what was seen last.
+    /// Retries until each group has a leader in a new epoch, because a member may have been busy.
+    /// Returns the last observed state.
     private func recover(
         _ groups: [UInt64], without lost: NodeSet, asOf first: Picture
     ) async throws -> Picture {
@@ -265,8 +265,8 @@ struct RecoverCommand {
         throw Refused(description: "\(obstacles[0]); the same command goes on")
     }
 
-    /// Nil if it is led; otherwise why it was not yet. The operator has given up `lost`, and nobody
-    /// else: each look may see others.
+    /// Returns nil if the group has a leader, or else the reason why it has none yet. The operator
+    /// has given up only `lost`, although each survey may miss other nodes.
     private func recover(
         _ group: UInt64, without lost: NodeSet, asOf picture: Picture
     ) async throws -> String? {
@@ -394,7 +394,7 @@ struct RecoverCommand {
 }
 
 extension RecoveryReport {
-    /// Nil for what no node would say.
+    /// Returns nil for a malformed report.
     fileprivate init?(_ report: GroupRecoveryReport, of node: UInt64) {
         guard let membership = Membership(report.membership) else { return nil }
         self.init(

@@ -5,7 +5,7 @@ internal import CommandLine
 internal import Schema
 internal import World
 
-/// Shards, and which of them holds which slots.
+/// Commands for shards and the slots that they hold.
 struct ShardCommands {
     private static let shard = Key(
         required: "shard", .integer(1...Int.max), help: "As `cairn admin shard list` shows it.")
@@ -115,7 +115,8 @@ struct ShardCommands {
         let nodes = try await ClusterLook.take(admin.cluster).nodes.filter {
             $0.node.row.state == .active && $0.node.row.roles.metadata
         }
-        // On one that is off it would never begin. If none answers, they can't be reached from here.
+        // A shard would never start on a node that is down. If no node answers, they are merely
+        // unreachable from here.
         let answering = nodes.filter { $0.report != nil }
         for node in answering.isEmpty ? nodes : answering { loads[node.number] = 0 }
         for member in try await admin.cluster.shards().flatMap(\.row.members) {
@@ -204,7 +205,7 @@ struct ShardCommands {
             ]))
     }
 
-    /// Repeated while the cluster changes the shard's members, which it does by itself.
+    /// Retries while the cluster is changing the shard's members on its own.
     private func choose(
         _ nodes: [UInt64], for shard: UInt64, _ step: String
     ) async throws -> ControlAnswer? {

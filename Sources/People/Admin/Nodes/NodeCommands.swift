@@ -6,7 +6,7 @@ internal import Placement
 internal import CommandLine
 internal import Schema
 
-/// Which nodes there are, and how one comes and goes.
+/// Commands that list, add, change and remove nodes.
 struct NodeCommands {
     private static let dead = Key(
         "dead", .boolean, default: false,
@@ -117,7 +117,8 @@ struct NodeCommands {
         }
     }
 
-    /// The node that goes may be the only one that was named, and soon has nobody to ask.
+    /// Adds the addresses of all nodes. The departing node may be the only one given, and will soon
+    /// be cut off.
     private func knowingAll() async throws -> NodeCommands {
         let nodes = try await cluster.nodes().filter { $0.row.state != .removed }
         let known = try cluster.knowing(nodes.compactMap(\.row.addressForClients))
@@ -177,7 +178,8 @@ struct NodeCommands {
 
     // MARK: Changing
 
-    /// Makes a zone that is new, and clears away the one that is left empty.
+    /// Updates a node. Creates its zone if that is new, and deletes the old zone if it becomes
+    /// empty.
     private func set() async throws {
         let node = try await present()
         let (name, zone, weight) = (settings[Self.name], settings[Self.zone], settings[Self.weight])
@@ -201,7 +203,7 @@ struct NodeCommands {
                 members.removeAll { $0.weight == 0 }
             }
             let steps = ["node \(node.node) gets \(changes)", moves].compactMap(\.self)
-            // Without the zone, which may be yet to make.
+            // Leave out the zone, which may not exist yet.
             _ = try await admin.change(.updateNode(update), steps.joined(separator: "\n"))
             return
         }
@@ -219,7 +221,7 @@ struct NodeCommands {
             object([("node", number(node.node)), ("done", .boolean(true))]))
     }
 
-    /// Unless there is one, or in a dry run.
+    /// Creates the zone, unless it exists or this is a dry run.
     private func make(zone: String) async throws {
         let put = ControlCommandBody.putZone(PutZone(name: zone, notes: "", revision: 0))
         do {
@@ -231,7 +233,7 @@ struct NodeCommands {
         } catch let error as ControlError where error.code == .changed {}
     }
 
-    /// If nobody is in it.
+    /// Deletes the zone if it has no nodes.
     private func clear(zone: String) async throws {
         do {
             try await cluster.control(.removeZone(RemoveZone(name: zone)))
@@ -301,7 +303,7 @@ struct NodeCommands {
             object([("node", number(node.node)), ("done", .boolean(true))]))
     }
 
-    /// Of chunks, for a dry run.
+    /// Describes the chunk moves for a dry run.
     private func moves(without node: ClusterNodeItem) async throws -> [String] {
         let forecast = try await ChunkMoves.forecast(cluster) { members in
             members.removeAll { $0.node == node.node }
@@ -347,7 +349,7 @@ struct NodeCommands {
             object([("node", number(node.node)), ("state", .string("active"))]))
     }
 
-    /// Refused if it has been changed by somebody else since we looked.
+    /// Fails if the node was changed since it was read.
     private func set(_ node: ClusterNodeItem, _ state: NodeState) async throws {
         try await cluster.control(
             .setNodeState(
@@ -360,7 +362,8 @@ struct NodeCommands {
             .setNodeState(SetNodeState(node: node, state: state, isForced: false)))
     }
 
-    /// What its groups go through when it goes. Refused where that would cost one its majority.
+    /// Describes how the node's groups change when it leaves. Throws if a group would lose its
+    /// quorum.
     private func steps(without node: ClusterNodeItem, isDead: Bool) async throws -> [String] {
         let look = try await ClusterLook.take(cluster)
         let others = look.nodes.filter { $0.number != node.node && $0.node.row.state == .active }
@@ -417,7 +420,7 @@ struct NodeCommands {
         for _ in 0..<300 {
             let state = try await cluster.node("\(node)").row.state
             if state == .drained || state == .removed {
-                // The map of `cairn kv` is in no table, so ask who is in it.
+                // The group of `cairn kv` is in no table, so ask the nodes for its members.
                 let look = try await ClusterLook.take(cluster)
                 if look.groups.allSatisfy({ !$0.voters.contains(node) }) { return true }
                 try await Task.sleep(for: .milliseconds(200))
@@ -433,8 +436,8 @@ struct NodeCommands {
         return false
     }
 
-    /// Other nodes get its chunks, which may take hours. A node that went before would take copies with it,
-    /// and the next one perhaps the last.
+    /// Waits until other nodes have the node's chunks, which may take hours. Removing it earlier
+    /// would lose copies, and removing the next node might lose the last.
     private func waitUntilPassedOn(_ node: ClusterNodeItem) async throws {
         var least = UInt64.max
         var quietSeconds = 0

@@ -10,7 +10,7 @@ extension NodeRoles {
         zip(Role.allCases, [metadata, storage, gateway]).filter(\.1).map(\.0)
     }
 
-    /// For people.
+    /// The roles as displayed to people.
     var text: String {
         list.count == Role.allCases.count ? "all" : list.map(\.rawValue).joined(separator: ",")
     }

@@ -8,7 +8,7 @@ internal import Platform
 internal import Schema
 internal import World
 
-/// Tokens by which nodes join.
+/// Commands for join tokens.
 struct TokenCommands {
     private static let uses = Key(
         "uses", .integer(1...1000), default: 1, help: "Nodes that may join by it.", reach: .flag)
@@ -74,7 +74,8 @@ struct TokenCommands {
         let create = CreateToken(
             hash: FixedBytes { hash[$0] }, roles: given, useCount: UInt32(useCount),
             expires: now + UInt64(lifetime.nanoseconds), notes: notes)
-        // Before there is a token that nobody would be shown if this fails.
+        // Do this first: a failure after creating the token would leave a token that nobody has
+        // seen.
         let door = try await door()
         let step =
             "a token is made by which \(useCount) nodes may join until \(date(create.expires))"

@@ -6,7 +6,7 @@ internal import NativeClient
 internal import Replication
 internal import Schema
 
-/// Which releases the nodes run, and what that lets the cluster do.
+/// Commands that show the nodes' releases and the format version that they allow.
 struct UpgradeCommands {
     static let command = JobCommand(
         group: "upgrade", summary: "Move the cluster to a newer release, node by node.",
@@ -72,10 +72,10 @@ struct UpgradeCommands {
     }
 }
 
-/// Where a cluster is on its way to a newer release.
+/// The progress of a cluster's upgrade to a newer release.
 struct Upgrade {
     let cluster: ClusterAnswer
-    /// But those that were removed.
+    /// All nodes except removed ones.
     let nodes: [ClusterNodeItem]
     let isByHand: Bool
 
@@ -92,10 +92,10 @@ struct Upgrade {
 
     var version: UInt32 { cluster.cluster.formatVersion }
 
-    /// At which the nodes could work.
+    /// The format version that all nodes support.
     var agreed: UInt32? { FormatVersions.agreed(by: nodes.map { FormatVersions($0.row) }) }
 
-    /// Those that don't speak what the newest node does.
+    /// Names the nodes that don't support `version`.
     static func laggards(_ nodes: [ClusterNodeItem], behind version: UInt32) -> String {
         nodes.filter { $0.row.versionMax < version }
             .map { "node \($0.node) (\($0.row.name))" }.joined(separator: ", ")

@@ -2,7 +2,7 @@ internal import JSON
 internal import CommandLine
 internal import Schema
 
-/// Who has changed what.
+/// Shows who changed what.
 struct AuditCommand {
     private static let limit = Key(
         "limit", .integer(1...1000), default: 50, help: "Changes at most.", reach: .flag)
@@ -33,7 +33,7 @@ struct AuditCommand {
         admin.say(table.text, JSONValue(.array(changes.map(\.json))))
     }
 
-    /// Of those that there are still.
+    /// The names of the accounts that still exist.
     private func names(of accounts: Set<UInt64>) async throws -> [UInt64: String] {
         var names: [UInt64: String] = [0: "cluster"]
         for account in accounts.sorted() where account != 0 {

@@ -6,7 +6,7 @@ internal import NativeClient
 internal import Schema
 internal import World
 
-/// A cluster at a moment: as the control group knows it, and as each node answers for itself.
+/// A snapshot of the cluster: the control group's view, and each node's own report.
 struct ClusterLook: Sendable {
     struct Node: Sendable {
         let node: ClusterNodeItem
@@ -25,22 +25,22 @@ struct ClusterLook: Sendable {
             return isWell ? "ready" : "degraded"
         }
 
-        /// What only warns is told, and is no reason for alarm.
+        /// Warnings are displayed, but don't make a node unhealthy.
         var isWell: Bool {
             status?.isReady == true
                 && problems.allSatisfy { $0.severity == .info || $0.severity == .warning }
         }
 
-        /// It is to do nothing, and may be off: no reason for alarm either.
+        /// A drained node has no work and may be off. That is no reason for alarm.
         var isResting: Bool { node.row.state == .drained }
 
-        /// It was let in a moment ago.
+        /// The node was admitted a moment ago.
         var isComing: Bool { node.row.state == .joining && report != nil }
 
         var leaderCount: Int { status?.groups.count { $0.role == .leader } ?? 0 }
     }
 
-    /// A group as its members together tell of it.
+    /// A group's state, combined from its members' reports.
     struct Group: Sendable {
         let number: UInt64
         var leader: UInt64?
@@ -53,11 +53,11 @@ struct ClusterLook: Sendable {
         var isSettled = true
         /// A shard that has not served yet.
         var isStarting = false
-        /// Of the voters.
+        /// The voters that answer.
         var answering: [UInt64] = []
 
         var quorum: Int { voters.count / 2 + 1 }
-        /// So many more may fail.
+        /// How many more voters may fail.
         var spareCount: Int { max(0, answering.count - quorum) }
         var isBetweenLeaders: Bool { leader == nil && answering.count >= quorum }
 
@@ -81,7 +81,7 @@ struct ClusterLook: Sendable {
         while true {
             let look = try await takeOnce(cluster, withMetrics: withMetrics)
             triesLeft -= 1
-            // Between two leaders there is a moment, also where one hands over to the next.
+            // A group is briefly without a leader, even during a leadership transfer.
             guard look.groups.contains(where: \.isBetweenLeaders), triesLeft > 0 else {
                 return look
             }
@@ -131,7 +131,7 @@ struct ClusterLook: Sendable {
 
     private static func groups(_ nodes: [Node], _ shards: [ShardItem]) -> [Group] {
         var groups: [UInt64: Group] = [:]
-        // Also those that nobody tells of.
+        // Include shards that no node reports.
         for item in shards where item.row.state != .starting {
             let voters = item.row.members.filter { $0.role == .voter }.map(\.node)
             groups[item.shard] = Group(number: item.shard, voters: voters)
@@ -139,7 +139,7 @@ struct ClusterLook: Sendable {
         let all = nodes.compactMap(\.status).flatMap { status in
             status.groups.map { (status.node, $0) }
         }
-        // The latest leader knows best; without one, whoever is in the latest term.
+        // Prefer the latest leader's report, or else the report with the latest term.
         for (node, status) in all {
             let leads = status.role == .leader
             let known = groups[status.group]
@@ -161,7 +161,7 @@ struct ClusterLook: Sendable {
         for item in shards where item.row.state == .starting {
             guard var group = groups[item.shard] else { continue }
             group.isStarting = true
-            if group.voters.isEmpty {  // told by those that wait for the first one
+            if group.voters.isEmpty {  // as reported by members that await the first leader
                 group.voters = item.row.members.map(\.node)
                 group.answering = group.voters.filter { voter in
                     nodes.contains { $0.number == voter && $0.report != nil }
@@ -184,7 +184,7 @@ struct ClusterLook: Sendable {
             && groups.allSatisfy { $0.leader != nil && $0.lag < 10_000 }
     }
 
-    /// What to do next, in the order of its weight.
+    /// What to do next, most important first.
     var advice: [String] {
         var advice: [String] = []
         for group in groups where group.leader == nil {

@@ -6,7 +6,7 @@ internal import Platform
 internal import Schema
 internal import World
 
-/// What somebody who helps from afar would ask for.
+/// Collects the information needed for remote support.
 struct DoctorCommand {
     private static let to = Key(
         optional: "to", .path, help: "File for all of it, as JSON, readable by its owner only.",
@@ -63,7 +63,7 @@ struct DoctorCommand {
         }
         members.append(("shards", array(shards)))
         if case .settings(let answer) = try await look.source.control(.settings(SettingsQuery())) {
-            // Only what is not as it was.
+            // Only settings that differ from their defaults.
             let changed = answer.settings.filter { $0.row != nil }
             members.append(
                 ("settings", array(changed.map { JSONValue(.string("\($0.name)=\($0.shown)")) })))

@@ -3,7 +3,7 @@ internal import CommandLine
 internal import Platform
 internal import World
 
-/// The cluster on one screen: once, or again and again.
+/// Shows the cluster on one screen, once or repeatedly.
 struct StatusCommands {
     private static let every = Key(
         "every", .duration(.milliseconds(200) ... .seconds(3600)), default: .seconds(2),
@@ -37,13 +37,13 @@ struct StatusCommands {
         while true {
             do {
                 let look = try await ClusterLook.take(cluster)
-                // The one that was named may be the next to fail.
+                // Learn other addresses, since the given node may be the next to fail.
                 cluster = try cluster.knowing(look.addressesForClients)
                 let now = SystemClock.shared.now()
                 show(look, rates: before.map { rates(from: $0.look, to: look, in: now - $0.at) })
                 before = (look, now)
             } catch {
-                // Whoever watches wants to see when it comes back.
+                // Keep going: the operator wants to see when the cluster comes back.
                 redraw("\(explained(error))\n")
             }
             number += 1
@@ -83,7 +83,7 @@ struct StatusCommands {
         guard Terminal.isInteractive, !admin.settings[Terminal.json] else {
             return Terminal.put(text)
         }
-        // Home, and clear behind what is written: no flicker.
+        // Move the cursor home and clear only after the new text, to avoid flicker.
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
         Terminal.put("\u{1b}[H" + lines.joined(separator: "\u{1b}[K\n") + "\u{1b}[J")
     }

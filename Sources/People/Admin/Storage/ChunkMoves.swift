@@ -3,7 +3,7 @@ internal import Control
 internal import Placement
 internal import Schema
 
-/// What a change of the storage nodes would copy, as dry runs say it.
+/// Forecasts, for dry runs, how much data a change of the storage nodes would copy.
 struct ChunkMoves {
     /// Nil if it moves nothing.
     static func forecast(

@@ -7,7 +7,7 @@ internal import Placement
 internal import Schema
 internal import World
 
-/// How safe people's files are, and where a chunk is.
+/// Commands that show how safe people's files are, and where a chunk is.
 struct StorageCommands {
     private static let chunk = Key(
         required: "hash", .string, help: "SHA-256 of the chunk, in 64 hex digits.")
@@ -111,7 +111,8 @@ struct StorageCommands {
         }
     }
 
-    /// Whether a placement with the nodes' present weights counts alone. Then former owners aren't needed.
+    /// Whether the only active placement has the nodes' current weights. Former owners are then no
+    /// longer needed.
     private func isPlaced() async throws -> Bool {
         guard
             case .placement(let placement) = try await admin.cluster.control(

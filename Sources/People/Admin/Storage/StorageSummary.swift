@@ -3,7 +3,7 @@ internal import JSON
 internal import Placement
 internal import Schema
 
-/// What all nodes together say of the chunks.
+/// The storage reports of all nodes, combined.
 struct StorageSummary {
     private let reports: [StorageReport]
     private let silentNodes: [UInt64]
@@ -14,19 +14,19 @@ struct StorageSummary {
     }
 
     private var countedCount: Int { reports.reduce(0) { $0 + Int($1.partitionCount) } }
-    /// Nobody can say anything about the others.
+    /// Partitions that no node has counted. Their state is unknown.
     private var uncountedCount: Int { max(0, PlacementTable.partitionCount - countedCount) }
     private var belowTargetCount: UInt64 { reports.reduce(0) { $0 + $1.belowTargetCount } }
     var lost: [String] { Set(reports.flatMap(\.lost)).sorted() }
     private var awaitedCount: Int { reports.reduce(0) { $0 + Int($1.awaitedCount) } }
-    /// The oldest count.
+    /// The time of the oldest count.
     var checked: UInt64 {
         reports.filter { $0.partitionCount > 0 }.map(\.checked).min() ?? 0
     }
 
     private var missingCount: UInt64 { reports.compactMap(\.missingCount).reduce(0, +) }
     var copiedCount: UInt64 { reports.reduce(0) { $0 + $1.repairedCount } }
-    /// Nodes copy side by side, so the slowest counts.
+    /// Nodes copy in parallel, so the slowest determines the time.
     private var secondsLeft: UInt64? { reports.compactMap(\.secondsLeft).max() }
 
     /// Nil if no copies are being made.
@@ -62,12 +62,13 @@ struct StorageSummary {
             + "export`, `cairn put --again`): \(lost.prefix(5).joined(separator: " "))"
     }
 
-    /// Nodes with less than a tenth of their room left. From then on they search for garbage all the time.
+    /// The number of nodes with less than a tenth of their space free. Such nodes collect garbage
+    /// continuously.
     var fullCount: Int {
         reports.count(where: \.isNearlyFull)
     }
 
-    /// What `cairn admin status` says of it.
+    /// The advice that `cairn admin status` prints.
     var advice: [String] {
         if let lossText { return [lossText] }
         var advice: [String] = []

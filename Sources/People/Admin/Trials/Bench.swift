@@ -6,7 +6,8 @@ internal import Platform
 internal import Schema
 internal import World
 
-/// Callers each of whom asks again as soon as it has its answer, through the native client.
+/// A closed-loop benchmark of the native client: each caller sends its next request as soon as it
+/// has an answer.
 struct Bench {
     private static let callers = Key(
         "callers", .integer(1...10_000), default: 64, help: "Who ask at the same time.",
@@ -107,7 +108,7 @@ struct Bench {
                 + "\(result.longest.text) ms; \(result.errorCount) errors\n")
     }
 
-    /// On the clients' loop, so that asking costs no hop.
+    /// Runs on the clients' loop, so that a request needs no thread switch.
     private actor Load {
         struct Result {
             let rate: Int
@@ -150,7 +151,7 @@ struct Bench {
 
         private static func key(_ number: UInt64) -> [UInt8] { Array("bench-\(number)".utf8) }
 
-        /// Every so manieth of the keys.
+        /// Writes every `count`-th key, starting at `first`.
         func fill(_ client: ClusterClient, _ first: Int, of count: Int) async throws {
             let stepCountMax = max(1, min(100, (128 << 10) / value.count))
             var steps: [MapStep] = []

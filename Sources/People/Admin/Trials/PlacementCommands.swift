@@ -45,7 +45,7 @@ struct PlacementCommands {
         var member: PlacementMember
     }
 
-    /// Losses are computed for this many nodes, the heaviest first: each takes a table of its own.
+    /// Losses are computed for this many nodes, the heaviest first. Each needs its own table.
     private static let lossCountMax = 100
 
     let settings: Settings
@@ -163,7 +163,7 @@ struct PlacementCommands {
         settings.say(head + "\n\n" + rows.text, object(summary + moves + [("nodes", array(items))]))
     }
 
-    /// The largest part by which a survivor's load grows.
+    /// The largest fraction by which a survivor's load grows.
     private func worstBurden(of node: UInt64, _ table: PlacementTable) -> Double {
         let before = zip(table.members, table.loads).filter { $0.0.node != node }.map(\.1)
         return zip(table.burden(ofLosing: node), before).map { Double($0) / Double(max($1, 1)) }

@@ -8,8 +8,8 @@ internal import Schema
 internal import Synchronization
 internal import World
 
-/// One client's link. What came in one frame goes to the replicas together, and so do the answers
-/// go back.
+/// One client's link. The requests of one frame go to the replicas as a batch, and the answers
+/// return in batches too.
 ///
 /// `@unchecked Sendable`: all but `inbox` is touched on the loop only.
 final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
@@ -17,16 +17,16 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
         case greeting
         case checking
         case account(AccountSecret)
-        /// An administrator's, as far as this node knows by itself: asked again at each request,
-        /// since the node may have heard of more.
+        /// An administrator, authenticated by this node's local data. The secret is checked again
+        /// for each request, since that data may have changed.
         case alone(AccountSecret)
         case joining
         case over
     }
 
     private static let byteCountFrameMax = 1 << 20
-    /// For who has shown no account: longer than any node takes to join. A place is then free for
-    /// others.
+    /// The time limit for a link without an account. It is longer than any node takes to join. The
+    /// link is then closed to make room for others.
     private static let strangerTimeMax = Duration.seconds(60)
 
     private let service: NativeService
@@ -57,7 +57,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
         service.closed(self)
     }
 
-    /// From anywhere: what this link was opened with is not good any more.
+    /// Closes the link because its credentials are no longer valid. Callable from any thread.
     func end() {
         loop.run { [self] in
             state = .over
@@ -101,7 +101,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
         guard let secret = hello.secret else { return accept(.joining) }
         state = .checking
         let (service, isRecovering) = (service, hello.isRecovering ?? false)
-        // Before it is looked up: a change meanwhile is a change to this link as well.
+        // Register before the lookup, so that a concurrent account change also reaches this link.
         service.opened(self, by: secret)
         Task { [self] in
             let refusal = await service.refusal(of: secret, byItself: isRecovering)
@@ -131,7 +131,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
         link.close()
     }
 
-    /// (3) of the service.
+    /// Keeps invariant (3) of `NativeService`.
     private func send(_ message: some Schema.Message) {
         frame.removeAll(keepingCapacity: true)
         do throws(SchemaError) { try coder.encode(message, into: &frame) } catch {
@@ -228,7 +228,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
         }
     }
 
-    /// (2) of the service.
+    /// Keeps invariant (2) of `NativeService`.
     private func allow(
         _ body: ClientRequestBody, to account: UInt64
     ) -> Result<ClientRequestBody, Schema.Failure> {
@@ -320,8 +320,8 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
         }
     }
 
-    /// From somebody who looks at this node by itself, or recovers its groups. One at a time: it is a
-    /// person who asks.
+    /// Handles a request that inspects this node alone or recovers its groups. A person sends
+    /// these, so only one is allowed at a time.
     private func takeAlone(_ request: ClientRequest, _ secret: AccountSecret) {
         guard waitingCount == 0 else { return link.abort() }
         waitingCount += 1
@@ -382,7 +382,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
         self.answer(ticket, answer.body)
     }
 
-    /// From anywhere.
+    /// Callable from any thread.
     private func answer(_ ticket: UInt64, _ body: ClientAnswerBody) {
         let isFirst = inbox.withLock { inbox in
             inbox.append(ClientAnswer(ticket: ticket, body: body))

@@ -3,8 +3,8 @@ internal import Raft
 internal import Replication
 internal import Schema
 
-/// For an operator whose cluster has lost a quorum: each node by itself, since there may be nobody
-/// that it could ask.
+/// Requests for recovering a cluster that has lost a quorum. Each node answers from its local data,
+/// since it may have no peer to ask.
 extension NativeService {
     func recoveryReports() async -> RecoveryReports {
         let groups = await replicas.look { host in

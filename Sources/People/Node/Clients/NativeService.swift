@@ -10,17 +10,17 @@ internal import Synchronization
 package import Telemetry
 package import World
 
-/// What the program's own commands reach, and nodes that want to join: requests in frames over TLS.
+/// Serves the command line and joining nodes. Requests arrive in frames over TLS.
 ///
-/// 1. A link first shows an account's secret, or is good only for what nodes ask. The account has to
-///    be an active administrator's, now and for as long as the link is open: `recheck` ends the
-///    links of those who are no more. Account 0 is the cluster itself, which who owns this
-///    node's folder may speak for.
-/// 2. What a client asks of the control group is asked in its account's name, whatever it says.
-/// 3. A client that does not read its answers is cut off; one that asks for more than `waitingMax`
-///    at a time is told so.
-/// 4. What is asked without an account may become a command of the control group, and goes on when
-///    its link is gone: so all links together have `strangerRequestCountMax` such requests under way.
+/// 1. A link first presents an account's secret, or else is limited to the requests that nodes
+///    make. The account has to be an active administrator for as long as the link is open:
+///    `recheck` closes the links of all other accounts. Account 0 is the cluster itself, and the
+///    owner of this node's folder may act as it.
+/// 2. A request to the control group runs as the link's account, whichever actor it names.
+/// 3. A client that doesn't read its answers is disconnected. A client with more than `waitingMax`
+///    pending requests gets a refusal.
+/// 4. An unauthenticated request may become a command of the control group, and continues after its
+///    link closes. So all links together have at most `strangerRequestCountMax` of them pending.
 package final class NativeService: Sendable {
     static let version: UInt32 = 1
     static let waitingMax = 4096
@@ -39,7 +39,7 @@ package final class NativeService: Sendable {
     let look: @Sendable () async -> NodeLook
     private let registry: Registry
     private let listener = Mutex<(any Listener)?>(nil)
-    /// Of accounts, those that only this node knows them by included.
+    /// The authenticated links, including those checked only against this node's local data.
     private let links = Mutex<[ObjectIdentifier: (link: NativeLink, secret: AccountSecret)]>([:])
     private let strangerRequestCount = Mutex(0)
 
@@ -88,7 +88,7 @@ package final class NativeService: Sendable {
         _ = links.withLock { $0.removeValue(forKey: ObjectIdentifier(link)) }
     }
 
-    /// (4). If so, `strangerRequestEnded` follows.
+    /// Reserves room for an unauthenticated request (4). After true, call `strangerRequestEnded`.
     func beginsStrangerRequest() -> Bool {
         strangerRequestCount.withLock { count in
             guard count < Self.strangerRequestCountMax else { return false }
@@ -101,8 +101,8 @@ package final class NativeService: Sendable {
         strangerRequestCount.withLock { $0 -= 1 }
     }
 
-    /// (1). To be called when the control group has changed. What can't be looked up for want of a
-    /// leader is looked up when there is one: `false`.
+    /// Checks the accounts of open links again (1). Call it when the control group has changed.
+    /// Returns false if a lookup failed for lack of a leader and has to be repeated.
     package func recheck() async -> Bool {
         let open = links.withLock { Array($0.values) }
         var looks: [Login: Schema.Failure?] = [:]
@@ -121,7 +121,7 @@ package final class NativeService: Sendable {
         let secret: FixedBytes<32>
     }
 
-    /// (1). Nil: it is an active administrator.
+    /// Returns nil if the secret belongs to an active administrator (1).
     func refusal(of secret: AccountSecret, byItself: Bool = false) async -> Schema.Failure? {
         let refusal = Schema.Failure.notDone(
             .unauthorized,
@@ -131,7 +131,7 @@ package final class NativeService: Sendable {
         let query = AccountQuery(token: fixed(Secrets.hash(shown)))
         if secret.account == 0 { return admission.isOwners(shown) ? nil : refusal }
         do {
-            // Longer than an election takes, and shorter than a client waits at the door.
+            // Longer than an election, and shorter than a client waits to be admitted.
             let answer =
                 byItself
                 ? try await control.askHere(.account(query))
@@ -162,7 +162,8 @@ package final class NativeService: Sendable {
         return token.expires.map { $0 > UInt64(clamping: now) } ?? true
     }
 
-    /// Why this node can't ask the control group, however well that is; nil if it takes part in it.
+    /// Why this node can't ask the control group, even a healthy one. Nil if the node takes part in
+    /// it.
     private func absence() async -> String? {
         let own = record.node
         let isThere = await replicas.look { host in
@@ -182,7 +183,7 @@ package final class NativeService: Sendable {
             + "joined; ask another one" + (other.map { ", such as \($0)" } ?? "")
     }
 
-    /// Not on the loop: it reads files.
+    /// Don't call this on the loop: it reads files.
     func report(withMetrics: Bool) async -> NodeReport {
         let look = await look()
         var metrics: [UInt8]?

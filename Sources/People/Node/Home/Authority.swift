@@ -4,18 +4,18 @@ package import Raft
 package import Replication
 package import World
 
-/// What a cluster's own authority signs for its nodes.
+/// The cluster's own certificate authority, which signs the nodes' certificates.
 package struct Authority: Sendable {
-    /// Long beyond any cluster: it is what every node and every token trusts.
+    /// Longer than any cluster lives, because every node and every token trusts this certificate.
     private static let authorityDays: Int64 = 20 * 365
     package static let nodeLife: Duration = .seconds(365 * 86_400)
-    /// Clocks differ: a certificate is good from some time before it was made.
+    /// Certificates are backdated by this much, because clocks differ.
     fileprivate static let leeway: Duration = .seconds(86_400)
 
     private let signer: CertificateAuthority
     private let cluster: ClusterID
 
-    /// Reads what `Certificates` keep of it.
+    /// Loads the authority from the PEM texts in `Certificates`.
     package init(certificate: String, key: String, of cluster: ClusterID) throws {
         signer = try unsafe CertificateAuthority(
             certificate: Certificate(pem: Array(certificate.utf8).span.bytes),
@@ -23,7 +23,7 @@ package struct Authority: Sendable {
         self.cluster = cluster
     }
 
-    /// Makes an authority for a new cluster, and says its key.
+    /// Creates an authority for a new cluster, and returns its key too.
     package static func make(
         for cluster: ClusterID, at now: WallTime
     ) throws -> (Authority, key: String) {
@@ -43,10 +43,10 @@ package struct Authority: Sendable {
         get throws { try signer.certificate.pem() }
     }
 
-    /// SHA-256 of the certificate in DER: what tokens carry.
+    /// SHA-256 of the certificate in DER. Tokens carry it.
     package var fingerprint: [UInt8] { bytes(signer.certificate.fingerprint) }
 
-    /// A node's certificate, for a key that it has shown to hold.
+    /// A certificate for a key that the node has proved to hold.
     package struct Issued: Sendable {
         package let pem: String
         package let fingerprint: [UInt8]
@@ -73,7 +73,7 @@ package struct Authority: Sendable {
             expires: UInt64(clamping: certificate.validity.to.nanosecondsSince1970))
     }
 
-    /// What a node's certificate shows.
+    /// The name in a node's certificate.
     package static func peerName(of node: NodeID, in cluster: ClusterID) -> PeerName {
         PeerName("cairn://\(cluster.hex)/node/\(node)")
     }
@@ -87,7 +87,7 @@ package struct Authority: Sendable {
 }
 
 extension DataFolder.Certificates {
-    /// Until the node's certificate ends.
+    /// The time until the node's certificate expires.
     package func timeLeft(at now: WallTime) throws -> Duration {
         let own = try unsafe Certificate(pem: Array(certificate.utf8).span.bytes)
         return .nanoseconds(
@@ -102,23 +102,23 @@ extension CertificateAge {
     }
 }
 
-/// What tokens carry of an authority, in PEM: SHA-256 of the certificate in DER.
+/// The fingerprint that tokens carry: SHA-256 of the DER form of this PEM certificate.
 package func fingerprint(ofAuthority certificate: String) throws -> [UInt8] {
     bytes(try unsafe Certificate(pem: Array(certificate.utf8).span.bytes).fingerprint)
 }
 
-/// A node's key, as it is shown to an authority: a request signed with it.
+/// A certificate request, signed with the node's key.
 package struct KeyRequest: Sendable {
     let request: CertificateRequest
 
-    /// Makes a key, and says it in PEM.
+    /// Generates a key. Returns the request, and the key in PEM.
     package static func make() throws -> (KeyRequest, key: String) {
         let key = try PrivateKey.generate(.p256)
         let request = try CertificateRequest(commonName: "a node that joins", key: key)
         return (KeyRequest(request: request), try text(of: key))
     }
 
-    /// With a key that there is, in PEM.
+    /// Creates a request for an existing key in PEM.
     package init(key: String) throws {
         let key = try unsafe PrivateKey(pem: Array(key.utf8).span.bytes)
         request = try CertificateRequest(commonName: "a node", key: key)

@@ -12,14 +12,14 @@ internal import World
 
 /// Writes the files of a backup as plain files, a folder for each account. It needs no cluster.
 ///
-/// Files that are there already are left as they are. So an interrupted export goes on where it was, and what
-/// has another length or time is named.
+/// Existing files are left unchanged, so an interrupted export resumes. An existing file with a
+/// different length or time is reported.
 package struct BackupExport {
     package struct Counts: Sendable {
         package var fileCount = 0
         package var byteCount = 0
         package var skippedCount = 0
-        /// Paths with reasons.
+        /// The paths that failed, each with the reason.
         package var failures: [String] = []
     }
 
@@ -35,7 +35,7 @@ package struct BackupExport {
     private let files: SystemFiles
     private var counts = Counts()
 
-    /// In the target: the restored state, and the file that is being written.
+    /// A folder inside the target, for the restored state and the file being written.
     private static let scratch = ".cairn-export"
 
     /// Exports the files of all accounts, or of one account, as of `time`. `path` selects a folder.

@@ -28,7 +28,7 @@ package struct DataFolder: Sendable {
         lock = try FolderLock(folder: path)
     }
 
-    /// For reading what never changes, also while the node runs.
+    /// Opens the folder without a lock, to read immutable files while the node may be running.
     private init(reading path: String) {
         self.path = path
         lock = nil
@@ -38,7 +38,7 @@ package struct DataFolder: Sendable {
     private var record: String { path + "/node.json" }
     private func tls(_ name: String) -> String { "\(path)/tls/\(name)" }
 
-    /// Why a folder is not what it has to be.
+    /// Why a folder can't be used.
     package enum Unfit: Error, CustomStringConvertible {
         case inUse(String, [String])
         case noNode(String)
@@ -49,7 +49,7 @@ package struct DataFolder: Sendable {
         case lostAlone(String, NodeID)
         case signsNothing(String, NodeID)
 
-        /// Whoever starts the node again need not try.
+        /// Whether restarting the node is pointless.
         package var isForGood: Bool { if case .removed = self { true } else { false } }
 
         package var description: String {
@@ -86,7 +86,7 @@ package struct DataFolder: Sendable {
 
     package func requireEmpty() throws { try Self.requireEmpty(path) }
 
-    /// Also for who only wants to know: one that is not there is as good, and is not made.
+    /// Only checks. A missing folder counts as empty and isn't created.
     package static func requireEmpty(_ path: String) throws {
         var names: [String] = []
         do throws(FileError) { names = try SmallFile.names(in: path) } catch {
@@ -114,7 +114,7 @@ package struct DataFolder: Sendable {
         return read
     }
 
-    /// With peers that are elsewhere now.
+    /// Reads the record and applies the new addresses in `peers`.
     func readRecord(peers: [String: Endpoint]) throws -> NodeRecord {
         let kept = try readRecord()
         var record = kept
@@ -129,7 +129,8 @@ package struct DataFolder: Sendable {
 
     // MARK: A lost disk
 
-    /// The node has run, and its journal is gone: a disk that was replaced, or emptied.
+    /// Whether the node has run before but its journal is gone, as after replacing or wiping a
+    /// disk.
     package func hasLostReplicas(of record: NodeRecord) throws -> Bool {
         guard record.hasStarted else { return false }
         guard try SmallFile.names(in: path).contains("replicas"),
@@ -161,7 +162,7 @@ package struct DataFolder: Sendable {
         return record
     }
 
-    /// Not the folder itself, which may be where a disk is mounted.
+    /// Moves the folder's contents aside, but not the folder, which may be a mount point.
     private func setAside() throws(FileError) {
         let names = try SmallFile.names(in: replicas).filter {
             $0 != "lost+found" && !$0.hasPrefix(Self.asidePrefix)
@@ -175,8 +176,9 @@ package struct DataFolder: Sendable {
 
     private static let asidePrefix = "set-aside-"
 
-    /// The node as it was on a disk that went missing and is here again. Nil if there is none such,
-    /// or if the node has been something in a group since: then what it had promised since is gone.
+    /// Restores the node's former incarnation when its missing disk is back. Returns nil if there
+    /// is none, or if the node has since taken part in a group. Going back would then lose its
+    /// newer promises.
     package func goBack(_ record: NodeRecord) throws -> NodeRecord? {
         guard !record.former.isEmpty, try SmallFile.names(in: path).contains("replicas"),
             let owner = try Node.owner(of: SystemFiles(root: replicas)),
@@ -215,7 +217,8 @@ package struct DataFolder: Sendable {
             TLSCredentials(authority: authority, chain: certificate, key: key)
         }
 
-        /// With the authority at the end of the chain, for those who have its fingerprint only.
+        /// The chain ends with the authority's certificate, for clients that know only its
+        /// fingerprint.
         package var credentialsForClients: TLSCredentials {
             TLSCredentials(authority: authority, chain: certificate + authority, key: key)
         }
@@ -232,12 +235,12 @@ package struct DataFolder: Sendable {
         try SmallFile.write(certificates.certificate, to: tls("node.crt"))
     }
 
-    /// In the place of the present one, for the same key.
+    /// Replaces the current certificate. The key stays the same.
     package func write(certificate: String) throws(FileError) {
         try SmallFile.write(certificate, to: tls("node.crt"))
     }
 
-    /// What lets the owner of a folder in at its node, as the cluster itself.
+    /// A token that authenticates the folder's owner to its node, as the cluster itself.
     package static func ownersToken(
         in path: String
     ) throws -> (node: PeerName, token: AccessToken) {

@@ -9,13 +9,13 @@ package import Replication
 internal import Schema
 package import World
 
-/// Makes a cluster of one node in an empty folder.
+/// Creates a single-node cluster in an empty folder.
 ///
-/// When it returns, the cluster is whole and stopped: `cairn server` on the folder runs it. What an
-/// interruption leaves behind is no node's folder (`DataFolder.Unfit.halfMade`).
+/// Afterwards the cluster is complete and stopped, and `cairn server` can run it. An interruption
+/// leaves a folder that no node accepts (`DataFolder.Unfit.halfMade`).
 package struct Founding {
     package var nodeName: String
-    /// For other nodes, and for clients.
+    /// The addresses for other nodes and for clients.
     package var addresses: [Endpoint]
     package var administrator = "admin"
     package var versions = FormatVersions.program
@@ -62,7 +62,7 @@ package struct Founding {
                 .admin, authority: authority.fingerprint, account: account, secret: secret))
     }
 
-    /// Runs the node, reachable by nobody, for as long as the first commands take.
+    /// Runs the node, unreachable from outside, until the first commands are done.
     private func begin(
         _ folder: DataFolder, _ record: NodeRecord, _ identity: Schema.NodeIdentity, tls: TLS,
         _ secret: [UInt8]

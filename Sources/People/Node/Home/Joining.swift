@@ -8,14 +8,14 @@ package import Replication
 package import Schema
 package import World
 
-/// Makes an empty folder that of a new node of a cluster which there is.
+/// Sets up an empty folder as a new node of an existing cluster.
 ///
-/// The node's key never leaves it. What the cluster answers is only believed from a node whose
-/// authority has the fingerprint in the token.
+/// The node's key never leaves the node. Answers are trusted only from a node whose authority has
+/// the fingerprint in the token.
 package struct Joining {
-    /// Nil: one that is made up.
+    /// If nil, a name is generated.
     package var nodeName: String?
-    /// For other nodes, and for clients.
+    /// The addresses for other nodes and for clients.
     package var addresses: [Endpoint]
     package var roles = NodeRoles.all
     package var versions = FormatVersions.program
@@ -30,7 +30,8 @@ package struct Joining {
         try folder.requireEmpty()
         let (request, key) = try KeyRequest.make()
         let incarnation = Incarnation(try Secrets.word() | 1)
-        // A node that waits for a leader is not silent: asked anew, it would sign another certificate.
+        // Allow a long silence: the node may be waiting for a leader, and a retry would make it
+        // sign another certificate.
         let client = try ClusterClient(
             seeds, token: token, timeout: .seconds(60), silenceMax: .seconds(20), on: loop)
         let answer = try await client.ask(
@@ -49,7 +50,7 @@ package struct Joining {
         let certificates = DataFolder.Certificates(
             certificate: joined.certificate, key: key, authority: joined.authority,
             authorityKey: joined.authorityKey)
-        // Before anything is kept: what came has to be usable.
+        // Check that the certificates are usable before saving anything.
         _ = try TLS(certificates.credentials)
         try folder.write(certificates)
         var peers: [NodeID: Endpoint] = [:]

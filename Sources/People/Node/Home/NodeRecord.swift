@@ -4,8 +4,8 @@ package import Raft
 package import Replication
 package import World
 
-/// Who a node is, as its data folder says in `node.json`. The folder is a node's once this file is
-/// there: it is written last.
+/// A node's identity, stored in `node.json` in its data folder. The file is written last, so it
+/// marks the folder as complete.
 package struct NodeRecord: Equatable, Sendable {
     package var cluster: ClusterID
     package var node: NodeID
@@ -13,20 +13,20 @@ package struct NodeRecord: Equatable, Sendable {
     package var store: StoreID
     /// The cluster was made on this node, which therefore has the first replicas.
     package var isFounder: Bool
-    /// The node has run: what is missing of its files was lost, and was not yet to be made.
+    /// The node has run before. So a missing file was lost, rather than not yet created.
     package var hasStarted: Bool
     /// The node was removed from its cluster: it serves no more.
     package var isRemoved = false
-    /// At which the cluster works, as the node has heard.
+    /// The cluster's format version, as this node last learned it.
     package var clusterVersion = FormatVersions.program.min
-    /// See `ReplicaHost.nodeLast`. Never written without the peers of that time.
+    /// See `ReplicaHost.nodeLast`. Always written together with the matching `peers`.
     package var nodeLast: NodeID
-    /// Where other nodes were reached last.
+    /// The last known addresses of the other nodes.
     package var peers: [NodeID: Endpoint]
-    /// The same, as clients reach them: for a node that its peers do not know any more.
+    /// The other nodes' addresses for clients. This node needs them when its peers have dropped it.
     package var clientAddresses: [NodeID: Endpoint] = [:]
-    /// What the node was, oldest first, on disks that went missing, for as long as it has not been
-    /// anything in a group since: their disks may only not have been mounted.
+    /// The node's incarnations on disks that went missing, oldest first. They are kept until the
+    /// node takes part in a group again, because the disks may only be unmounted.
     package var former: [FormerStore] = []
 
     package struct FormerStore: Equatable, Sendable {
@@ -100,7 +100,7 @@ package struct NodeRecord: Equatable, Sendable {
         return value.indentedText + "\n"
     }
 
-    /// Nil for anything but what `text` gives.
+    /// Parses the output of `text`. Returns nil for anything else.
     package init?(_ text: String) {
         let limits = JSONLimits(byteCountMax: 1 << 20, depthMax: 4)
         guard let value = try? JSONValue(parsing: Array(text.utf8), limits: limits),
@@ -118,12 +118,12 @@ package struct NodeRecord: Equatable, Sendable {
             store: StoreID(high: store.high, low: store.low), isFounder: isFounder, peers: peers)
         self.hasStarted = hasStarted
         self.isRemoved = isRemoved
-        // Not there before the first time that a cluster's version rose.
+        // The field is absent in records from before the first rise of a cluster's version.
         clusterVersion = value["clusterVersion"]?.integer.flatMap { UInt32(exactly: $0) } ?? 1
         self.clientAddresses = clientAddresses
-        // Not in what was written before numbers told who was removed.
+        // The field is absent in older records.
         if let last = value["nodeLast"]?.string.flatMap({ UInt64($0) }) { nodeLast = NodeID(last) }
-        // Not in what was written before there was any.
+        // The field is absent in older records.
         if case .array(let items)? = value["former"]?.content {
             for item in items {
                 guard

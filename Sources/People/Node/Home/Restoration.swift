@@ -12,14 +12,13 @@ internal import RocksDB
 package import Schema
 package import World
 
-/// Makes a cluster of one node, in an empty folder, of what a backup holds.
+/// Restores a backup into an empty folder, as a single-node cluster.
 ///
-/// It is another cluster, with an authority and nodes of its own, and everything that people had:
-/// accounts, drives, settings. When it returns, the cluster is whole and stopped, as after
-/// `Founding`, and may grow as any other.
+/// The result is a new cluster with its own authority and nodes, and with all accounts, drives and
+/// settings. As after `Founding`, it is complete and stopped, and more nodes can join it.
 package struct Restoration {
     package var nodeName: String
-    /// For other nodes, and for clients.
+    /// The addresses for other nodes and for clients.
     package var addresses: [Endpoint]
 
     package init(nodeName: String, addresses: [Endpoint]) {
@@ -125,7 +124,7 @@ package struct Restoration {
         }
     }
 
-    /// That are named by the control group as it was restored.
+    /// Throws unless the backup has all shards that the restored control group names.
     private static func requireShards(
         of manifest: BackupManifest, _ applier: isolated Applier
     ) throws {
@@ -148,7 +147,8 @@ package struct Restoration {
         }
     }
 
-    /// Makes of the restored control group that of a new cluster: its node, and a way in.
+    /// Adapts the restored control group to the new cluster: registers its node and gives an
+    /// administrator access.
     private func settle(
         _ applier: isolated Applier, _ cluster: ClusterID, _ identity: Schema.NodeIdentity,
         secret: [UInt8], authority: Authority, _ request: KeyRequest
@@ -185,7 +185,7 @@ package struct Restoration {
         return answer
     }
 
-    /// The first that there is.
+    /// The first administrator found.
     private func administrator(_ applier: isolated Applier) throws -> AccountItem {
         var after: UInt64 = 0
         while true {
@@ -206,8 +206,8 @@ package struct Restoration {
         }
     }
 
-    /// Runs the node, reachable by nobody, until its groups answer: what can't run is no restored
-    /// cluster.
+    /// Runs the node, unreachable from outside, until its groups answer. This proves that the
+    /// restored cluster works.
     private func tryOut(
         _ groups: [UInt64], _ folder: DataFolder, _ record: NodeRecord,
         _ certificates: DataFolder.Certificates
@@ -226,7 +226,7 @@ package struct Restoration {
     private var now: WallTime { SystemClock.shared.wallTime() }
 }
 
-/// Runs `body` where files may be read and written.
+/// Runs `body` on a lane that may block on files.
 func onLane<Result: Sendable>(
     _ lane: EventLoop, _ body: @escaping @Sendable () throws -> Result
 ) async throws -> Result {

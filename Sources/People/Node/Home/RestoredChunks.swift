@@ -18,7 +18,7 @@ struct RestoredChunks {
     /// Chunks that the backup lacks.
     private(set) var missingCount = 0
 
-    /// Made durable together.
+    /// This many bytes are made durable in one batch.
     private static let byteCountAtOnce = 16 << 20
 
     init(_ archive: BackupArchive, to disk: StorageNode.Disk) throws {
@@ -26,8 +26,8 @@ struct RestoredChunks {
         self.archive = archive
     }
 
-    /// All to which the states refer. Counts the missing chunks instead of failing, because the
-    /// other files are intact.
+    /// Restores all chunks that the states refer to. Counts missing chunks instead of failing,
+    /// because the other files are intact.
     mutating func restore(_ manifest: BackupManifest, in state: some StoreReader) throws {
         var chunks: Set<Digest> = []
         for group in manifest.groups.map(\.group) where GroupMachines.hasDrives(group) {

@@ -6,18 +6,19 @@ internal import Replication
 internal import Schema
 internal import World
 
-/// Gives the drives of accounts their quotas, and deletes those of deleted accounts. Works at the leader of the
-/// control group.
+/// Applies accounts' quotas to their drives, and deletes the drives of deleted accounts. Runs on
+/// the leader of the control group.
 ///
-/// 1. A changed account leaves a trace in the audit, which is read every other second.
-/// 2. Who begins to lead looks at all accounts, and again every hour. So a change that (1) has missed comes late.
+/// 1. Each account change adds a row to the audit trail, which is read every two seconds.
+/// 2. A new leader checks all accounts, and again every hour. So a change that (1) missed is only
+///    delayed.
 actor AccountDrives {
     private static let interval = Duration.seconds(2)
     private static let intervalOfAll = Duration.seconds(3_600)
 
     private let replicas: Replicas
     private let control: ControlGroup
-    /// The latest row of the audit; nil if all accounts are to be looked at.
+    /// The last audit row that was processed. Nil if all accounts have to be checked.
     private var seen: UInt64?
     private var lookedAtAll = SystemClock.shared.now()
 
@@ -30,7 +31,7 @@ actor AccountDrives {
         while !Task.isCancelled {
             try? await Task.sleep(for: Self.interval)
             if await isLeading {
-                // Without a leader in a shard, the next look does it.
+                // If a shard has no leader, the next pass retries.
                 try? await look()
             } else {
                 seen = nil
@@ -100,7 +101,7 @@ actor AccountDrives {
         let answer = try await replicas.client.query(
             drive: drive, by: Actor(user: account.account), .driveStat(DriveStatQuery()),
             until: deadline)
-        // Refused if it isn't made yet, or is gone.
+        // The query is refused if the drive doesn't exist yet, or was deleted.
         guard case .driveStat(let found) = answer else { return }
         let command: DriveCommandBody
         if account.row.status == .deleted {

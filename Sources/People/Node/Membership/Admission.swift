@@ -31,10 +31,10 @@ package struct Admission: Sendable {
         control = ControlGroup(replicas)
     }
 
-    /// This node has no key to sign with; another has.
+    /// This node doesn't have the authority's key. Another node does.
     struct NoSigner: Error {}
 
-    /// Two nodes can't be reached at one address; most often a default was left as it was.
+    /// Another node has this address, usually because a default wasn't changed.
     struct AddressTaken: Error, CustomStringConvertible {
         let address: Endpoint
         let node: UInt64
@@ -102,14 +102,14 @@ package struct Admission: Sendable {
         if let item = try await control.nodes().first(where: { $0.node == node }) {
             return item.row.state
         }
-        // One that joined what went on without this node is not known here, and was not removed.
+        // A node that joined a cluster recovered without this node is unknown here, not removed.
         guard try await node < control.cluster().nodeNext else {
             throw ControlError(code: .noNode, subject: node)
         }
         return .removed  // and forgotten
     }
 
-    /// Whether it is of who owns this node's folder.
+    /// Whether the secret belongs to the owner of this node's folder.
     func isOwners(_ secret: [UInt8]) -> Bool {
         guard let key = certificates.authorityKey else { return false }
         let own = Secrets.ofOwner(authorityKey: key, nodeKey: certificates.key)
@@ -120,7 +120,7 @@ package struct Admission: Sendable {
         do { return try KeyRequest(der: request) } catch { throw ControlError(code: .malformed) }
     }
 
-    /// By this node for itself; nil if it has no key to sign with.
+    /// Signs this node's own certificate. Returns nil without the authority's key.
     func sign(_ request: KeyRequest, for node: NodeID) throws -> Authority.Issued? {
         try authority?.issue(
             for: request, to: node, at: SystemClock.shared.wallTime(), life: life)
@@ -142,7 +142,8 @@ package struct Admission: Sendable {
         return issued.pem
     }
 
-    /// The cluster remembers the new one and the latest before it, which may still be in use.
+    /// Records the new certificate. The cluster also keeps the previous one, which may still be in
+    /// use.
     private func note(
         _ issued: Authority.Issued, of node: UInt64, _ row: ClusterNodeRow, origin: String?
     ) async throws {

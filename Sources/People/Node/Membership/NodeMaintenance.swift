@@ -6,36 +6,35 @@ package import Replication
 internal import Schema
 package import World
 
-/// Does the duties of a node's process: it knows the other nodes' addresses, renews the
-/// certificate, says whether the node is ready, and ends it when it was removed. `GroupReconciler` does the
-/// same for groups.
+/// The periodic tasks of a node's process. They track the peers' addresses, renew the certificate,
+/// report readiness, and stop a removed node. `GroupReconciler` does the same for groups.
 ///
 /// Runs a few times a second.
 package actor NodeMaintenance {
-    /// What a maintenance needs of the node's process.
+    /// The dependencies that the node's process provides.
     package struct Surroundings: Sendable {
         var admission: Admission
         var storage: NodeStorage
         var readiness: Readiness
         var loop: EventLoop
-        /// Each time that the node becomes ready.
+        /// Called each time the node becomes ready.
         var whenReady: @Sendable () -> Void
-        /// The control group has changed: links may have lost their right to be open. False: that
-        /// could not be told; ask again.
+        /// Checks the credentials of open links after the control group has changed. Returns false
+        /// if the check failed and has to be repeated.
         var recheckLinks: @Sendable () async -> Bool
-        /// There are other certificates in the folder.
+        /// Called when the folder has new certificates.
         var reload: @Sendable () throws -> Void
-        /// The cluster has removed the node.
+        /// Called when the cluster has removed the node.
         var whenRemoved: @Sendable () -> Void
         var note: @Sendable (String) -> Void
-        /// For whoever looks after the cluster.
+        /// Logs a warning for the operator.
         var warn: @Sendable (String) -> Void
     }
 
     private static let interval: Duration = .milliseconds(200)
-    /// Between two questions whether the node still belongs to the cluster.
+    /// The interval between checks that the node still belongs to the cluster.
     private static let doubt: Duration = .seconds(3)
-    /// Nodes that are asked it at a time.
+    /// How many nodes each such check asks.
     private static let askedCount = 4
 
     private let folder: DataFolder
@@ -49,13 +48,13 @@ package actor NodeMaintenance {
     private let renewal: Renewal
     private var quorums = QuorumWatch()
     private var task: Task<Void, Never>?
-    /// As the reconciler read it last.
+    /// The cluster map that the reconciler read last.
     private var map: ClusterMap?
     private var seen: LogIndex?
     private var lostNodes: Set<UInt64> = []
     private var areLinksChecked = true
     private var isUpgradedByHand = false
-    /// In each group, when it was looked at last.
+    /// Each group's commit index at the last check.
     private var committed: [UInt64: LogIndex] = [:]
     private var knownPeers: [NodeID: Endpoint]
 
@@ -77,7 +76,7 @@ package actor NodeMaintenance {
             reload: surroundings.reload)
     }
 
-    /// Others are told that they reach the node at `addresses`.
+    /// Starts the tasks, and announces `addresses` to the other nodes.
     package func begin(_ addresses: [Endpoint]) {
         self.addresses = addresses
         task = Task {
@@ -108,14 +107,14 @@ package actor NodeMaintenance {
     private func work() async {
         var failedLast: [Int: String] = [:]
         while !Task.isCancelled {
-            // The certificate first: with one that is out of date the others can't be done.
+            // Renew the certificate first: the other duties fail with an expired one.
             let duties = [lookAtCertificate, lookAround]
             for (place, duty) in duties.enumerated() where !record.isRemoved {
                 do {
                     try await duty()
                     failedLast[place] = nil
                 } catch {
-                    // Most often there is no leader for a moment. Said once.
+                    // Usually a leader is missing for a moment. Log each error only once.
                     if failedLast[place] != "\(error)" { surroundings.note("\(error)") }
                     failedLast[place] = "\(error)"
                 }
@@ -171,7 +170,7 @@ package actor NodeMaintenance {
         for text in quorums.look(watched, reached: here, at: now) { surroundings.warn(text) }
     }
 
-    /// Where it waits for `leaveFormer`.
+    /// The obstacle that is reported while the node waits for `leaveFormer`.
     private var missing: String {
         "what this node had of its groups is missing: if a disk belongs at \(folder.replicas), stop "
             + "the node, mount it, and start again; if it is lost, start other nodes, since each of "
@@ -211,13 +210,13 @@ package actor NodeMaintenance {
         if leadsControl { try await raiseVersion(latest.nodes) }
     }
 
-    /// A node whose disk is missing takes nothing up before each of its groups answers, and so goes on
-    /// without what it had. The disks of a majority may only not be mounted: then there is no answer,
-    /// and each can go back.
+    /// A node whose disk is missing starts no replica until each of its groups answers, which shows
+    /// that the group works without the lost data. If a majority's disks are only unmounted, no
+    /// answer comes, and each node can return to its former incarnation.
     private func leaveFormer() async throws {
         guard !record.former.isEmpty else { return }
         let question = encoded(ShardQuery(question: .due(DueQuery())))
-        // One that is starting has had nothing yet.
+        // A shard that is still starting has no data to lose.
         for item in try await DistantControlGroup(replicas: replicas).shards()
         where item.shard != GroupMachines.control && item.row.state != .starting
             && item.row.members.contains(where: { $0.node == record.node.rawValue })
@@ -249,7 +248,7 @@ package actor NodeMaintenance {
             last = strange.last?.key ?? last
             if await isRemoved(by: strange.map(\.value)) {
                 record.isRemoved = true
-                // What can't be written down is asked again at the next start.
+                // If the write fails, the node asks again at its next start.
                 try? folder.write(record)
                 surroundings.whenRemoved()
             }
@@ -257,7 +256,7 @@ package actor NodeMaintenance {
         }
     }
 
-    /// No answer is no news: whoever is asked may have no leader, or not run.
+    /// Silence proves nothing: the other nodes may have no leader, or be down.
     private func isRemoved(by others: [Endpoint]) async -> Bool {
         await withTaskGroup(of: Bool.self) { [peerCalls] tasks in
             for other in others {
@@ -298,7 +297,7 @@ package actor NodeMaintenance {
         let known = await replicas.look { host in
             var known = after
             for (node, endpoint) in after.sorted(by: { $0.key < $1.key }) {
-                // Refused for this node only, which is not among them.
+                // This fails only for the node itself, which isn't in the list.
                 try? host.setPeer(node, at: endpoint)
             }
             for node in before.keys.sorted() where after[node] == nil {
@@ -319,7 +318,8 @@ package actor NodeMaintenance {
     private func lookAtVersion() async throws {
         let version = try await control.cluster().formatVersion
         guard version > record.clusterVersion else { return }
-        // First of all: a program that does not speak it ends, and is not to start again.
+        // Persist the version first: a program that doesn't support it exits, and must not start
+        // again.
         record.clusterVersion = version
         try folder.write(record)
         await replicas.look { $0.clusterWorks(at: version) }

@@ -17,7 +17,7 @@ package struct QuorumWatch {
         }
     }
 
-    /// Several elections long.
+    /// Long enough for several elections.
     package static let patience: Duration = .seconds(5)
 
     private var since: [UInt64: Instant] = [:]
@@ -25,7 +25,7 @@ package struct QuorumWatch {
 
     package init() {}
 
-    /// `reached`: this node, and those with a link to it.
+    /// `reached` contains this node and the nodes that have a link to it.
     package mutating func look(
         _ groups: [Group], reached: NodeSet, at now: Instant
     ) -> [String] {

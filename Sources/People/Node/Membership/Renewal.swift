@@ -18,7 +18,7 @@ actor Renewal {
     private let peerCalls: PeerCalls
     private let reload: @Sendable () throws -> Void
     private var plan: CertificateRenewal
-    /// Signed here, and not yet known to the cluster.
+    /// A certificate that this node signed and hasn't yet registered with the cluster.
     private var unknown: Authority.Issued?
 
     init(
@@ -34,7 +34,7 @@ actor Renewal {
         plan = CertificateRenewal(try CertificateAge(certificate: certificates.certificate))
     }
 
-    /// To be called now and then. Returns whether there is a new certificate.
+    /// Call this periodically. Returns whether there is a new certificate.
     func look(asking addresses: [Endpoint]) async throws -> Bool {
         if let issued = unknown {
             try await admission.note(issued, of: node)
@@ -44,7 +44,7 @@ actor Renewal {
         guard plan.begins(at: clock.now(), clock.wallTime()) else { return false }
         var certificates = try folder.readCertificates()
         plan.age = try CertificateAge(certificate: certificates.certificate)
-        // An operator was faster.
+        // An operator may have replaced the certificate already.
         guard plan.age.isDue(at: clock.wallTime()) else { return false }
         let request = try KeyRequest(key: certificates.key)
         let issued = try admission.sign(request, for: node)  // (1)

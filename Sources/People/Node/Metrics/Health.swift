@@ -4,7 +4,7 @@ internal import Platform
 internal import Raft
 internal import World
 
-/// How a node is, part by part, in sentences for people.
+/// The health of each part of a node, in sentences for people.
 package struct Health: Sendable {
     package enum Severity: Int, Comparable, Sendable {
         case info, warning, high, critical
@@ -33,7 +33,7 @@ package struct Health: Sendable {
         case well
         /// The part works, but somebody should look at it.
         case degraded
-        /// Better not to send it requests.
+        /// The part shouldn't receive requests.
         case failing
     }
 
@@ -114,7 +114,7 @@ package struct Health: Sendable {
         }
     }
 
-    /// Entries: some seconds' work.
+    /// In entries. This is a few seconds of work.
     private static let lagMax = 100_000
 
     private mutating func lookAtDisk(_ look: NodeLook) {
@@ -125,7 +125,7 @@ package struct Health: Sendable {
         }
         lookAtRoom(look.room, needed: 0, where: "the data folder lies")
         if look.chunkRoom?.byteCount != look.room?.byteCount {
-            // The last part is left to metadata.
+            // The last part of the disk is reserved for metadata.
             lookAtRoom(look.chunkRoom, needed: 512 << 20, where: "the chunks lie")
         }
         if let journal = look.host.journal, journal.segmentCountMax > 0 {

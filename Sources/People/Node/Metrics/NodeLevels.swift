@@ -6,20 +6,20 @@ package import Replication
 internal import Telemetry
 internal import World
 
-/// What was looked at, all at one moment.
+/// A snapshot of a node's measurements.
 package struct NodeLook: Sendable {
     package var node: UInt64
-    /// Nil: ready.
+    /// Why the node isn't ready, or nil if it is.
     package var obstacle: String?
     package var host = HostFigures()
     package var tasks = ClusterTasks.Figures()
-    /// By RocksDB's names.
+    /// The store's statistics, under RocksDB's names.
     package var store: [String: Double] = [:]
     package var process: ProcessFigures?
     package var room: FolderRoom?
-    /// Of the chunks, which may have a disk of their own.
+    /// The space for chunks, which may have their own disk.
     package var chunkRoom: FolderRoom?
-    /// Until the node's own certificate ends; nil where it can't be read.
+    /// The time until the node's certificate expires. Nil if it can't be read.
     package var certificateTime: Duration?
 
     package init(node: UInt64, obstacle: String? = nil) {
@@ -28,7 +28,7 @@ package struct NodeLook: Sendable {
     }
 }
 
-/// The levels of a node, as of the last look.
+/// A node's gauges, as of the last snapshot.
 final class NodeLevels: Sendable {
     private let set: [@Sendable (NodeLook) -> Void]
 
@@ -294,7 +294,7 @@ private struct List {
         }
     }
 
-    /// By the names that Prometheus's own libraries use.
+    /// Uses the same names as Prometheus's client libraries.
     mutating func addProcess() {
         gauge("process_resident_memory_bytes", "Memory of the process.") {
             $0.process?.byteCountResident
@@ -325,7 +325,7 @@ extension GroupStatus {
         }
     }
 
-    /// Of a group that is led here.
+    /// How far the slowest follower is behind, in a group that this node leads.
     var followerLag: Int {
         members.map { last - min(last, $0.match) }.max() ?? 0
     }

@@ -4,11 +4,11 @@ internal import Schema
 package import Telemetry
 internal import World
 
-/// What a node tells Prometheus. What happens is counted as it happens (`ReplicaMeter`, notices,
-/// requests); what is a level is looked at when somebody asks (`show`).
+/// A node's Prometheus metrics. Events are counted as they happen (`ReplicaMeter`, notices,
+/// requests). Gauges are sampled on each scrape (`show`).
 ///
-/// Series of single groups are there for the first `groupCountMax` of a node's; for all of them
-/// there are totals and maxima.
+/// Only the node's first `groupCountMax` groups have their own series. Totals and maxima cover all
+/// groups.
 package final class NodeMetrics: ReplicaMeter {
     static let groupCountMax = 48
 
@@ -25,7 +25,7 @@ package final class NodeMetrics: ReplicaMeter {
     private let transfers: Family<Counter>
     private let alarms: Family<Counter>
     private let nativeRequests: Family<Counter>
-    /// Of `nativeRequests`, those that come by the thousand.
+    /// Cached children of `nativeRequests` for the most frequent requests.
     private let nativeCommands: Counter
     private let nativeReads: Counter
     private let nativeAnswers: Family<Counter>
@@ -174,7 +174,7 @@ package final class NodeMetrics: ReplicaMeter {
     }
 
     func answered(_ body: ClientAnswerBody) {
-        // The codes are a closed list of ours, and the registry bounds it whatever comes.
+        // The set of codes is fixed, and the registry limits the number of series anyway.
         if case .refused(let failure) = body {
             nativeAnswers.child(failure.code).add()
         } else {
@@ -192,7 +192,8 @@ package protocol SpanSink: AnyObject, Sendable {
 extension CommandTimes {
     package static let stageNames = ["proposed", "durable", "committed", "applied", "answered"]
 
-    /// What each stage took after the one before it; a stage that came out of order took nothing.
+    /// The time from each stage's predecessor to that stage. Zero for a stage that came out of
+    /// order.
     package var stages: [Duration] {
         var before = received
         let reached: [Instant?] = [proposed, durable, committed, applied, answered]
@@ -224,7 +225,7 @@ extension NodeNotice {
         "rebuild", "version", "inconsistent",
     ]
 
-    /// Nil unless somebody should look at it.
+    /// Nil unless the notice needs an operator's attention.
     var alarmKind: String? {
         guard isAlarming else { return nil }
         return switch self {

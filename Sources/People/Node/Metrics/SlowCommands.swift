@@ -16,7 +16,7 @@ package final class SlowCommands: Sendable {
     private let threshold: Duration
     private let count: Counter
     private let state = Mutex(State())
-    /// Lines a second: when all is slow, a few tell as much.
+    /// Lines per second. When everything is slow, a few lines are enough.
     private static let lineCountMax = 5
 
     package init(_ logger: Logger, threshold: Duration, _ registry: Registry) {

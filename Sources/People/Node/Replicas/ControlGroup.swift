@@ -5,10 +5,10 @@ package import Control
 package import Schema
 internal import World
 
-/// The control group as the node itself asks it: in the name of the cluster.
+/// The node's own client of the control group. It acts as the cluster itself.
 package struct ControlGroup: ControlAsking {
     private let replicas: Replicas
-    /// Several elections.
+    /// Long enough for several elections.
     private static let patience = Duration.seconds(5)
 
     package init(_ replicas: Replicas) {
@@ -41,7 +41,7 @@ package struct ControlGroup: ControlAsking {
         return answer
     }
 
-    /// As this node's replica has it, which may be old.
+    /// Reads from this node's replica, which may be stale.
     func askHere(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
         try await ask(question) { try await replicas.queryHere(GroupMachines.control, $0) }
     }
@@ -86,7 +86,7 @@ package struct ControlGroup: ControlAsking {
     }
 }
 
-/// The control group as a node asks it that has no replica of it.
+/// A client of the control group for a node that has no replica of it.
 struct DistantControlGroup: ControlAsking {
     let replicas: Replicas
 

@@ -12,12 +12,12 @@ package import World
 
 /// The replicas of a running node, for the rest of its process.
 package final class Replicas: Sendable {
-    /// For what is asked of groups.
+    /// Sends commands and reads to groups.
     package let client: LocalClient
     /// On the host's lane.
     package let tasks: ClusterTasks
     package var host: ReplicaHost { client.host }
-    /// Tells of changes of drives.
+    /// Reports changes to drives.
     package let watch: DriveWatch
     private let waiting: Waiting
     private let store: OpenStore
@@ -33,14 +33,14 @@ package final class Replicas: Sendable {
         self.store = store
     }
 
-    /// What the store says of itself. May block for a moment.
+    /// The store's statistics. May block for a moment.
     package var storeFigures: [String: Double] { store.figures }
 
-    /// Of what was read of the store, where nobody says another.
+    /// The default size of the store's read cache.
     package static let cacheByteCount = RocksStore.Settings().byteCountCached
 
-    /// Takes up what is in the folder, and returns when the host runs. After that `whenFailed` is
-    /// called if the process has to end; then whoever waits for an answer, or asks, is told why.
+    /// Loads the replicas in the folder, and returns when the host runs. After that, `whenFailed`
+    /// is called if the process has to end. Pending and later requests then fail with the reason.
     package static func start(
         _ folder: DataFolder, _ record: NodeRecord, founding groups: [UInt64] = firstGroups,
         speaking versions: FormatVersions = .program, at endpoint: Endpoint, tls: TLS,
@@ -84,8 +84,8 @@ package final class Replicas: Sendable {
                     }, machine: GroupMachines(keptByteCountMax: rowByteCount, watch: watch),
                     world: world,
                     whenStarted: { host in
-                        // What a cluster begins with; the control group is asked for what has
-                        // changed since.
+                        // Start with a new cluster's slot map. Later changes are read from the
+                        // control group.
                         let slots = SlotMap { _ in GroupMachines.firstShard }
                         host.assumeIsolated { host in
                             let tasks = ClusterTasks.begin(on: host, slots: slots, watch: watch)
@@ -111,7 +111,7 @@ package final class Replicas: Sendable {
         return Replicas(client, tasks, waiting, store, watch)
     }
 
-    /// What a cluster begins with, on its first node.
+    /// The groups that a new cluster has on its first node.
     package static let firstGroups = [
         GroupMachines.control, GroupMachines.firstShard, GroupMachines.map,
     ]
@@ -134,13 +134,13 @@ package final class Replicas: Sendable {
 
     // MARK: Asking
 
-    /// In a cluster that is new, as soon as its disk lets it. Gives up after a minute.
+    /// Waits up to a minute for leaders. A new cluster elects them as fast as its disk allows.
     func waitForLeaders(of groups: [UInt64]) async throws(Failure) {
         let deadline = SystemClock.shared.now() + .seconds(60)
         for group in groups { try await client.mark(group: group, until: deadline) }
     }
 
-    /// As this node's replica has it, which may be old.
+    /// Reads from this node's replica, which may be stale.
     func queryHere(_ group: UInt64, _ query: [UInt8]) async throws(NotDone) -> [UInt8] {
         let answer = await waiting.ask(host) { host, ticket, client in
             host.queryHere(group, query, ticket: ticket, client: client)
@@ -199,12 +199,12 @@ private final class OpenStore: Sendable {
     var figures: [String: Double] { store.withLock { $0 }?.figures() ?? [:] }
 }
 
-/// Who waits for the host's word, by ticket.
+/// The callers that wait for an answer from the host, by ticket.
 private final class Waiting: RequestClient {
     private struct State {
         var next: UInt64 = 0
         var waiters: [UInt64: CheckedContinuation<Answer, Never>] = [:]
-        /// For everybody, once the host has failed: it answers nobody any more.
+        /// The answer that all callers get once the host has failed and stopped answering.
         var last: Answer?
     }
 

@@ -13,8 +13,8 @@ package import Storage
 internal import Synchronization
 package import World
 
-/// A node's part in storing chunks: its own disk, and its way to the others. Without the role the disk
-/// stays empty.
+/// A node's part in storing chunks: its own disk, and a client for the other nodes. Without the
+/// storage role the disk stays empty.
 package final class NodeStorage: Sendable {
     package let client: StorageClient
     package let endpoint: Endpoint
@@ -71,7 +71,7 @@ package final class NodeStorage: Sendable {
         let client = StorageClient(
             node, local: disk, on: lane, over: network, byteCountMax: byteCountMax,
             peerName: peerName)
-        // With a thread and links of its own, so that people's chunks never queue behind those of repair.
+        // Upkeep has its own thread and links, so that people's chunks never queue behind repairs.
         let upkeepClient = StorageClient(
             node, local: disk, on: try EventLoop(name: "upkeep", isBackground: true), over: network,
             byteCountMax: byteCountMaxForUpkeep, isForUpkeep: true, peerName: peerName)
@@ -109,8 +109,8 @@ package final class NodeStorage: Sendable {
         return storage
     }
 
-    /// A node that the others take for lost isn't asked any more when its chunks are deleted or
-    /// moved. Therefore it stops acknowledging chunks well before that time.
+    /// A node that is considered lost isn't consulted when its chunks are deleted or moved.
+    /// Therefore it stops acknowledging chunks well before that can happen.
     private func hearControlGroup() async {
         let began = SystemClock.shared.now()
         guard let lostTime = try? await control.duration(of: .nodeLostTime) else { return }
@@ -144,7 +144,7 @@ package final class NodeStorage: Sendable {
 
     // MARK: Backups
 
-    /// Of one answer.
+    /// The size limit of one answer.
     private static let byteCountMaxAnswered = 4 << 20
 
     /// The bytes of the first of these chunks, as many as fit into an answer.
@@ -183,7 +183,7 @@ package final class NodeStorage: Sendable {
             if let byteCount = stored?[place] {
                 byteCounts.append(byteCount)
             } else {
-                // With too few copies, or with an owner that doesn't answer.
+                // The chunk has too few copies, or an owner doesn't answer.
                 let copies = await client.states(of: id).values
                 byteCounts.append(copies.compactMap { $0.byteCount.map { Int($0) } }.max() ?? 0)
             }
@@ -212,10 +212,10 @@ package final class NodeStorage: Sendable {
     /// A person has sent a request to this node. Upkeep gives way when there are many.
     package func countRequest() { disk.demand.countRequest() }
 
-    /// Begins to read all of its chunks again.
+    /// Starts verifying all chunks of this node.
     func verify() async { await upkeep.verify() }
 
-    /// Figures of its chunks.
+    /// Statistics about this node's chunks.
     package func report() async -> StorageReport { await upkeep.report() }
 
     func stop() async {
@@ -226,8 +226,7 @@ package final class NodeStorage: Sendable {
 
     // MARK: Placement
 
-    /// Learns of the placement and of the nodes' addresses. To be called when the control group has
-    /// changed.
+    /// Updates the placement and the nodes' addresses. Call it when the control group has changed.
     func follow(_ nodes: [ClusterNodeItem]) async throws {
         let present = nodes.filter { $0.row.state != .removed }
         members.keys.withLock { keys in
@@ -253,8 +252,8 @@ package final class NodeStorage: Sendable {
         await disk.closeStrangers(members.has)
     }
 
-    /// Plans where chunks are to be, whenever storage nodes come, go or change. At the leader of the
-    /// control group. Chunks of a node that is lost for long get another copy elsewhere.
+    /// Plans a new placement whenever storage nodes join, leave or change. Runs on the leader of
+    /// the control group. Chunks of a node that has been lost for long get another copy elsewhere.
     func plan(_ nodes: [ClusterNodeItem], without lost: Set<UInt64>) async throws {
         let members = nodes.placementMembers.filter { !lost.contains($0.node) }
         guard !members.isEmpty,
@@ -263,7 +262,7 @@ package final class NodeStorage: Sendable {
         let latest = placement.next ?? placement.current
         if latest?.members != members {
             let before = placement.current.flatMap { PlacementTable($0) }
-            // On common threads: a hundred nodes take a tenth of a second.
+            // Runs on the shared thread pool: a hundred nodes take a tenth of a second.
             let table = await Self.table(for: members, after: before)
             try await control.command(
                 .beginPlacement(

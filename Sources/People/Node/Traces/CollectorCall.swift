@@ -16,7 +16,7 @@ final class CollectorCall: StreamHandler, @unchecked Sendable {
         self.request = request
     }
 
-    /// Nil if the collector has taken it; otherwise why not.
+    /// Returns nil if the collector accepted the request, or else the reason.
     static func post(
         _ body: String, to collector: Endpoint, on loop: EventLoop
     ) async -> String? {
@@ -48,7 +48,7 @@ final class CollectorCall: StreamHandler, @unchecked Sendable {
         }
     }
 
-    /// `HTTP/1.1 200 …`: the rest is of no interest.
+    /// Reads only the status line, `HTTP/1.1 200 …`.
     func stream(_ stream: any ByteStream, received bytes: RawSpan) -> Int {
         unsafe bytes.withUnsafeBytes { unsafe head.append(contentsOf: $0) }
         let line = String(decoding: head.prefix { $0 != UInt8(ascii: "\r") }, as: UTF8.self)

@@ -4,11 +4,11 @@ internal import Schema
 
 /// One stage of the work on a log entry, as an OpenTelemetry span.
 ///
-/// An entry belongs to the trace of its request, whose id goes through the log. The trace of an
-/// entry without one is named by its place: group, term and index. So all nodes give the same names
-/// to the trace and the spans of an entry.
+/// An entry belongs to the trace of its request, whose id is stored in the log. Without such an id,
+/// the trace id is derived from group, term and index. So all nodes compute the same trace and span
+/// ids for an entry.
 package struct Span: Equatable, Sendable {
-    /// An entry that is followed, and whose trace this is.
+    /// A traced entry, and the trace that it belongs to.
     package struct Entry: Equatable, Sendable {
         package let group: UInt64
         package let term: Term
@@ -31,10 +31,11 @@ package struct Span: Equatable, Sendable {
             return (high, mixed(high ^ index.rawValue))
         }
 
-        /// On a node, by the order of its names there: many entries may be in one trace. The command's own span is on no node: who
-        /// applies the entry elsewhere has to know it.
+        /// Derives a span id from the entry, the node and the span's position there, since a trace
+        /// may contain many entries. The command's own span id doesn't depend on a node, because
+        /// every node that applies the entry needs it.
         package func span(_ order: UInt64, on node: UInt64) -> UInt64 {
-            // Zero is no name.
+            // Zero isn't a valid span id.
             max(1, mixed(place.low ^ mixed(node << 8 | order)))
         }
 
@@ -44,12 +45,12 @@ package struct Span: Equatable, Sendable {
     package let entry: Entry
     package let name: String
     package let id: UInt64
-    /// Zero: none.
+    /// Zero if the span has no parent.
     let parent: UInt64
     /// Nanoseconds since 1970.
     package let start: UInt64
     package let end: UInt64
-    /// Commands that went through it together.
+    /// The number of commands that went through this stage together.
     let count: Int
 
     package init(
@@ -66,7 +67,7 @@ package struct Span: Equatable, Sendable {
     }
 }
 
-/// A round of SplitMix64: all bits of a number depend on all of it.
+/// A round of SplitMix64: each output bit depends on all input bits.
 private func mixed(_ number: UInt64) -> UInt64 {
     var word = number &+ 0x9E37_79B9_7F4A_7C15
     word = (word ^ (word >> 30)) &* 0xBF58_476D_1CE4_E5B9
@@ -75,7 +76,7 @@ private func mixed(_ number: UInt64) -> UInt64 {
 }
 
 extension Span {
-    /// What a collector takes at /v1/traces: `ExportTraceServiceRequest` in OTLP's JSON.
+    /// The body for /v1/traces: an `ExportTraceServiceRequest` in OTLP's JSON.
     package static func json(_ spans: [Span], node: UInt64) -> String {
         func attribute(_ key: String, _ value: String) -> String {
             "{\"key\":\"\(key)\",\"value\":{\"stringValue\":\"\(value)\"}}"

@@ -6,15 +6,15 @@ internal import Synchronization
 package import Telemetry
 package import World
 
-/// Sends what becomes of every so-manieth log entry, and of all whose request is traced already, to
-/// a collector of traces, by OTLP over HTTP.
+/// Exports spans to a collector by OTLP over HTTP. It covers every n-th log entry, and all entries
+/// whose request is already traced.
 ///
-/// Spans wait in a queue with a bound; when that is full, or the collector does not take them, they
-/// are dropped and counted: nothing waits for a collector.
+/// Spans wait in a bounded queue. They are dropped and counted if the queue is full or the
+/// collector refuses them. Nothing waits for the collector.
 package final class SpanExporter: SpanSink {
     package struct Settings: Sendable {
         package var collector: Endpoint
-        /// Of each group's entries, one in so many is followed.
+        /// One in this many entries of each group is traced.
         package var every: UInt64
         package var interval: Duration = .seconds(2)
 
@@ -126,14 +126,14 @@ package final class SpanExporter: SpanSink {
         }
     }
 
-    /// The first that is followed. The same on all nodes.
+    /// The first traced index in the range. It is the same on all nodes.
     private func followed(_ first: LogIndex, through last: LogIndex) -> LogIndex? {
         let every = settings.every
         let next = (first.rawValue + every - 1) / every * every
         return next <= last.rawValue && next > 0 ? LogIndex(next) : nil
     }
 
-    /// From the clock's time to the date.
+    /// The offset from monotonic time to wall time.
     private var offset: UInt64 {
         UInt64(bitPattern: clock.wallTime().nanosecondsSince1970) &- clock.now().nanoseconds
     }
@@ -150,11 +150,11 @@ package final class SpanExporter: SpanSink {
     // MARK: Sending
 
     private struct Outcome {
-        /// Nil: taken.
+        /// Nil if the collector accepted the spans.
         let reason: String?
     }
 
-    /// Nil if there was nothing.
+    /// Returns nil if the queue was empty.
     private func sendSome() async -> Outcome? {
         let spans = queue.withLock { queue in
             let some = Array(queue.prefix(Self.spanCountAtOnce))
