@@ -1,8 +1,8 @@
 internal import COpenSSL
 
-/// What OpenSSL refused, in its own words.
+/// An error from OpenSSL, with its message.
 package enum CryptoError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// Bytes from outside that are not what they should be: `what` names the expected thing.
+    /// External input is malformed. `what` names the expected kind of data.
     case malformed(what: String, reason: String)
     /// The tag does not fit key, nonce, header and ciphertext. One of the four is wrong or was
     /// changed; which one cannot be told, and the plaintext is not given out.
@@ -59,7 +59,7 @@ enum ErrorQueue {
     }
 }
 
-/// Calls something of OpenSSL that says success with a pointer.
+/// Calls an OpenSSL function that returns a pointer on success.
 func attempt(
     _ what: @autoclosure () -> String, _ call: () -> OpaquePointer?
 ) throws(CryptoError) -> OpaquePointer {
@@ -71,7 +71,7 @@ func attempt(
     return unsafe result
 }
 
-/// Calls something of OpenSSL that says success with a positive number.
+/// Calls an OpenSSL function that returns a positive number on success.
 @discardableResult
 func attempt(
     _ what: @autoclosure () -> String, _ call: () -> Int32
@@ -83,7 +83,7 @@ func attempt(
     return result
 }
 
-/// Calls a decoder of OpenSSL over bytes from outside.
+/// Calls an OpenSSL decoder on external input.
 func parse(
     _ what: String, _ call: () -> OpaquePointer?
 ) throws(CryptoError) -> OpaquePointer {

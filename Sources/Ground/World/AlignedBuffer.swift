@@ -21,7 +21,7 @@ internal import Synchronization
         pool = nil
     }
 
-    /// With memory of the pool, which gets it back in the end.
+    /// Uses memory from the pool, and returns it when the buffer is released.
     @unsafe fileprivate init(
         _ base: UnsafeMutableRawPointer, capacity: Int, of pool: BufferPool
     ) {
@@ -71,7 +71,7 @@ internal import Synchronization
         return taken
     }
 
-    /// Hands the free part to `body`, which fills it from its start and says how far.
+    /// Passes the free part to `body`, which fills it from the start and returns the byte count.
     package func fill<Failure: Error>(
         _ body: (inout MutableRawSpan) throws(Failure) -> Int
     ) throws(Failure) {
@@ -104,7 +104,7 @@ internal import Synchronization
     private let state = Mutex<State>(State())
 
     private struct State: ~Copyable {
-        /// By their sizes, which are powers of two.
+        /// Free memory by size. The sizes are powers of two.
         var free: [Int: [UInt]] = [:]
         var byteCountFree = 0
         var byteCountUsed = 0
@@ -122,7 +122,7 @@ internal import Synchronization
         }
     }
 
-    /// Of buffers in use.
+    /// The total size of the buffers in use.
     package var byteCountUsed: Int { state.withLock { $0.byteCountUsed } }
 
     /// An empty buffer with at least this capacity. Nil if that would pass the bound. `spared` bytes
@@ -136,7 +136,7 @@ internal import Synchronization
                 state.byteCountFree -= capacity
                 return address
             }
-            // Memory of other sizes makes room.
+            // Free unused memory of other sizes to stay within the limit.
             while state.byteCountFree + state.byteCountUsed > byteCountMax,
                 let size = state.free.first(where: { !$0.value.isEmpty })?.key,
                 let address = state.free[size]?.popLast()

@@ -10,12 +10,12 @@ package protocol FileSystem: AnyObject, Sendable {
     func makeFolder(_ path: String) throws(FileError)
     /// The names in a folder, sorted.
     func list(_ folder: String) throws(FileError) -> [String]
-    /// Replaces what stood at `target`, at once for every observer.
+    /// Atomically replaces any file at `target`.
     func rename(_ source: String, to target: String) throws(FileError)
     /// Removes a file or an empty folder.
     func remove(_ path: String) throws(FileError)
     func syncFolder(_ path: String) throws(FileError)
-    /// What can still be written to this file system by a process like this one.
+    /// The free space that is available to this process.
     func byteCountFree() throws(FileError) -> Int
 }
 
@@ -28,7 +28,7 @@ package struct OpenMode: Sendable, Hashable {
 
     package var existence: Existence
     package var isReadOnly: Bool
-    /// Past the page cache. Offsets, lengths and memory are then multiples of
+    /// Bypasses the page cache. Offsets, lengths and memory addresses must then be multiples of
     /// `AlignedBuffer.alignment`.
     package var isDirect: Bool
 
@@ -44,26 +44,25 @@ package protocol File: AnyObject, Sendable {
     /// Reserves room from the file's end up to `byteCount`, so that writes there can't fail for lack of
     /// room. The file's size becomes at least `byteCount`. Unwritten bytes read as zero.
     func preallocate(byteCount: Int) throws(FileError)
-    /// Writes the filled parts of `buffers`, one behind the other, all or an error. After an error
-    /// any part may have been written.
+    /// Writes the filled parts of all `buffers` consecutively, or throws. After an error any part
+    /// may have been written.
     func write(_ buffers: [AlignedBuffer], at offset: Int) throws(FileError)
-    /// Reads into the free part of `buffer`; less than fits only at the end of the file.
+    /// Fills the free part of `buffer`. Reads less only at the end of the file.
     func read(into buffer: AlignedBuffer, at offset: Int) throws(FileError)
-    /// Returns when all that was written is durable, the file's size included. After an error
-    /// nothing may be assumed of what the file holds, and trying again proves nothing: the process
-    /// has to end and read its files anew.
+    /// Returns when all writes and the file's size are durable. After an error the file's content
+    /// is unknown, and a retry proves nothing. The process has to end and read its files again.
     func syncData() throws(FileError)
     func byteCount() throws(FileError) -> Int
     func truncate(byteCount: Int) throws(FileError)
-    /// Gives the room of these bytes back to the file system, where that can. They read as zero from
-    /// then on. Whole pages only.
+    /// Frees the space of these bytes, if the file system supports that. They read as zero
+    /// afterwards. Whole pages only.
     func punchHole(_ range: Range<Int>) throws(FileError)
 }
 
 extension File {
     package func punchHole(_ range: Range<Int>) throws(FileError) { try writeZeros(range) }
 
-    /// What a hole reads as, for file systems without holes.
+    /// Emulates a hole on file systems that don't support holes.
     package func writeZeros(_ range: Range<Int>) throws(FileError) {
         let zeros = AlignedBuffer(capacity: 16 * AlignedBuffer.alignment)
         var offset = range.lowerBound
@@ -76,7 +75,7 @@ extension File {
     }
 }
 
-/// What a file operation met. The kinds are told apart because each wants a different answer.
+/// The error of a file operation. Each kind needs different handling.
 package struct FileError: Error, Equatable, Sendable, CustomStringConvertible {
     package enum Kind: Equatable, Sendable {
         case notFound
@@ -97,10 +96,10 @@ package struct FileError: Error, Equatable, Sendable, CustomStringConvertible {
     }
 
     package let kind: Kind
-    /// As in "cannot sync": open, read, write, …
+    /// The verb for a message such as "cannot sync": open, read, write, …
     package let operation: String
     package let path: String
-    /// The system's own words.
+    /// The system's error message.
     package let reason: String
 
     package init(kind: Kind, operation: String, path: String, reason: String) {

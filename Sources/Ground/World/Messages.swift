@@ -1,6 +1,6 @@
-/// Connections that carry messages between nodes. A message arrives whole or not at all; what is
-/// sent again, and what comes late or twice, is decided above: the simulator loses, doubles and
-/// reorders messages, though a real link does so only by ending.
+/// Connections that carry messages between nodes. A message arrives whole or not at all. Higher
+/// layers handle retries, delays and duplicates. The simulator loses, duplicates and reorders
+/// messages, although a real link does so only by ending.
 ///
 /// As with streams, everything happens on the lane that was given, and no handler is called from
 /// within a call of a link.
@@ -31,11 +31,11 @@ package protocol MessageLink: AnyObject, Sendable {
     var peerKey: [UInt8] { get }
     var remote: Endpoint { get }
     var byteCountUnsent: Int { get }
-    /// As the system measures it; nil where it can't be told.
+    /// The round-trip time that the system measures. Nil if unknown.
     var roundTrip: Duration? { get }
 
-    /// Takes a copy of the message, which may lie in two parts so that a header needs no copy.
-    /// Refused, too, when it is longer than `byteCountMessageMax`.
+    /// Copies and queues a message. It comes in two parts, so that the caller needn't copy to add a
+    /// header. A message longer than `byteCountMessageMax` is refused.
     func send(_ head: RawSpan, _ body: RawSpan) -> WriteOutcome
     /// Sends what was accepted, then ends. `linkClosed` follows.
     func close()
@@ -43,7 +43,7 @@ package protocol MessageLink: AnyObject, Sendable {
 }
 
 package protocol LinkHandler: AnyObject, Sendable {
-    /// The link that was asked for is open. Not called for accepted links.
+    /// The outgoing link is open. Not called for accepted links.
     func linkOpened(_ link: any MessageLink)
     func link(_ link: any MessageLink, received message: RawSpan)
     func linkDrained(_ link: any MessageLink)

@@ -38,9 +38,10 @@ package protocol StreamNetwork: AnyObject, Sendable {
         on lane: any Lane, handler: any StreamHandler
     ) -> any ByteStream
 
-    /// `accept` is called for each stream once it is open (with TLS: once the peer is proven); it
-    /// returns the stream's handler, or nil to abort it. `refused` is told, for the log, of each
-    /// connection that ended before that, and why. May be called from anywhere.
+    /// `accept` is called for each stream once it is open (with TLS: once the peer is
+    /// authenticated). It returns the stream's handler, or nil to abort the stream. `refused`
+    /// receives, for the log, each connection that ended earlier and the reason. May be called from
+    /// anywhere.
     func listen(
         at endpoint: Endpoint, settings: StreamSettings, on lane: any Lane,
         accept: @escaping @Sendable (any ByteStream) -> (any StreamHandler)?,
@@ -49,7 +50,7 @@ package protocol StreamNetwork: AnyObject, Sendable {
 }
 
 package struct StreamSettings: Sendable {
-    /// From the start until the stream is open, looking up names and the TLS handshake included.
+    /// The time limit for opening a stream, including name lookup and the TLS handshake.
     package var connectTimeout: Duration = .seconds(5)
     /// The stream ends when the other machine has acknowledged no sent byte for this long, as after
     /// a power cut. A slow program doesn't count: its system still acknowledges. Nil: the system's
@@ -57,19 +58,19 @@ package struct StreamSettings: Sendable {
     package var unacknowledgedMax: Duration? = nil
     /// Without a byte in either direction for this long, the stream ends. Nil: never.
     package var idleTimeout: Duration? = nil
-    /// How long closing may take: sending what is unsent, and the peer's goodbye.
+    /// How long closing may take: sending the remaining bytes, and waiting for the peer to close.
     package var closeTimeout: Duration = .seconds(5)
-    /// With this many bytes unsent, writing asks for a pause; below the low mark `streamDrained`
-    /// ends it.
+    /// With this many bytes unsent, writing asks for a pause. `streamDrained` ends the pause below
+    /// the low mark.
     package var byteCountHighMark = 1 << 20
     package var byteCountLowMark = 256 << 10
-    /// What would make more bytes than this unsent is refused.
+    /// A write is refused if it would leave more than this many bytes unsent.
     package var byteCountUnsentMax = 8 << 20
-    /// What is read ahead of a handler that leaves bytes lying; then the socket is not read until
-    /// `resumeReading`.
+    /// The limit on bytes that the handler hasn't consumed. At the limit, the socket isn't read
+    /// until `resumeReading`.
     package var byteCountUnreadMax = 1 << 20
-    /// Under TLS: keep the memory that records pass through, some 80 KiB, also while there are none.
-    /// For connections that are few and always busy; else it is taken and given back for each record.
+    /// Keeps the TLS record buffers, about 80 KiB, while the stream is idle. Use it for a few busy
+    /// connections. Otherwise the buffers are allocated and freed for each record.
     package var keepsBuffers = false
     /// Connections that a listener holds at once; further ones are closed at once.
     package var connectionCountMax = 16_384
@@ -78,7 +79,7 @@ package struct StreamSettings: Sendable {
 }
 
 package protocol Listener: AnyObject, Sendable {
-    /// With the port that was really taken, where 0 was asked for.
+    /// The listening address, with the port that was actually bound if 0 was requested.
     var endpoint: Endpoint { get }
     /// Accepts nothing more. Streams that are open stay so. May be called from anywhere.
     func close()
@@ -88,8 +89,8 @@ package enum WriteOutcome: Equatable, Sendable {
     case accepted
     /// Accepted; stop until `streamDrained`, since the peer reads more slowly than we write.
     case acceptedPause
-    /// Not taken, no part of it: the bound on unsent bytes would be passed (then `streamDrained`
-    /// tells when there is room), or the stream is not open.
+    /// No bytes were accepted. Either the stream isn't open, or the write would exceed the limit on
+    /// unsent bytes. In the latter case `streamDrained` signals when there is room.
     case refused
 }
 
@@ -100,7 +101,7 @@ package protocol ByteStream: AnyObject, Sendable {
     var peerKey: [UInt8] { get }
     var remote: Endpoint { get }
     var byteCountUnsent: Int { get }
-    /// As the system measures it; nil where it can't be told.
+    /// The round-trip time that the system measures. Nil if unknown.
     var roundTrip: Duration? { get }
 
     /// Whether a write of this size would be taken now. If not, and the stream is open,
@@ -108,29 +109,28 @@ package protocol ByteStream: AnyObject, Sendable {
     func hasRoom(for byteCount: Int) -> Bool
     /// All or nothing. A write larger than `byteCountUnsentMax` is never taken.
     func write(_ bytes: RawSpan) -> WriteOutcome
-    /// While paused the socket is not read, so that the peer is slowed down in its turn, and
-    /// nobody notices whether it hangs up.
+    /// Stops reading the socket, which slows the peer down. A hang-up isn't noticed while paused.
     func pauseReading()
-    /// Shows what is unread again, too.
+    /// Also delivers the unconsumed bytes again.
     func resumeReading()
-    /// Sends what was accepted, then ends. Nothing more is shown; `streamClosed` follows.
+    /// Sends the accepted bytes, then ends. No more input is delivered. `streamClosed` follows.
     func close()
-    /// Ends now, drops what is unsent, and lets the peer see that. `streamClosed` follows.
+    /// Ends now, drops unsent bytes, and resets the connection. `streamClosed` follows.
     func abort()
 }
 
 package protocol StreamHandler: AnyObject, Sendable {
-    /// The stream that was asked for is open. Not called for accepted streams.
+    /// The outgoing stream is open. Not called for accepted streams.
     func streamOpened(_ stream: any ByteStream)
-    /// Returns how many bytes it has used up, from the start. The rest is shown again, together
-    /// with what comes after it.
+    /// Returns how many bytes the handler consumed from the start. The rest is delivered again,
+    /// together with later bytes.
     func stream(_ stream: any ByteStream, received bytes: RawSpan) -> Int
     func streamDrained(_ stream: any ByteStream)
     /// The last call for this stream, and the only one for a connection that failed.
     func streamClosed(_ stream: any ByteStream, reason: NetworkError)
 }
 
-/// Why a stream or link ended, or never came to be.
+/// Why a stream or link ended, or failed to open.
 package enum NetworkError: Error, Equatable, Sendable, CustomStringConvertible {
     case closedByPeer
     /// We closed it ourselves.
@@ -150,7 +150,7 @@ package enum NetworkError: Error, Equatable, Sendable, CustomStringConvertible {
     case untrusted(TrustFailure)
     /// The other side broke off the handshake, as it does when it does not trust our certificate.
     case handshakeFailed(reason: String)
-    /// What came was not of the protocol.
+    /// The received bytes violate the protocol.
     case garbage(reason: String)
     case other(code: Int32, reason: String)
 

@@ -21,8 +21,8 @@ package struct Instant: Comparable, Hashable, Sendable {
     }
 }
 
-/// The date and time as this machine believes it to be. It may jump in both directions: nothing
-/// that must be correct may depend on it.
+/// The date and time by this machine's clock. It may jump in both directions, so correctness must
+/// not depend on it.
 package struct WallTime: Comparable, Hashable, Sendable {
     package var nanosecondsSince1970: Int64
 

@@ -66,7 +66,7 @@ extension WallTime {
         let dayOfEra = yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear
         let days = era * 146_097 + dayOfEra - 719_468
         let seconds = days * 86_400 + hour * 3600 + minute * 60 + second - offset
-        // Nanoseconds last until the year 2262.
+        // 64-bit nanoseconds overflow in the year 2262.
         guard 0..<Int64.max / 1_000_000_000 ~= seconds else { return nil }
         self.init(nanosecondsSince1970: seconds * 1_000_000_000)
     }

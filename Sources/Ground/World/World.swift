@@ -1,6 +1,6 @@
-/// All that the engine of a node touches outside itself: streams of bytes are the affair of the
-/// parts that talk to people's programs, and of the platform's message links. Production makes it
-/// from the operating system, the simulator from virtual time; the code between can't tell which.
+/// Everything outside itself that a node's engine uses. Byte streams aren't included: only
+/// client-facing code and the platform's message links use them. Production builds the world from
+/// the operating system, the simulator from virtual time. The engine can't tell them apart.
 package struct World: Sendable {
     package let clock: any Clock
     package let files: any FileSystem

@@ -39,7 +39,7 @@ package final class Readiness: Sendable {
         state = Mutex(State(lookedAt: clock.now()))
     }
 
-    /// Returns whether the obstacle changed.
+    /// Returns whether the node changed between ready and not ready.
     package func set(_ obstacle: String?) -> Bool {
         let now = clock.now()
         return state.withLock { state in

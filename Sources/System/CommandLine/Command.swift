@@ -1,6 +1,5 @@
-/// One word of the command line and what it takes: a command that does something, or a group of
-/// further words. `Action` is the program's own name for the thing to be done; nothing here runs
-/// it.
+/// A command or a group of subcommands, with its arguments and flags. `Action` is the program's own
+/// type for the work to do. This module never runs it.
 package struct Command<Action: Sendable>: Sendable {
     package enum Body: Sendable {
         case action(Action)
@@ -8,12 +7,12 @@ package struct Command<Action: Sendable>: Sendable {
     }
 
     package let name: String
-    /// One line, in the list of the commands around it.
+    /// One line, shown in the parent's list of commands.
     package let summary: String
-    /// Below the summary in its own help.
+    /// Shown below the summary in the command's own help.
     package let discussion: String
     package let examples: [Example]
-    /// By position, in order. A list takes all that is left, and comes last.
+    /// The positional arguments, in order. A list takes all remaining words, and comes last.
     package let arguments: [Declaration]
     package let sections: [Section]
     package let rules: [Rule]
@@ -56,7 +55,7 @@ package struct Command<Action: Sendable>: Sendable {
         body = .group(commands)
     }
 
-    /// The same command in a program with other actions.
+    /// The same command with its actions converted to another type.
     package func map<Other: Sendable>(_ transform: (Action) -> Other) -> Command<Other> {
         switch body {
         case .action(let action):

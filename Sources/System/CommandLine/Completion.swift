@@ -1,11 +1,11 @@
-/// Shells that a program can be completed in.
+/// The shells that completion scripts are available for.
 package enum Shell: String, CaseIterable, Sendable {
     case bash, zsh, fish
 }
 
 extension Program {
-    /// A script that completes the program's commands and flags, made from what it describes. It is
-    /// for the shell to read once, such as `source <(cairn completion bash)`.
+    /// A script that completes the program's commands and flags. The shell loads it once, as in
+    /// `source <(cairn completion bash)`.
     package func completion(for shell: Shell) -> String {
         let places = Place.all(below: root)
         return switch shell {
@@ -15,7 +15,8 @@ extension Program {
         }
     }
 
-    /// Walks the words before the cursor down the tree of commands; both bash and zsh understand it.
+    /// Shell code that finds the command named by the words before the cursor. Works in bash and
+    /// zsh.
     private func walk(_ places: [Place], words: String, first: Int, last: String) -> String {
         let groups = places.filter(\.isGroup).flatMap { place in
             place.words.map { "'\(place.path) \($0.word)'" }
@@ -132,7 +133,7 @@ extension Program {
     }
 }
 
-/// Inside single quotes.
+/// Escapes text for use inside single quotes.
 private func quoted(_ text: String, for shell: Shell = .zsh) -> String {
     if shell == .fish {
         return text.replacing("\\", with: "\\\\").replacing("'", with: "\\'")
@@ -140,11 +141,11 @@ private func quoted(_ text: String, for shell: Shell = .zsh) -> String {
     return text.replacing("'", with: "'\\''")
 }
 
-/// What may come after the words of one command.
+/// The completions that may follow one command.
 private struct Place {
     let path: String
     let isGroup: Bool
-    /// Commands below it.
+    /// The subcommands.
     let words: [(word: String, summary: String)]
     let flags: [(word: String, summary: String)]
     /// Flags with a closed list of values.
@@ -166,7 +167,7 @@ private struct Place {
 }
 
 extension Declaration {
-    /// As `Kind.choice` lists them.
+    /// The allowed words, parsed from the text that `Kind.choice` produces.
     fileprivate var choices: [String]? {
         let start = "one of "
         guard allowed.hasPrefix(start) else { return nil }

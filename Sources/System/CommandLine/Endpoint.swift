@@ -2,8 +2,8 @@ internal import JSON
 package import World
 
 extension Endpoint {
-    /// True when only this machine can reach it. A name other than `localhost` is taken to lead
-    /// outside: what it resolves to can change after the check.
+    /// True if only this machine can reach the endpoint. Names other than `localhost` count as
+    /// remote, because their addresses can change after the check.
     package var isLoopback: Bool {
         if host == "localhost" || host == "::1" { return true }
         let parts = host.split(separator: ".", omittingEmptySubsequences: false)

@@ -7,7 +7,8 @@ struct Help<Action: Sendable> {
     init(path: CommandPath<Action>, variablePrefix: String?, width: Int) {
         self.path = path
         self.variablePrefix = variablePrefix
-        // Narrower, words no longer fit behind the keys; wider, lines are hard to follow.
+        // Below 60 columns, descriptions don't fit beside the keys. Above 100, lines are hard to
+        // read.
         self.width = min(max(width, 60), 100)
     }
 

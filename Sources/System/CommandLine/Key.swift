@@ -18,7 +18,7 @@ package struct Key<Value: Sendable>: Declared {
         extract = { Declaration.value(in: $0) }
     }
 
-    /// A key without which nothing starts.
+    /// A required key.
     package init(
         required name: String, _ kind: Kind<Value>, help: String,
         reach: Declaration.Reach = .everywhere, isSecret: Bool = false
@@ -28,7 +28,7 @@ package struct Key<Value: Sendable>: Declared {
         extract = { Declaration.value(in: $0) }
     }
 
-    /// A key whose absence means something.
+    /// An optional key without a default.
     package init<Present>(
         optional name: String, _ kind: Kind<Present>, help: String,
         reach: Declaration.Reach = .everywhere, isSecret: Bool = false
@@ -44,14 +44,14 @@ package protocol Declared: Sendable {
     var declaration: Declaration { get }
 }
 
-/// What a key says about itself whatever the type of its values.
+/// A key's description, independent of the type of its values.
 package struct Declaration: Declared {
     package enum Reach: Sendable {
-        /// Flags, variables and the file: configuration.
+        /// Flags, variables and the file. For configuration.
         case everywhere
-        /// Flags and variables: what finds the file.
+        /// Flags and variables. For keys that locate the file.
         case outsideFile
-        /// Flags: what asks for something to be done now.
+        /// Flags only. For keys that request an action.
         case flag
     }
 
@@ -61,7 +61,7 @@ package struct Declaration: Declared {
         case required
     }
 
-    /// A value beside the way it is written.
+    /// A value together with its written form.
     package struct Stored: Sendable {
         let value: any Sendable
         package let json: JSONValue

@@ -14,7 +14,8 @@ extension Kind {
                 var seen: Set<Item> = []
                 let rawItems = try split(raw)
                 for rawItem in rawItems {
-                    // A single item is shown by whoever shows the value.
+                    // The caller's error message already shows the value, so a single item isn't
+                    // repeated.
                     let value =
                         try rawItems.count == 1
                         ? item.read(rawItem) : rawItem.read(by: item)
@@ -114,7 +115,7 @@ extension RawValue {
         }
     }
 
-    /// As it was written: a file's strings keep their quotes, which tells "3" from 3.
+    /// The value as it was written. Strings from a file keep their quotes, to tell "3" from 3.
     var shownText: String {
         if case .json(let json) = self { json.text } else { plainText }
     }

@@ -15,7 +15,7 @@ extension Kind<Int> {
             write: { JSONValue(.number(JSONNumber($0))) })
     }
 
-    /// Bytes: `64MiB`, `10GB`, `512`. Only whole numbers, so that no size is rounded in silence.
+    /// Bytes: `64MiB`, `10GB`, `512`. Only whole numbers, so that no size is silently rounded.
     package static func byteCount(_ range: ClosedRange<Int>) -> Kind {
         let allowed = range.text(sizes.text)
         let required = requirement("a size", allowed)
@@ -34,8 +34,7 @@ extension Kind<Int> {
 }
 
 extension Kind<Duration> {
-    /// Always with a unit: a bare number has been seconds to one reader and milliseconds to
-    /// another too often.
+    /// A duration always needs a unit, because a bare number could mean seconds or milliseconds.
     package static func duration(_ range: ClosedRange<Duration>) -> Kind {
         let allowed = range.text(text)
         let required = requirement("a duration", allowed)
@@ -61,7 +60,7 @@ extension Kind<Duration> {
 
 /// A share of something, exact to a hundredth of a percent.
 package struct Percentage: Comparable, Hashable, Sendable {
-    /// 10000 is all of it.
+    /// 10000 is 100%.
     package let hundredths: Int
 
     package init(hundredths: Int) {
@@ -111,14 +110,14 @@ extension Kind<Percentage> {
     }
 }
 
-/// Whole numbers with the name of a unit behind them.
+/// Parses and formats whole numbers with a unit suffix.
 private struct Units: Sendable {
-    /// All that are understood.
+    /// The units accepted in input.
     let names: [(name: String, factor: Int)]
-    /// Those that are written, largest first.
+    /// The units used for output, largest first.
     let preferred: [(name: String, factor: Int)]
 
-    /// Nil also for what does not fit 64 bits.
+    /// Also returns nil if the value doesn't fit in 64 bits.
     func parse(_ text: String) -> Int? {
         let number = text.prefix { "0"..."9" ~= $0 }
         let unit = text.dropFirst(number.count)
@@ -128,7 +127,7 @@ private struct Units: Sendable {
         return overflow ? nil : product
     }
 
-    /// In the largest unit that keeps it whole.
+    /// Formats the value in the largest unit that divides it.
     func text(of value: Int) -> String {
         let unit = preferred.first { value % $0.factor == 0 && value >= $0.factor }
         guard let unit else { return String(value) }

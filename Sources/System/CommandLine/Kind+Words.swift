@@ -5,7 +5,7 @@ extension Kind<String> {
         Kind("TEXT", noun: "a string", parse: { $0 }, write: { JSONValue(.string($0)) })
     }
 
-    /// A name in the file system. Nothing here looks whether it exists.
+    /// A file system path. Its existence isn't checked.
     package static var path: Kind {
         Kind(
             "PATH", noun: "a path",

@@ -1,7 +1,7 @@
 package import JSON
 
-/// How the values of a key are written: parsing, what is allowed, and writing back. What `write`
-/// gives, `read` takes, and gets the same value.
+/// How a key's values are parsed, validated and formatted. `read` parses the output of `write` to
+/// the same value.
 package struct Kind<Value: Sendable>: Sendable {
     package enum Shape: Sendable {
         case scalar
@@ -13,26 +13,26 @@ package struct Kind<Value: Sendable>: Sendable {
 
     /// Stands for the value in help: `PATH`.
     package let placeholder: String
-    /// What a value is, in a message: `a size`. Empty when `allowed` says all.
+    /// The type's name in messages: `a size`. Empty if `allowed` is enough.
     package let noun: String
-    /// Which values there are: `1KiB to 16TiB`. Empty when any will do.
+    /// The allowed values: `1KiB to 16TiB`. Empty if any value is allowed.
     package let allowed: String
     package let shape: Shape
     package let read: @Sendable (RawValue) throws(Refusal) -> Value
     package let write: @Sendable (Value) -> JSONValue
 }
 
-/// A value as it was found, before its kind has been asked.
+/// A value before it is parsed.
 package enum RawValue: Sendable {
     /// From a flag, an argument or a variable.
     case text(String)
-    /// From the arguments that a list takes: these are not cut at commas.
+    /// From the positional arguments of a list. These aren't split at commas.
     case words([String])
     /// From a file.
     case json(JSONValue)
 }
 
-/// Why a value is not one of its kind; continues "PLACE VALUE: ".
+/// Why a value is invalid. The reason completes the message "PLACE VALUE: ".
 package struct Refusal: Error, Equatable, Sendable {
     package let reason: String
 
@@ -42,7 +42,7 @@ package struct Refusal: Error, Equatable, Sendable {
 }
 
 extension Kind {
-    /// A kind of one word.
+    /// Creates a kind whose values are single words.
     ///
     /// - Parameter fromJSON: the word that a value in a file stands for, or nil where another sort
     ///   of value is needed.
@@ -87,7 +87,7 @@ extension JSONValue {
         if case .boolean(let value) = content { String(value) } else { nil }
     }
 
-    /// For a message: what sort of thing stands there instead.
+    /// The name of the value's JSON type, for error messages.
     var noun: String {
         switch content {
         case .null: "null (leave the key out to get its default)"

@@ -6,7 +6,7 @@ package struct ManualPage: Sendable {
 }
 
 extension Program {
-    /// A page for each command, made from what `--help` is made from.
+    /// A page for each command, from the same descriptions as `--help`.
     package var manual: [ManualPage] { pages(CommandPath(root)) }
 
     private func pages(_ path: CommandPath<Action>) -> [ManualPage] {
@@ -24,7 +24,7 @@ extension Program {
 extension Help {
     fileprivate func manual(_ title: String, of program: String) -> String {
         var lines = [
-            // Without a date: the same program gives the same page.
+            // Leave out the date, so that the output is reproducible.
             ".TH \"\(roff(title.uppercased()))\" 1 \"\" \"\(program) \(version)\"",
             ".SH NAME", "\(roff(title)) \\- \(roff(command.summary))", ".SH SYNOPSIS",
             ".B \(roff(usage))",
@@ -60,7 +60,7 @@ extension Help {
     }
 }
 
-/// As text, whatever stands in it; what is between backticks in bold.
+/// Escapes text for roff. Text between backticks becomes bold.
 private func roff(_ text: String) -> String {
     var isBold = false
     var written = ""
@@ -75,6 +75,6 @@ private func roff(_ text: String) -> String {
         default: written.append(letter)
         }
     }
-    // At the start of a line these would be requests.
+    // At the start of a line, roff would treat these characters as requests.
     return written.hasPrefix(".") || written.hasPrefix("'") ? "\\&" + written : written
 }

@@ -1,5 +1,5 @@
-/// `; did you mean NAME?` for the known word nearest to a mistyped one, or nothing when none is
-/// near enough to be what was meant.
+/// Returns `; did you mean NAME?` for the known word nearest to a mistyped one, or nothing if no
+/// word is near enough.
 package func didYouMean(
     _ word: String, among known: [String], quote: (String) -> String = { $0 }
 ) -> String {
@@ -7,8 +7,8 @@ package func didYouMean(
     return "; did you mean \(quote(nearest))?"
 }
 
-/// Near enough: a third of the letters wrong at most. Of equals, the first. A word that was cut
-/// short is also recognised, when only one known word begins with it.
+/// Finds the nearest word with at most a third of the letters wrong. The first wins a tie. A prefix
+/// of exactly one known word matches too.
 func nearest(to word: String, among known: [String]) -> String? {
     guard word.utf8.count <= 64 else { return nil }
     let letters = Array(word.lowercased().utf8)

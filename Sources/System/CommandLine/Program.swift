@@ -1,8 +1,9 @@
-/// A whole executable as a value: everything that can be typed, from which the parser, the help
-/// and (later) shell completions are made.
+/// Describes an executable's whole command line. The parser, the help and shell completions are
+/// derived from it.
 package struct Program<Action: Sendable>: Sendable {
     package let root: Command<Action>
-    /// `CAIRN_`: the variables that are read, and refused when unknown. Nil reads none.
+    /// The prefix of the program's environment variables, such as `CAIRN_`. Unknown variables with
+    /// this prefix are refused. If nil, no variables are read.
     package let variablePrefix: String?
 
     package init(
@@ -13,7 +14,7 @@ package struct Program<Action: Sendable>: Sendable {
         self.variablePrefix = variablePrefix
     }
 
-    /// Decides what was asked for. Pure but for `surroundings.readFile`.
+    /// Parses the command line. Does no I/O except through `surroundings.readFile`.
     package func interpret(_ surroundings: Surroundings) -> Invocation<Action> {
         let words = surroundings.arguments
         if words.first == "--version" { return .answer("\(root.name) \(version)\n") }
@@ -57,7 +58,8 @@ package struct Program<Action: Sendable>: Sendable {
         Help(path: path, variablePrefix: variablePrefix, width: surroundings.width).text
     }
 
-    /// Of every command: a variable may be meant for another one than is being run.
+    /// The variables of all commands, since a variable may be set for a command other than this
+    /// one.
     private func variables(below command: Command<Action>) -> [String] {
         guard let variablePrefix else { return [] }
         return command.keys.filter { $0.reach != .flag }.map { $0.variable(prefix: variablePrefix) }
@@ -152,10 +154,10 @@ struct CommandPath<Action: Sendable>: Sendable {
         return nil
     }
 
-    /// More are only counted: the first few are what a person mends before trying again.
+    /// Further problems are only counted, because people fix the first few and try again.
     private var problemsShownMax: Int { 20 }
 
-    /// Each problem on a line of its own, then the command that tells more.
+    /// Lists the problems one per line, followed by the command that shows help.
     func report(_ problems: [String]) -> String {
         var lines = problems.prefix(problemsShownMax).map { "\(text): \(printable($0))" }
         if problems.count > problemsShownMax {

@@ -1,10 +1,9 @@
 internal import JSON
 
-/// Finds the value of each key of a command: a flag before a variable, a variable before the
-/// file, the file before the default. A value is checked also where a stronger one hides it: it
-/// would only wait for the day on which the flag is dropped.
+/// Finds the value of each key of a command. The precedence is flag, variable, file, default.
+/// Overridden values are validated too, or they would fail on the day the override is removed.
 struct Resolver<Action: Sendable> {
-    /// Files with settings are small; a larger one is some other file.
+    /// Settings files are small, so a larger file is probably the wrong one.
     private let fileByteCountMax = 1 << 20
     private let fileDepthMax = 16
 
@@ -12,11 +11,11 @@ struct Resolver<Action: Sendable> {
     private let keys: [Declaration]
     private let keysByName: [String: Declaration]
     private let variablePrefix: String?
-    /// Those of all commands of the program.
+    /// The variables of all commands of the program.
     private let variablesKnown: Set<String>
 
-    /// Of flags (first the unknown, then the bad values), of variables, of the file, what is
-    /// missing, and what contradicts.
+    /// In this order: unknown flags, bad flag values, variables, the file, missing keys, and
+    /// conflicts.
     private(set) var problems: [String] = []
     private var fromFlags: [String: Found] = [:]
     private var fromVariables: [String: Found] = [:]
@@ -52,7 +51,7 @@ struct Resolver<Action: Sendable> {
         let settings = Settings(entries, of: path.text)
         for rule in command.rules {
             let entries = rule.names.compactMap { settings.entry(of: $0) }
-            // A key that was refused has been reported; what it would contradict is not known.
+            // An invalid key was already reported, and rules about it can't be checked.
             guard entries.count == rule.names.count,
                 !rule.holds(Settings(entries, of: path.text))
             else { continue }
@@ -185,7 +184,7 @@ extension Resolver {
                 raw, of: key, from: .argument(key.name.uppercased()),
                 place: "\(key.name.uppercased()) ")
         }
-        // Behind an unknown flag, a word too many is its value.
+        // After an unknown flag, an extra word is taken to be its value.
         for word in rest where !flags.hasUnknown {
             let takes = command.arguments.isEmpty ? "takes no arguments" : "takes no more arguments"
             let known = command.keys.map(\.flag)
@@ -195,7 +194,7 @@ extension Resolver {
         }
     }
 
-    /// - Parameter place: where the value stands, up to the value itself.
+    /// - Parameter place: the text that precedes the value in an error message.
     private mutating func read(
         _ raw: RawValue, of key: Declaration, from source: Source, place: String, shows: Bool = true
     ) -> Found {
@@ -236,7 +235,7 @@ extension Resolver {
             $0.reach == .flag && $0.variable(prefix: prefix) == name
         }
         if let flagOnly { return "\(start): \(flagOnly.flag) is only a flag" }
-        // The prefix is right already: it says nothing about how near two names are.
+        // Compare without the common prefix, which would make all names look similar.
         let known = variablesKnown.sorted().map { String($0.dropFirst(prefix.count)) }
         if let nearest = nearest(to: String(name.dropFirst(prefix.count)), among: known) {
             return "\(start); did you mean \(prefix)\(nearest)?"

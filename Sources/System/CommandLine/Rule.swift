@@ -1,4 +1,4 @@
-/// What must hold between several keys.
+/// A constraint on several keys.
 package struct Rule: Sendable {
     let names: [String]
     /// What is allowed: `set both or neither`.
@@ -14,7 +14,7 @@ package struct Rule: Sendable {
         self.holds = holds
     }
 
-    /// Keys that mean something only together.
+    /// Requires all of the keys or none.
     package static func together(_ keys: any Declared...) -> Rule {
         Rule(keys, sentence: "set \(keys.count == 2 ? "both" : "all") or none of them") {
             settings in

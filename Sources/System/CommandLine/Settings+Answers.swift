@@ -1,7 +1,7 @@
 package import JSON
 
 extension Terminal {
-    /// A key of every command whose answer programs may read.
+    /// The `--json` flag of every command whose output programs may read.
     package static let json = Key(
         "json", .boolean, default: false, help: "For programs: JSON on standard output.",
         reach: .flag)

@@ -27,7 +27,7 @@ package struct Settings: Sendable {
         let source: Source
     }
 
-    /// As it was typed, without flags and arguments: `cairn admin node list`.
+    /// The command without flags and arguments: `cairn admin node list`.
     package let command: String
     /// In the order of the help.
     private let entries: [Entry]
@@ -59,8 +59,7 @@ package struct Settings: Sendable {
         return entry
     }
 
-    /// The configuration as it takes effect, in JSON: for each key its value and where that came
-    /// from.
+    /// The effective configuration in JSON, with each key's value and source.
     package var effective: String {
         let members = entries.filter { $0.declaration.reach == .everywhere }.map { entry in
             JSONMember(
@@ -89,10 +88,10 @@ extension Settings.Entry {
     }
 }
 
-/// Of one length, whatever it hides.
+/// Replaces a secret. Its length is fixed, so it reveals nothing.
 let mask = "***"
 
-/// A value as part of a message: not longer than a person reads.
+/// Shortens a value for use in a message.
 func shown(_ text: String) -> String {
     let countMax = 60
     let scalars = text.unicodeScalars
@@ -104,7 +103,7 @@ func shown(_ text: String) -> String {
     return printable(String(scalars[..<end])) + "..."
 }
 
-/// On one line, and without what would command the terminal.
+/// Makes text fit on one line, without terminal control characters.
 func printable(_ text: String) -> String {
     var printable = ""
     for scalar in text.unicodeScalars {

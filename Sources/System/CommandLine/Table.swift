@@ -1,4 +1,4 @@
-/// Columns for people.
+/// Text in aligned columns.
 package struct Table {
     private var rows: [[String]]
 

@@ -9,14 +9,14 @@ package struct WrongUsage: Error, CustomStringConvertible {
     }
 }
 
-/// The process as a person or a script sees it: words in, data on standard output, talk on
-/// standard error, an exit code.
+/// The process's interface to people and scripts: arguments, data on standard output, messages on
+/// standard error, and an exit code.
 package enum Terminal {
     package enum ExitCode: Int32, Sendable {
         case done = 0
         case failed = 1
-        /// As `EX_USAGE` of sysexits.h. Also for a wrong configuration: whatever started the
-        /// program need not try again before somebody has changed something.
+        /// `EX_USAGE` of sysexits.h. Also used for a wrong configuration, since restarting the
+        /// program won't help until that is fixed.
         case wrongUsage = 64
     }
 
@@ -33,23 +33,24 @@ package enum Terminal {
         }
     }
 
-    /// Data, for standard output. Ends the process when it cannot be written: what reads a
-    /// truncated answer must not take it for a whole one.
+    /// Writes data to standard output. Ends the process if that fails, so that a truncated answer
+    /// isn't mistaken for a complete one.
     package static func put(_ text: String) {
         guard let error = write(text, to: STDOUT_FILENO) else { return }
         say("cannot write to standard output: \(error)\n")
         exit(.failed)
     }
 
-    /// Somebody looks at standard output, and not another program.
+    /// Whether standard output is a terminal.
     package static var isInteractive: Bool { isatty(STDOUT_FILENO) == 1 }
 
-    /// Talk, for standard error. There is nowhere to report its failure.
+    /// Writes a message to standard error. Failures are ignored: there is nowhere to report them.
     package static func say(_ text: String) {
         _ = write(text, to: STDERR_FILENO)
     }
 
-    /// At once: nothing is left to do, while other threads still use what C++ would take apart first.
+    /// Exits without running C++ destructors, which would free objects that other threads still
+    /// use.
     package static func exit(_ code: ExitCode) -> Never {
         fflush(nil)
         _exit(code.rawValue)

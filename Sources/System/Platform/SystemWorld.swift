@@ -11,8 +11,7 @@ package final class SystemRandom: RandomSource {
 }
 
 extension World {
-    /// The world as it is: files below `folder`, which exists, and links under `tls`, or plain
-    /// ones.
+    /// The real world: files below the existing `folder`, and links that use `tls` if it is given.
     package static func system(folder: String, tls: TLS?) throws(FileError) -> World {
         World(
             clock: SystemClock.shared, files: try SystemFiles(root: folder),

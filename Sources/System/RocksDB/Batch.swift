@@ -15,10 +15,10 @@ internal import CRocksDB
 
     deinit { unsafe rocksdb_writebatch_destroy(native) }
 
-    /// Of writes; a range deleted counts as one.
+    /// The number of writes. A range deletion counts as one.
     package var count: Int { Int(unsafe rocksdb_writebatch_count(native)) }
 
-    /// Of keys, values and what surrounds them.
+    /// The size of the keys, the values and their framing.
     package var byteCount: Int {
         var byteCount = 0
         _ = unsafe rocksdb_writebatch_data(native, &byteCount)
@@ -60,7 +60,7 @@ internal import CRocksDB
         unsafe rocksdb_writebatch_clear(native)
     }
 
-    /// RocksDB drops longer ones, and C does not hear of it.
+    /// RocksDB drops longer keys and values, and the C API doesn't report that.
     private static func check(_ bytes: RawSpan) {
         precondition(bytes.byteCount <= UInt32.max, "keys and values have less than 4 GiB")
     }

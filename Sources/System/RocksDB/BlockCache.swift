@@ -27,6 +27,6 @@ internal import CRocksDB
 
     package var byteCountUsed: Int { unsafe rocksdb_cache_get_usage(handle) }
 
-    /// Of that, what iterators and reads hold at this moment.
+    /// The part of the cache that iterators and reads currently hold.
     package var byteCountPinned: Int { unsafe rocksdb_cache_get_pinned_usage(handle) }
 }

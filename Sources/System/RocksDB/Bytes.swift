@@ -1,4 +1,4 @@
-/// C's view of bytes: never a null pointer, also for none.
+/// Passes bytes to C. The pointer is never null, even for an empty span.
 extension RawSpan {
     @inline(__always)
     func withChars<Result, Failure: Error>(
@@ -16,7 +16,7 @@ extension RawSpan {
 /// What an empty span points to. Nothing is read from it and nothing frees it.
 private nonisolated(unsafe) let noChars = UnsafeMutablePointer<CChar>.allocate(capacity: 1)
 
-/// Calls with `strings` as C wants lists of them; they live as long as the call.
+/// Calls `body` with `strings` as an array of C strings, valid during the call.
 func withCStrings<Result>(
     _ strings: [String], _ body: ([UnsafePointer<CChar>?]) -> Result
 ) -> Result {

@@ -1,10 +1,10 @@
 internal import CRocksDB
 package import KeyValue
 
-/// Figures: what a database says about itself, for metrics and decisions.
+/// The database's statistics, for metrics and decisions.
 extension Database {
-    /// About how much of the files is for the keys from `lower` to `upper`, compressed. Not what is
-    /// still in memory.
+    /// The approximate compressed size on disk of the keys from `lower` to `upper`. Unflushed data
+    /// isn't included.
     package func approximateByteCount(
         in family: Family, from lower: RawSpan, to upper: RawSpan
     ) throws(StoreError) -> Int {
@@ -37,15 +37,15 @@ extension Database {
         return failure == 0 ? figure : nil
     }
 
-    /// How often flushes and compactions have failed since opening. From the first on, writes fail
-    /// with its reason, until RocksDB has succeeded again by itself (a disk that was full) or the
-    /// database is opened anew.
+    /// How often flushes and compactions have failed since opening. After a failure, writes fail
+    /// with the same reason until RocksDB recovers (as from a full disk) or the database is
+    /// reopened.
     package var backgroundErrorCount: Int {
         Int(figure("rocksdb.background-errors", in: allFamilies[0]) ?? 0)
     }
 
-    /// Counters and distributions since opening, by RocksDB's names; empty unless counting is on.
-    /// A distribution has the names of its parts behind its own: `….P50`, `….COUNT`.
+    /// Counters and histograms since opening, under RocksDB's names. Empty unless counting is on. A
+    /// histogram's values have suffixes such as `.P50` and `.COUNT`.
     package func statistics() -> [String: Double] {
         var statistics: [String: Double] = [:]
         for line in statisticsText()?.split(separator: "\n") ?? [] {
@@ -61,10 +61,10 @@ extension Database {
         return statistics
     }
 
-    /// How many threads this process has for compactions and flushes, over all its databases.
-    /// Opening one raises them to what `backgroundJobCountMax` asks for.
+    /// Sets the number of compaction and flush threads, which all databases of the process share.
+    /// Opening a database raises it to satisfy `backgroundJobCountMax`.
     package static func setBackgroundThreads(compaction: Int, flush: Int) {
-        // The default environment is one for the process; this object only refers to it.
+        // The default environment is shared by the process. This object only refers to it.
         let environment = unsafe rocksdb_create_default_env()
         defer { unsafe rocksdb_env_destroy(environment) }
         unsafe rocksdb_env_set_background_threads(environment, Int32(compaction))

@@ -1,7 +1,7 @@
 internal import CRocksDB
 package import KeyValue
 
-/// Files: what moves data between memory, this database's files and other folders.
+/// Operations that move data between memory, the database's files and other folders.
 extension Database {
     /// Writes all changes in memory to files. When it returns, all families survive a crash with
     /// the same batches. Without `isWaiting`, the writes may end later.
@@ -48,9 +48,10 @@ extension Database {
         let ingestOptions = unsafe rocksdb_ingestexternalfileoptions_create()
         defer { unsafe rocksdb_ingestexternalfileoptions_destroy(ingestOptions) }
         unsafe rocksdb_ingestexternalfileoptions_set_move_files(ingestOptions, 1)
-        // Snapshots that are there do not see the new keys.
+        // Existing snapshots don't see the new keys.
         unsafe rocksdb_ingestexternalfileoptions_set_snapshot_consistency(ingestOptions, 1)
-        // Files over keys that are there: newer than these, and flushed first where in memory.
+        // The files may overlap existing keys and override them. Overlapping keys in memory are
+        // flushed first.
         unsafe rocksdb_ingestexternalfileoptions_set_allow_global_seqno(ingestOptions, 1)
         unsafe rocksdb_ingestexternalfileoptions_set_allow_blocking_flush(ingestOptions, 1)
         try unsafe checked("take over \(paths.count) files into \(path)") { message in
@@ -61,8 +62,9 @@ extension Database {
         }
     }
 
-    /// Deletes whole files whose keys are all from `lower` to `upper`: space at once, where a batch's
-    /// `delete(from:to:)` waits for compaction. Also from snapshots; so only for what nobody reads.
+    /// Deletes the files whose keys all lie between `lower` and `upper`. This frees space at once,
+    /// whereas a batch's `delete(from:to:)` waits for compaction. Snapshots lose the keys too, so
+    /// use it only for data that nobody reads.
     package func deleteFiles(
         from lower: RawSpan, to upper: RawSpan, in family: Family
     ) throws(StoreError) {
@@ -76,14 +78,14 @@ extension Database {
         }
     }
 
-    /// Rewrites the keys from `lower` to `upper` (empty: no bound) into the last level, without what
-    /// is deleted or overwritten. C does not hear of errors; see `backgroundErrorCount`.
+    /// Rewrites the keys from `lower` to `upper` (empty: no bound) into the last level, dropping
+    /// deleted and overwritten values. The C API reports no errors; see `backgroundErrorCount`.
     package func compact(
         in family: Family, from lower: RawSpan = RawSpan(), to upper: RawSpan = RawSpan()
     ) {
         let compactOptions = unsafe rocksdb_compactoptions_create()
         defer { unsafe rocksdb_compactoptions_destroy(compactOptions) }
-        // The others go on meanwhile.
+        // Automatic compactions continue meanwhile.
         unsafe rocksdb_compactoptions_set_exclusive_manual_compaction(compactOptions, 0)
         unsafe lower.withChars { lowerStart, lowerCount in
             unsafe upper.withChars { upperStart, upperCount in

@@ -16,11 +16,11 @@ package import KeyValue
 @safe package final class Database: @unchecked Sendable {
     package let path: String
     package let options: Options
-    /// In the order they were asked for; `Family.index` counts in it.
+    /// In the order given to `init`. `Family.index` is an index into this array.
     private let familyNames: [String]
     private let families: [OpaquePointer]
     let handle: OpaquePointer
-    /// Statistics live in the options they were turned on in.
+    /// Kept because the options object owns the statistics.
     private let nativeOptions: NativeOptions
     private let writeOptions: OpaquePointer
     private let readOptions: OpaquePointer
@@ -61,9 +61,10 @@ package import KeyValue
         unsafe writeOptions = rocksdb_writeoptions_create()
         unsafe rocksdb_writeoptions_disable_WAL(writeOptions, options.log == .off ? 1 : 0)
         unsafe rocksdb_writeoptions_set_sync(writeOptions, options.log == .synced ? 1 : 0)
-        // Batches come sorted: where several writers meet, each insertion starts looking where the
-        // last one ended. For a lone writer only `memtable_insert_with_hint_prefix_extractor` does
-        // that, which before RocksDB 9.2 loses keys to range deletions in the same memory table.
+        // Batches are sorted, so with concurrent writers each insertion searches from where the
+        // last one ended. A lone writer would need `memtable_insert_with_hint_prefix_extractor` for
+        // that. Before RocksDB 9.2, that option loses keys to range deletions in the same memory
+        // table.
         unsafe rocksdb_writeoptions_set_memtable_insert_hint_per_batch(writeOptions, 1)
         unsafe readOptions = Database.makeReadOptions()
         precondition(unsafe self.families.count == familyNames.count)
@@ -89,7 +90,8 @@ package import KeyValue
     package func write(_ batch: inout Batch) throws(StoreError) {
         precondition(batch.database === self, "the batch belongs to another database")
         let native = unsafe batch.native
-        // Counters of this thread that nobody reads: two look-ups for each key compared.
+        // Turn off this thread's unused performance counters: they cost two look-ups per key
+        // comparison.
         rocksdb_set_perf_level(Int32(rocksdb_disable))
         try unsafe checked("write to \(path)") {
             unsafe rocksdb_write(handle, writeOptions, native, $0)
@@ -97,7 +99,8 @@ package import KeyValue
         batch.clear()
     }
 
-    /// Calls with the newest value of `key`, where it lies; nil if there is none.
+    /// Calls `body` with the newest value of `key`, without copying it. Returns nil if there is
+    /// none.
     package func withValue<Result>(
         of key: RawSpan, in family: Family, _ body: (RawSpan) -> Result
     ) throws(StoreError) -> Result? {
@@ -122,7 +125,7 @@ package import KeyValue
         unsafe Iterator(self, family, lower, upper, options, snapshot: nil)
     }
 
-    /// What is visible now stays visible there.
+    /// Takes a snapshot of the current state.
     package func snapshot() -> Snapshot {
         Snapshot(self)
     }
@@ -152,7 +155,8 @@ package import KeyValue
     /// For point reads.
     static func makeReadOptions() -> OpaquePointer {
         let options: OpaquePointer = unsafe rocksdb_readoptions_create()
-        // The default, but nothing else makes sure that damaged bytes are never served.
+        // This is the default, but it is set explicitly because nothing else keeps damaged bytes
+        // from being served.
         unsafe rocksdb_readoptions_set_verify_checksums(options, 1)
         return unsafe options
     }
@@ -202,7 +206,7 @@ package import KeyValue
         }
     }
 
-    /// The bytes of a pinned slice. The caller keeps it as long as them.
+    /// The bytes of a pinned slice. They are valid while the caller keeps the slice.
     private static func value(_ slice: OpaquePointer) -> UnsafeRawBufferPointer {
         var count = 0
         let start = unsafe rocksdb_pinnableslice_value(slice, &count)

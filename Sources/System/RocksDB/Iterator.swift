@@ -9,7 +9,7 @@ package struct ScanOptions: Sendable {
     package var isWithinPrefix = false
     /// Off for long scans that would push everything else out of the cache.
     package var fillsCache = true
-    /// What to read at once from a file; 0 starts small and doubles with the length of the scan.
+    /// The read-ahead size. With 0 it starts small and doubles as the scan goes on.
     package var readAheadByteCount = 0
 
     package init() {}
@@ -34,7 +34,7 @@ package struct ScanOptions: Sendable {
     private let database: Database
     private let handle: OpaquePointer
     private let options: OpaquePointer
-    /// RocksDB reads the bounds where they are, for as long as the iterator lives.
+    /// RocksDB doesn't copy the bounds, so they must live as long as the iterator.
     private let bounds: UnsafeMutableBufferPointer<CChar>
     package private(set) var isAtEntry = false
 
@@ -107,7 +107,7 @@ package struct ScanOptions: Sendable {
         return try settle()
     }
 
-    /// Calls with key and value where they lie.
+    /// Calls `body` with the key and value, without copying them.
     package func withEntry<Result, Failure: Error>(
         _ body: (_ key: RawSpan, _ value: RawSpan) throws(Failure) -> Result
     ) throws(Failure) -> Result {
@@ -120,7 +120,7 @@ package struct ScanOptions: Sendable {
         return try unsafe body(key.bytes, value.bytes)
     }
 
-    /// An iterator that is nowhere is at the end, or could not read on; only its status knows.
+    /// An invalid iterator has either reached the end or failed. Only its status tells which.
     @inline(__always)
     private mutating func settle() throws(StoreError) -> Bool {
         isAtEntry = unsafe rocksdb_iter_valid(handle) != 0

@@ -1,19 +1,19 @@
 internal import CRocksDB
 internal import KeyValue
 
-/// `Options` and `FamilyOptions` as RocksDB takes them: one object for both, of which a database
-/// reads its half and a family its own.
+/// `Options` and `FamilyOptions` in RocksDB's form. RocksDB has one type for both, and a database
+/// or family reads only its own part.
 @safe final class NativeOptions: @unchecked Sendable {
     let handle: OpaquePointer
 
-    /// A family's half, over the defaults for the other.
+    /// Sets a family's options. The database's options keep their defaults.
     init(_ family: FamilyOptions, cache: BlockCache) throws(StoreError) {
         unsafe handle = try unsafe NativeOptions.create(prefix: family.prefix)
         unsafe NativeOptions.set(handle, family)
         unsafe NativeOptions.setTables(handle, family, cache: cache)
     }
 
-    /// The database's half.
+    /// Sets the database's options.
     init(_ options: Options) {
         unsafe handle = rocksdb_options_create()
         unsafe NativeOptions.set(handle, options)
@@ -32,7 +32,7 @@ internal import KeyValue
             unsafe rocksdb_options_set_prefix_extractor(
                 handle, rocksdb_slicetransform_create_fixed_prefix(byteCount))
         case .capped(let byteCount):
-            // C has no constructor for this one; options in text do.
+            // The C API has no constructor for this extractor, but an options string can create it.
             let base = unsafe rocksdb_options_create()
             defer { unsafe rocksdb_options_destroy(base) }
             do throws(StoreError) {
@@ -51,13 +51,13 @@ internal import KeyValue
     private static func set(_ handle: OpaquePointer, _ options: Options) {
         unsafe rocksdb_options_set_create_if_missing(handle, options.creation == .never ? 0 : 1)
         unsafe rocksdb_options_set_error_if_exists(handle, options.creation == .always ? 1 : 0)
-        // A family that is new in this version of the program.
+        // A newer version of the program may add a family.
         unsafe rocksdb_options_set_create_missing_column_families(
             handle, options.creation == .never ? 0 : 1)
         // Refuse to open a database with a damaged file, and stop writing to one.
         unsafe rocksdb_options_set_paranoid_checks(handle, 1)
-        // Without a log, families must reach the disk together: a batch over two of them would
-        // otherwise come back in half.
+        // Without a log, families must be flushed together. Otherwise a crash could keep half of a
+        // batch.
         unsafe rocksdb_options_set_atomic_flush(handle, options.log == .off ? 1 : 0)
         unsafe rocksdb_options_set_db_write_buffer_size(handle, options.memtableByteCountMax)
         unsafe rocksdb_options_set_max_background_jobs(
@@ -65,24 +65,24 @@ internal import KeyValue
         unsafe rocksdb_options_set_max_open_files(handle, Int32(options.openFileCountMax))
         // Data only; RocksDB syncs folders itself.
         unsafe rocksdb_options_set_use_fsync(handle, 0)
-        // Write back while writing, not all at the end when the journal wants the disk.
+        // Write back incrementally, so that one large sync at the end doesn't delay the journal.
         unsafe rocksdb_options_set_bytes_per_sync(handle, 1 << 20)
         unsafe rocksdb_options_set_wal_bytes_per_sync(handle, 1 << 20)
         // Compaction reads whole files in order.
         unsafe rocksdb_options_compaction_readahead_size(handle, 2 << 20)
-        // Deleting large files blocks; not on the thread that drops an iterator.
+        // Deleting large files blocks, so don't do it on the thread that releases an iterator.
         unsafe rocksdb_options_set_avoid_unnecessary_blocking_io(handle, 1)
         // Rewritten on open when larger. The default of 1 GiB makes opening slow.
         unsafe rocksdb_options_set_max_manifest_file_size(handle, 64 << 20)
-        // The file LOG stays empty (4: what is fatal only; no size, or its head is written all the
-        // same). Once a line of it has found no room on the disk, RocksDB 7.8 as Debian builds it
-        // ends the process at the next line. What goes wrong is in the errors of its calls.
+        // Keep the LOG file empty: level 4 logs only fatal errors, and a size limit would make
+        // RocksDB write a header anyway. After one log line fails on a full disk, Debian's RocksDB
+        // 7.8 aborts at the next line. Problems are still reported as errors of calls.
         unsafe rocksdb_options_set_info_log_level(handle, 4)
         unsafe rocksdb_options_set_max_log_file_size(handle, 0)
         unsafe rocksdb_options_set_keep_log_file_num(handle, 1)
-        // Opening reads no table to guess how much of it is deleted.
+        // Don't read tables on open just to estimate their deleted keys.
         unsafe rocksdb_options_set_skip_stats_update_on_db_open(handle, 1)
-        // A history of statistics that nobody reads.
+        // Turn off the unused history of statistics.
         unsafe rocksdb_options_set_stats_persist_period_sec(handle, 0)
         if options.isCounting { unsafe rocksdb_options_enable_statistics(handle) }
         if let limiter = options.rateLimiter {
@@ -107,10 +107,9 @@ internal import KeyValue
         unsafe rocksdb_options_set_compression(handle, native(family.compression))
         unsafe rocksdb_options_set_bottommost_compression(
             handle, native(family.bottomCompression))
-        // Filters for memory tables, in this part of their size: a miss is as common there.
-        // Contents of small files are written once more, into files of their own, and not again by each
-        // compaction. A compaction frees the space of deleted ones in the oldest twentieth of these files:
-        // with a quarter, it mostly copied contents.
+        // Contents of small files go to blob files once, instead of being rewritten by each
+        // compaction. A compaction frees deleted contents in the oldest twentieth of the blob
+        // files. With a quarter, it mostly copied live contents.
         unsafe rocksdb_options_set_enable_blob_files(handle, 1)
         unsafe rocksdb_options_set_min_blob_size(handle, 2 << 10)
         unsafe rocksdb_options_set_blob_file_size(handle, 64 << 20)
@@ -146,7 +145,7 @@ internal import KeyValue
         unsafe rocksdb_block_based_options_set_partition_filters(table, 1)
         unsafe rocksdb_block_based_options_set_metadata_block_size(table, 8 << 10)
         unsafe rocksdb_block_based_options_set_pin_top_level_index_and_filter(table, 1)
-        // Looks a key up within a block by a hash, which takes one byte for each.
+        // Finds a key within a block by hash, at the cost of one byte per key.
         unsafe rocksdb_block_based_options_set_data_block_index_type(
             table, Int32(rocksdb_block_based_table_data_block_index_type_binary_search_and_hash))
         unsafe rocksdb_block_based_options_set_data_block_hash_ratio(table, 0.75)

@@ -7,15 +7,15 @@ package import KeyValue
 /// scan of one group skips files without keys of the group.
 package final class RocksStore: Store {
     package struct Settings: Sendable {
-        /// Of blocks kept in memory, uncompressed.
+        /// The size of the cache of uncompressed blocks.
         package var byteCountCached = 512 << 20
-        /// Of changes in memory that wait to be flushed. Past it the oldest are.
+        /// The limit on unflushed changes in memory. Above it the oldest are flushed.
         package var byteCountUnflushed = 256 << 20
-        /// What flushes and compactions may write, so that the disk is left to the journal.
+        /// The write rate of flushes and compactions, limited to leave bandwidth for the journal.
         package var bytesPerSecond = 200 << 20
         /// Threads for flushes and compactions.
         package var backgroundJobCount = 2
-        /// Counts what happens inside, for `figures`; costs a few percent.
+        /// Collects statistics for `figures`, which costs a few percent.
         package var isCounting = false
 
         package init() {}
@@ -29,7 +29,7 @@ package final class RocksStore: Store {
     private let familyOptions: FamilyOptions
     private let cache: BlockCache
 
-    /// Opens the store in `folder`, or makes it; the folder above has to be there.
+    /// Opens or creates the store in `folder`. The parent folder has to exist.
     package init(in folder: String, _ settings: Settings = Settings()) throws(StoreError) {
         cache = BlockCache(byteCountMax: settings.byteCountCached)
         var options = Options(cache: cache)
@@ -48,7 +48,7 @@ package final class RocksStore: Store {
         throws(StoreError) -> Database
     {
         let names = self.names(in: folder)
-        // RocksDB would take it for a new store, and remove all there is.
+        // Without CURRENT, RocksDB would treat the folder as a new store and delete its files.
         guard names.contains("CURRENT") || !names.contains(where: { $0.hasSuffix(".sst") }) else {
             throw StoreError(
                 .corrupt, "\(folder) holds data, but CURRENT, which says how it fits, is missing")
@@ -56,14 +56,14 @@ package final class RocksStore: Store {
         do throws(StoreError) {
             return try Database(path: folder, options: options, families: [family])
         } catch {
-            // A store is not whole without each of the files that it names.
+            // A store is damaged if any file that it refers to is missing.
             let isMissing = error.reason.contains("No such file or directory")
             guard isMissing, names.contains("CURRENT") else { throw error }
             throw StoreError(.corrupt, error.reason)
         }
     }
 
-    /// None, where there is nothing to be read.
+    /// Returns no names if the folder can't be read.
     private static func names(in folder: String) -> [String] {
         guard let stream = unsafe opendir(folder) else { return [] }
         defer { unsafe closedir(stream) }
@@ -79,9 +79,9 @@ package final class RocksStore: Store {
         return names
     }
 
-    /// Where RocksDB finds no room in the middle of a file it takes nothing in until it has seen for
-    /// some seconds that there is room. So what is in memory has to fit before there is more of it,
-    /// since RocksDB flushes by itself.
+    /// Checks first that the unflushed changes fit on the disk, since RocksDB may flush at any
+    /// time. If it runs out of space within a file, it refuses writes until space has been free for
+    /// some seconds.
     package func write(_ batch: WriteBatch) throws(StoreError) {
         try requireRoom()
         var native = database.batch()
@@ -100,13 +100,13 @@ package final class RocksStore: Store {
         try database.flush()
     }
 
-    /// What is left for compactions, and for those who write beside.
+    /// The space left free for compactions and for other writers on the disk.
     private static let byteCountReserved = 32 << 20
 
-    /// Costs 5 µs, and a write is of all that many batches have changed.
+    /// Costs 5 µs, which is little because each write combines many batches.
     private func requireRoom() throws(StoreError) {
         var disk = statvfs()
-        // A folder of which nothing is known is not full.
+        // If the free space is unknown, assume that there is enough.
         guard unsafe statvfs(database.path, &disk) == 0 else { return }
         let byteCountFree = Int(disk.f_bavail) * Int(disk.f_frsize)
         let unflushed = database.figure("rocksdb.cur-size-all-mem-tables", in: family) ?? 0
@@ -144,13 +144,13 @@ package final class RocksStore: Store {
             throw StoreError(.failed, "a load over pairs that are there; remove the range first")
         }
         try native.finish()
-        // What was written before must not come behind what is loaded.
+        // Flush first, so that earlier writes don't override the loaded keys.
         try database.flush()
         try database.ingest([file], in: family)
     }
 
     package func approximateByteCount(of range: KeyRange) throws(StoreError) -> Int {
-        // RocksDB wants an upper bound; no key is above this one but by being longer.
+        // RocksDB needs an upper bound. Only a longer key can sort above this one.
         let upper = range.upper ?? [UInt8](repeating: 0xff, count: 2 * Self.prefixByteCount)
         return try unsafe database.approximateByteCount(
             in: family, from: range.lower.span.bytes, to: upper.span.bytes)
@@ -182,8 +182,8 @@ package final class RocksStore: Store {
         try walk(&iterator, descending: descending, body)
     }
 
-    /// What RocksDB says of itself, for metrics: memory, files, backlog, errors; and with
-    /// `isCounting` everything it counts.
+    /// RocksDB's statistics for metrics: memory, files, backlog and errors. With `isCounting`, its
+    /// counters are included.
     package func figures() -> [String: Double] {
         var figures = database.statistics()
         let properties = [
@@ -221,7 +221,7 @@ private final class RocksSnapshot: StoreSnapshot {
         _ range: KeyRange, descending: Bool, _ body: (RawSpan, RawSpan) -> Bool
     ) throws(StoreError) {
         guard !range.isEmpty else { return }
-        // A long scan of what is read once: it must not push everything else out of the cache.
+        // A long scan reads each block once, and must not push everything else out of the cache.
         var options = ScanOptions()
         options.fillsCache = false
         let upper = range.upper ?? []

@@ -1,8 +1,8 @@
 internal import CRocksDB
 package import KeyValue
 
-/// The database as it was when the snapshot was taken. While there is one, what it sees is not
-/// compacted away: hours are fine, forever is not.
+/// The database as it was when the snapshot was taken. Compaction keeps the data that a snapshot
+/// sees, so holding one is fine for hours, but not forever.
 ///
 /// `@unchecked Sendable` because the handles never change and RocksDB serialises access to them.
 @safe package struct Snapshot: ~Copyable, @unchecked Sendable {

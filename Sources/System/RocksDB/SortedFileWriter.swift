@@ -9,7 +9,7 @@ package import KeyValue
     private let handle: OpaquePointer
     private let options: NativeOptions
 
-    /// A file at `path` is overwritten. `family` is what the file is for.
+    /// Overwrites any file at `path`. `family` is the family that will ingest the file.
     package init(
         path: String, family: FamilyOptions, cache: BlockCache
     ) throws(StoreError) {
@@ -32,7 +32,7 @@ package import KeyValue
 
     deinit { unsafe rocksdb_sstfilewriter_destroy(handle) }
 
-    /// So far.
+    /// The size of the file so far.
     package var byteCount: Int {
         var byteCount: UInt64 = 0
         unsafe rocksdb_sstfilewriter_file_size(handle, &byteCount)
@@ -57,8 +57,7 @@ package import KeyValue
         }
     }
 
-    /// Deletes the keys from `lower` to `upper` that are in the database before the file; those of
-    /// the file itself stay.
+    /// Deletes the database's existing keys from `lower` to `upper`. The file's own keys stay.
     package mutating func delete(from lower: RawSpan, to upper: RawSpan) throws(StoreError) {
         try unsafe lower.withChars { lower, lowerCount throws(StoreError) in
             try unsafe upper.withChars { upper, upperCount throws(StoreError) in
@@ -70,7 +69,7 @@ package import KeyValue
         }
     }
 
-    /// Completes the file and syncs it. There must be something in it.
+    /// Completes the file and syncs it. The file must not be empty.
     package consuming func finish() throws(StoreError) {
         try unsafe checked("complete \(path)") { unsafe rocksdb_sstfilewriter_finish(handle, $0) }
     }

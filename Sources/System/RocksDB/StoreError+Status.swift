@@ -2,9 +2,9 @@ internal import CRocksDB
 package import KeyValue
 
 extension StoreError {
-    /// An error of RocksDB in its own words, with what to do about it. `operation` is what RocksDB
-    /// was asked to do, with the path. C gets the status as text only: the code's name, a colon,
-    /// sometimes the subcode's name, the rest.
+    /// Wraps RocksDB's error message and adds advice. `operation` names the failed operation and
+    /// its path. The C API gives the status only as text: the code's name, a colon, an optional
+    /// subcode's name, and details.
     package init(operation: String, status: String) {
         let (kind, advice) = Self.meaning(of: status)
         self.init(kind, "cannot \(operation): \(status)\(advice)")
@@ -25,7 +25,8 @@ extension StoreError {
             if says("lock hold by current process", "While lock file") {
                 return (.failed, "; stop the other process that uses this folder")
             }
-            // The disk has lost a block. A write that fails says nothing against what is there.
+            // A failed read means that the disk has lost a block. A failed write doesn't mean that
+            // stored data is damaged.
             if says("Input/output error"), says("While pread", "While reading") { return damaged }
             return (.failed, "; look at the disk and at the permissions of the folder")
         default: return (.failed, "")
@@ -33,7 +34,7 @@ extension StoreError {
     }
 }
 
-/// Runs a call that reports through `char **errptr`, and owns that text.
+/// Runs a call that reports errors through `char **errptr`, and frees the error text.
 func checked<Result>(
     _ operation: @autoclosure () -> String,
     _ call: (UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>) -> Result

@@ -2,7 +2,7 @@ internal import COpenSSL
 internal import Glibc
 package import World
 
-/// From when to when something holds. Certificates count whole seconds.
+/// A validity period. Certificates store it in whole seconds.
 package struct Validity: Hashable, Sendable {
     package let from: WallTime
     package let to: WallTime
@@ -26,7 +26,7 @@ package struct Validity: Hashable, Sendable {
     package let issuer: String
     /// Lower-case hexadecimal digits.
     package let serial: String
-    /// Beyond the years that nanoseconds in 64 bits can hold (1677 to 2262): the nearest of them.
+    /// Dates are clamped to the range of 64-bit nanoseconds (1677 to 2262).
     package let validity: Validity
     package let names: [SubjectName]
     package let isAuthority: Bool
@@ -38,7 +38,8 @@ package struct Validity: Hashable, Sendable {
         unsafe owner = Owner(handle) { unsafe X509_free($0) }
         ErrorQueue.clear()
         defer { ErrorQueue.clear() }
-        // Any of these makes OpenSSL read the extensions; from then on it only reads.
+        // This call makes OpenSSL parse and cache the extensions. Afterwards it no longer changes
+        // the certificate.
         isAuthority = unsafe X509_check_ca(handle) == 1
         subject = try unsafe Certificate.text(X509_get_subject_name(handle))
         issuer = try unsafe Certificate.text(X509_get_issuer_name(handle))
@@ -91,7 +92,8 @@ package struct Validity: Hashable, Sendable {
                 guard let next = unsafe next else { break }
                 chain.append(try unsafe Certificate(adopting: next))
             }
-            // The end of the text is an error of its own kind; any other is a damaged block.
+            // OpenSSL reports the end of the text as a specific error. Any other error is a damaged
+            // block.
             let code = ERR_peek_last_error()
             let isEnd =
                 code >> ERR_LIB_OFFSET & UInt(ERR_LIB_MASK) == UInt(ERR_LIB_PEM)
@@ -125,7 +127,7 @@ package struct Validity: Hashable, Sendable {
         return unsafe PublicKey(adopting: key)
     }
 
-    /// The node it speaks for, if it names exactly one.
+    /// The node that the certificate identifies, if it names exactly one.
     package var nodeIdentity: NodeIdentity? {
         var found: NodeIdentity?
         for case .uri(let uri) in names {
@@ -148,7 +150,7 @@ package struct Validity: Hashable, Sendable {
         var critical: Int32 = 0
         let extensionValue = unsafe X509_get_ext_d2i(handle, NID_subject_alt_name, &critical, nil)
         guard let extensionValue = unsafe extensionValue else {
-            guard critical == -1 else {  // -1: there is none; else undecodable or there twice
+            guard critical == -1 else {  // -1: absent; otherwise undecodable or duplicated
                 throw .malformed(what: "certificate", reason: "its alternative names are damaged")
             }
             return []
@@ -196,7 +198,7 @@ package struct Validity: Hashable, Sendable {
 }
 
 extension WallTime {
-    /// As people read it: `2026-11-21T07:29:36Z`.
+    /// The date for people: `2026-11-21T07:29:36Z`.
     var date: String {
         var (seconds, parts) = unsafe (self.seconds, tm())
         unsafe gmtime_r(&seconds, &parts)
@@ -205,7 +207,7 @@ extension WallTime {
         return String(decoding: text[..<count].map { UInt8(bitPattern: $0) }, as: UTF8.self)
     }
 
-    /// Whole seconds since 1970, towards the past.
+    /// Whole seconds since 1970, rounded down.
     var seconds: Int {
         let (quotient, remainder) = nanosecondsSince1970.quotientAndRemainder(
             dividingBy: 1_000_000_000)

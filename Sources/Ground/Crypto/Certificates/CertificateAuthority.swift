@@ -27,7 +27,7 @@ package final class CertificateAuthority: Sendable {
         let draft = try Draft(validity: validity, key: key.publicKey())
         let name = try DistinguishedName(commonName: commonName)
         try draft.name(subject: name, issuer: name)
-        // No authority below this one: it signs nodes, and a stolen node key makes no authority.
+        // Forbid intermediate authorities, so that a stolen node key can't sign certificates.
         try draft.add(NID_basic_constraints, "critical,CA:TRUE,pathlen:0", issuer: nil)
         try draft.add(NID_key_usage, "critical,keyCertSign,cRLSign", issuer: nil)
         try draft.add(NID_subject_key_identifier, "hash", issuer: nil)
@@ -55,7 +55,7 @@ package final class CertificateAuthority: Sendable {
         return try draft.sign(with: key)
     }
 
-    /// Signs a node's certificate: its identity beside the addresses it is reached at.
+    /// Signs a node's certificate, which names its identity and its addresses.
     package func issue(
         to publicKey: PublicKey, node: NodeIdentity, addresses: [SubjectName], validity: Validity
     ) throws(CryptoError) -> Certificate {
@@ -121,7 +121,8 @@ package final class CertificateAuthority: Sendable {
         guard isSet else { throw .failed(what: "name a certificate", reason: ErrorQueue.drain()) }
     }
 
-    /// Only for constant text, which needs no escaping. Without an issuer the draft is its own.
+    /// Adds an extension. The value is constant, so it needs no escaping. Without an issuer the
+    /// draft is self-signed.
     func add(
         _ kind: Int32, _ value: StaticString, issuer: Certificate?
     ) throws(CryptoError) {

@@ -16,8 +16,8 @@ package enum SubjectName: Hashable, Sendable, CustomStringConvertible {
     }
 }
 
-/// A list of names in OpenSSL's form, built entry by entry: its text form would let a comma in one
-/// name begin another.
+/// A list of names in OpenSSL's form. It is built entry by entry, because in the text form a comma
+/// could inject another name.
 @safe final class GeneralNames {
     let stack: OpaquePointer
 
@@ -59,7 +59,7 @@ package enum SubjectName: Hashable, Sendable, CustomStringConvertible {
     private static func ia5(
         _ text: String, _ what: String
     ) throws(CryptoError) -> UnsafeMutablePointer<ASN1_STRING>? {
-        // Readers in C stop at a zero byte and would see a shorter, other name.
+        // C code stops at a zero byte and would see a different, shorter name.
         guard !text.isEmpty, text.utf8.allSatisfy({ 0x21...0x7e ~= $0 }) else {
             throw .malformed(what: what, reason: "“\(text)” is not plain ASCII")
         }
@@ -71,8 +71,8 @@ package enum SubjectName: Hashable, Sendable, CustomStringConvertible {
         return unsafe string
     }
 
-    /// The names in the extension `handle`, from a certificate of unknown origin. Kinds we have no
-    /// use for are left out; a name with a byte that is not printable ASCII is an error.
+    /// Parses the alternative names of an untrusted certificate. Unused kinds of names are skipped.
+    /// A name with a byte that isn't printable ASCII is an error.
     static func names(in stack: OpaquePointer) throws(CryptoError) -> [SubjectName] {
         var names: [SubjectName] = []
         let count = unsafe OPENSSL_sk_num(stack)

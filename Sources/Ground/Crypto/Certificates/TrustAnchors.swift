@@ -1,16 +1,16 @@
 internal import COpenSSL
 package import World
 
-/// Why a certificate was refused: what a log line says, and which certificate it says it of.
+/// Why a certificate was refused, with its subject for the log.
 package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConvertible {
     case expired(subject: String, Validity)
     case notYetValid(subject: String, Validity)
-    /// No way from the certificate to an authority of ours. `reason` is OpenSSL's.
+    /// No chain leads from the certificate to a trusted authority. `reason` comes from OpenSSL.
     case untrusted(subject: String, issuer: String, reason: String)
-    /// Made for something else, such as a client's certificate that a server shows.
+    /// The certificate is for another purpose, such as a client's certificate that a server shows.
     case wrongPurpose(subject: String, reason: String)
     case noNodeIdentity(subject: String)
-    /// It says that it belongs to a node of cluster `found`, not of ours, `expected`.
+    /// The certificate names a node of cluster `found`, but our cluster is `expected`.
     case otherCluster(subject: String, found: String, expected: String)
     /// The certificate itself is unsound: its signature, its extensions, a weak key.
     case invalid(subject: String, reason: String)
@@ -47,7 +47,7 @@ package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConverti
     }
 }
 
-/// The authorities whose word counts. More than one while an authority is being replaced.
+/// The trusted authorities. There are several while an authority is being replaced.
 ///
 /// `@unchecked Sendable` because the store is not changed after `init` and OpenSSL locks what it
 /// caches inside.
@@ -57,7 +57,7 @@ package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConverti
         case server
     }
 
-    /// From the certificate to the authority. Ours need none between them.
+    /// The limit on intermediate certificates in a chain. Our own chains have none.
     private static let intermediateCountMax: Int32 = 4
 
     private let store: OpaquePointer
@@ -76,8 +76,8 @@ package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConverti
 
     deinit { unsafe X509_STORE_free(store) }
 
-    /// Returns if there is a sound chain from the certificate to one of the authorities, all of it
-    /// valid at `now`.
+    /// Throws unless a chain that is valid at `now` leads from the certificate to a trusted
+    /// authority.
     package func verify(
         _ certificate: Certificate, intermediates: [Certificate] = [], for use: Use,
         at now: WallTime
@@ -113,8 +113,8 @@ package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConverti
         for use: Use, at now: WallTime
     ) throws(CertificateRefusal) -> NodeIdentity {
         let identity = certificate.nodeIdentity
-        // Looked at before the signature, although unproven: the certificate of another cluster has
-        // another authority, and "which cluster" is what helps whoever reads the log.
+        // Check the cluster before the signature, although the claim is unproven. Another cluster's
+        // certificate would fail both checks, and the cluster's id is more helpful in the log.
         if let identity, identity.clusterID != clusterID {
             throw .otherCluster(
                 subject: certificate.subject, found: identity.clusterID, expected: clusterID)

@@ -2,9 +2,9 @@ internal import COpenSSL
 
 /// AES-256-GCM under one key, for any number of messages, without allocating for one.
 ///
-/// 1. A nonce is used once under a key. Reusing one gives away the key stream and the means to
-///    forge; the type cannot see it, the caller must make it impossible (`Nonce` says how).
-/// 2. What is opened is either authentic or not given out: on failure the output is zeroed.
+/// 1. A nonce must be used only once per key. Reuse reveals the key stream and allows forgery. This
+///    type can't detect reuse, so the caller must prevent it (see `Nonce`).
+/// 2. Only authentic plaintext is returned: on failure the output is zeroed.
 ///
 /// `@unchecked Sendable` because the contexts have one owner and every use of them is `mutating`.
 @safe package struct AESGCM: ~Copyable, @unchecked Sendable {
@@ -109,7 +109,8 @@ internal import COpenSSL
         return isAuthentic
     }
 
-    /// Everything but the tag. OpenSSL reports only misuse here, so a failure is ours and traps.
+    /// Does everything except handle the tag. OpenSSL fails here only on misuse, so a failure
+    /// traps.
     private static func run(
         _ context: OpaquePointer, _ input: UnsafeRawBufferPointer,
         _ output: UnsafeMutableRawBufferPointer, _ nonce: Nonce, _ header: RawSpan
@@ -124,7 +125,7 @@ internal import COpenSSL
         unsafe update(context, input, output.baseAddress)
     }
 
-    /// Of one message, by NIST SP 800-38D: 2³⁹ - 256 bits.
+    /// The size limit of one message in NIST SP 800-38D: 2³⁹ - 256 bits.
     private static let byteCountMax = 1 << 36 - 32
 
     private static func update(
@@ -191,7 +192,7 @@ package struct Nonce: Sendable {
         try body(RawSpan(_elements: bytes.span))
     }
 
-    /// Four bytes that tell writers apart and eight that count, both big-endian.
+    /// A four-byte prefix that identifies the writer, then an eight-byte counter, both big-endian.
     package init(prefix: UInt32, counter: UInt64) {
         bytes = .init { index in
             index < 4

@@ -1,7 +1,7 @@
 internal import COpenSSL
 
-/// Bytes nobody can guess, from OpenSSL's generator, which the kernel seeds. Not for what must
-/// be repeatable: that comes from the world that is handed in.
+/// Unpredictable bytes from OpenSSL's generator, which the kernel seeds. For repeatable randomness,
+/// use the injected `World`.
 package enum Random {
     package static func fill(_ bytes: inout MutableRawSpan) throws(CryptoError) {
         let isDone = unsafe bytes.withUnsafeMutableBytes { bytes in

@@ -46,8 +46,8 @@ package struct Digest: Hashable, Comparable, Sendable, CustomStringConvertible {
 
     package var description: String { hex }
 
-    /// Leaks, through its time, where two digests differ. For a secret (a token's digest, a MAC)
-    /// use `isEqual(inConstantTimeTo:)`.
+    /// Its timing reveals where two digests differ. For a secret (a token's digest, a MAC) use
+    /// `isEqual(inConstantTimeTo:)`.
     package static func == (left: Digest, right: Digest) -> Bool {
         left.word(0) == right.word(0) && left.word(1) == right.word(1)
             && left.word(2) == right.word(2) && left.word(3) == right.word(3)

@@ -1,6 +1,6 @@
 internal import COpenSSL
 
-/// HMAC-SHA-1, which authenticator apps compute their codes with. For nothing else.
+/// HMAC-SHA-1, only for the one-time codes of authenticator apps.
 package func hmacSHA1(_ bytes: [UInt8], key: [UInt8]) -> [UInt8] {
     var code = [UInt8](repeating: 0, count: 20)
     var byteCount = 0

@@ -6,7 +6,7 @@ internal import COpenSSL
 @safe package struct HMAC: ~Copyable, @unchecked Sendable {
     private let context: OpaquePointer
 
-    /// Any length of key is allowed by RFC 2104; 32 bytes are the useful one.
+    /// RFC 2104 allows any key length. 32 bytes is the recommended one.
     package init(key: SecretBytes) {
         guard let context = unsafe EVP_MAC_CTX_new(HMAC.method) else {
             preconditionFailure("out of memory for a MAC context")
@@ -34,7 +34,7 @@ internal import COpenSSL
         precondition(isDone == 1, "HMAC-SHA-256 cannot go on")
     }
 
-    /// The code of what came since the last one; the next message starts here.
+    /// Returns the code of the current message, and starts the next message.
     package mutating func finish() -> Digest {
         var bytes = [32 of UInt8](repeating: 0)
         var byteCount = 0
@@ -53,7 +53,8 @@ internal import COpenSSL
         return finish()
     }
 
-    /// A parameter keeps pointers to its texts, so they must stay; a `String` passed to C does not.
+    /// A parameter keeps pointers to its strings, so they must be static. A `String` passed to C is
+    /// temporary.
     private static func chars(_ text: StaticString) -> UnsafePointer<CChar> {
         unsafe UnsafeRawPointer(text.utf8Start).assumingMemoryBound(to: CChar.self)
     }

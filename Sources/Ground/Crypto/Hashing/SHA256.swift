@@ -1,8 +1,8 @@
 internal import COpenSSL
 internal import Glibc
 
-/// SHA-256 over bytes that arrive in pieces. One context serves any number of digests, one after
-/// the other: `finish` starts it anew without allocating.
+/// SHA-256 over bytes that arrive in pieces. One context computes any number of digests in turn:
+/// `finish` resets it without allocating.
 ///
 /// `@unchecked Sendable` because the context has one owner and every use of it is `mutating`.
 @safe package struct SHA256: ~Copyable, @unchecked Sendable {
@@ -24,8 +24,8 @@ internal import Glibc
         return digest
     }
 
-    /// The digest of bytes that are all there. Uses a context that belongs to the thread, so it
-    /// allocates once per thread and never again.
+    /// The digest of contiguous bytes. Uses a thread-local context, so it allocates only once per
+    /// thread.
     package static func digest(of bytes: RawSpan) -> Digest {
         let context = unsafe ThreadContext.current
         unsafe start(context)
@@ -33,7 +33,7 @@ internal import Glibc
         return unsafe finish(context)
     }
 
-    /// The same of bytes that lie in three places, one behind the other.
+    /// The digest of three spans, as if they were concatenated.
     package static func digest(of head: RawSpan, _ middle: RawSpan, _ tail: RawSpan) -> Digest {
         let context = unsafe ThreadContext.current
         unsafe start(context)
@@ -59,7 +59,7 @@ internal import Glibc
         return unsafe context
     }
 
-    // These three report only misuse and exhausted memory, so a failure is ours and traps.
+    // These three functions fail only on misuse or exhausted memory, so a failure traps.
 
     private static func start(_ context: OpaquePointer) {
         let isDone = unsafe EVP_DigestInit_ex2(context, method, nil)

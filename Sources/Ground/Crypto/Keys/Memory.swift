@@ -1,8 +1,8 @@
 internal import COpenSSL
 
-/// OpenSSL's streams over memory, which its readers and writers of PEM and DER want.
+/// OpenSSL's memory streams, which its PEM and DER readers and writers need.
 enum Memory {
-    /// PEM and DER come from disks and peers. Nothing of ours is near this size.
+    /// The size limit for PEM and DER from disks and peers. Valid input is far smaller.
     static let byteCountMax = 1 << 20
 
     /// Reads `bytes` through a stream that copies nothing and dies with the closure.
@@ -24,7 +24,8 @@ enum Memory {
         }
     }
 
-    /// What `write` puts into a stream. The stream's memory is zeroed when it is freed.
+    /// Calls `body` with the bytes that `write` puts into a stream. The stream's memory is zeroed
+    /// when it is freed.
     static func write<Result>(
         _ what: String, _ write: (OpaquePointer) -> Int32, _ body: (RawSpan) -> Result
     ) throws(CryptoError) -> Result {

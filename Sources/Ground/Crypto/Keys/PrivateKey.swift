@@ -4,9 +4,9 @@ internal import COpenSSL
 ///
 /// `@unchecked Sendable` because the key never changes and OpenSSL counts references atomically.
 @safe package final class PrivateKey: @unchecked Sendable {
-    /// What we make. Other kinds (RSA) can be read and used.
+    /// The kinds of key that can be generated. Other kinds (RSA) can be read and used.
     package enum Kind: Sendable {
-        /// The one every TLS client knows.
+        /// Every TLS client supports this curve.
         case p256
         case ed25519
     }
@@ -71,7 +71,7 @@ internal import COpenSSL
         return try PublicKey(der: RawSpan(_elements: der.span))
     }
 
-    /// What a signature with this key hashes with; Ed25519 brings its own.
+    /// The hash for signatures with this key. Nil for Ed25519, which has its own.
     var digestMethod: OpaquePointer? {
         unsafe EVP_PKEY_is_a(handle, "ED25519") == 1 ? nil : EVP_sha256()
     }
@@ -128,7 +128,7 @@ internal import COpenSSL
 
     package static func == (left: PublicKey, right: PublicKey) -> Bool {
         ErrorQueue.clear()
-        defer { ErrorQueue.clear() }  // two kinds of keys are unequal and an error
+        defer { ErrorQueue.clear() }  // keys of different kinds also queue an error
         return unsafe EVP_PKEY_eq(left.handle, right.handle) == 1
     }
 }

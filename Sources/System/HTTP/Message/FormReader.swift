@@ -1,7 +1,7 @@
 internal import Glibc
 package import World
 
-/// Takes a `multipart/form-data` body (RFC 7578) apart while it arrives. Parts may have any size.
+/// Parses a `multipart/form-data` body (RFC 7578) as it arrives. Parts may have any size.
 ///
 /// `@unchecked Sendable`: used by the request's handler only.
 package final class FormReader: @unchecked Sendable {
@@ -13,7 +13,7 @@ package final class FormReader: @unchecked Sendable {
 
     private let request: Request
     private let received = AlignedBuffer(capacity: 64 << 10)
-    /// What was received and not read yet. A part ends at `delimiter`.
+    /// Bytes that were received but not read yet. A part ends at `delimiter`.
     private var window: [UInt8] = [13, 10]
     private var start = 0
     private let delimiter: [UInt8]
@@ -32,7 +32,7 @@ package final class FormReader: @unchecked Sendable {
         delimiter = Array("\r\n--\(boundary)".utf8)
     }
 
-    /// Skips what is left of the last part. Nil at the end of the form.
+    /// Skips the rest of the current part. Returns nil at the end of the form.
     nonisolated(nonsending) package func next() async throws -> Part? {
         let end = try await findDelimiter()
         start = end + delimiter.count
@@ -70,7 +70,7 @@ package final class FormReader: @unchecked Sendable {
             type: fields["content-type"])
     }
 
-    /// Fills what is free in `buffer` with the content of the part; less only at its end.
+    /// Fills `buffer` with the part's content. Leaves space only at the end of the part.
     nonisolated(nonsending) package func read(into buffer: AlignedBuffer) async throws {
         while buffer.byteCountFree > 0 {
             let end = find(delimiter, from: start)
@@ -123,7 +123,7 @@ package final class FormReader: @unchecked Sendable {
         return nil
     }
 
-    /// More of the body, until that much is there to read.
+    /// Receives more of the body, until `byteCount` bytes are available.
     nonisolated(nonsending) private func receive(atLeast byteCount: Int) async throws {
         window.removeFirst(start)
         start = 0
@@ -139,7 +139,7 @@ package final class FormReader: @unchecked Sendable {
         }
     }
 
-    /// From `form-data; name="file"; filename="a.txt"`.
+    /// Extracts a parameter from a value such as `form-data; name="file"; filename="a.txt"`.
     private static func parameter(_ name: String, of text: String) -> String? {
         for part in text.split(separator: ";").dropFirst() {
             let pair = part.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)

@@ -9,7 +9,7 @@ struct Framing {
     var hasBody = false
     var expectsContinue = false
 
-    /// One look at each field, without copying any.
+    /// Scans the fields once, without copying them.
     init(_ handle: OpaquePointer, isHTTP11: Bool) throws(HTTPError) {
         var scan = Scan()
         unsafe withUnsafeMutablePointer(to: &scan) { scan in
@@ -78,7 +78,7 @@ struct Framing {
             }
         }
 
-        /// `word` is in small letters.
+        /// `word` must be in lower case.
         private func equals(_ bytes: UnsafeRawBufferPointer, _ word: StaticString) -> Bool {
             guard bytes.count == word.utf8CodeUnitCount else { return false }
             for index in 0..<bytes.count {

@@ -1,5 +1,5 @@
-/// An answer that says no: thrown by handlers, and given by the server itself. It reaches the
-/// client as `{"error": {"code", "message", "details"}}`.
+/// An error response, thrown by handlers or by the server itself. The client receives it as
+/// `{"error": {"code", "message", "details"}}`.
 package struct HTTPError: Error, Equatable, Sendable, CustomStringConvertible {
     package let status: Int
     /// Stable, for programs: `body_too_large`.
@@ -26,7 +26,7 @@ package struct HTTPError: Error, Equatable, Sendable, CustomStringConvertible {
         return response
     }
 
-    /// Details in the order of their names, so that equal errors are equal bytes.
+    /// Details are sorted by name, so that equal errors have equal bytes.
     var body: [UInt8] {
         let details = details.sorted { $0.key < $1.key }
             .map { "\(quoted($0.key)): \(quoted($0.value))" }.joined(separator: ", ")
@@ -104,13 +104,13 @@ extension HTTPError {
     }
 }
 
-/// Why a body can't be read or written any more. Handlers that let this error pass need not answer:
-/// the client is gone.
+/// Why a body can't be read or written any more. A handler that rethrows this error need not
+/// answer, because the client is gone.
 package enum ConnectionError: Error, Equatable, Sendable {
-    /// The client went away, or was sent away for breaking the protocol.
+    /// The client disconnected, or was dropped for violating the protocol.
     case closed
-    /// The client was sent away, since it moved less than the least rate.
+    /// The client was dropped for falling below the minimum transfer rate.
     case tooSlow
-    /// The server was stopped, and its time for finishing requests is over.
+    /// The server was stopped, and the grace period for requests is over.
     case stopping
 }

@@ -11,7 +11,7 @@ package import World
 @safe package final class Request: @unchecked Sendable {
     package let method: String
     package let target: Target
-    /// How long the body says it is. Nil without a body, and for one in chunks.
+    /// The declared length of the body. Nil if there is no body or it is chunked.
     package let byteCountDeclared: Int?
     package let hasBody: Bool
     package let isSecure: Bool
@@ -21,24 +21,24 @@ package import World
     let byteCountBodyMax: Int
     private(set) var byteCountReceived = 0
 
-    /// Where the request stands with libmicrohttpd, which asks again and again.
+    /// The request's progress, which decides how to handle libmicrohttpd's repeated callbacks.
     enum Phase {
-        /// The header is here, and the body is not asked for yet. An answer given now ends the
-        /// connection, as libmicrohttpd has it, since it never reads the body.
+        /// The header has arrived, and the body wasn't requested yet. If the answer is given now,
+        /// libmicrohttpd closes the connection, because it never reads the body.
         case head
-        /// Parts of the body are offered.
+        /// Parts of the body are arriving.
         case body
-        /// As `body`, but nobody wants it: the answer is ready and short of the end.
+        /// The answer is ready, so the small rest of the body is read and discarded.
         case draining
-        /// All is here; an answer may be given.
+        /// The whole request has arrived and may be answered.
         case complete
         /// An answer was given.
         case answered
     }
     var phase = Phase.head
-    /// Nil from the end on.
+    /// Nil once the request has ended.
     var connection: Connection?
-    /// Ready, and not yet given to libmicrohttpd.
+    /// An answer that is ready but wasn't passed to libmicrohttpd yet.
     var answer: Response?
     private(set) var writer: ResponseWriter?
     private var task: Task<Void, Never>?
@@ -46,7 +46,7 @@ package import World
     private var reader: Reader?
     /// Why the body can't be read any more.
     private var failure: (any Error)?
-    /// The fields, kept from the end on, if somebody still holds the request then.
+    /// A copy of the fields, made if the request is still referenced when it ends.
     private var fieldsKept: [HeaderField] = []
     private var remoteKept: Endpoint?
 
@@ -71,7 +71,7 @@ package import World
 
     // MARK: Header
 
-    /// The value of the first field of that name, whatever the case of its letters.
+    /// The value of the first field with that name, ignoring case.
     package func header(_ name: String) -> String? {
         loop.checkIsolated()
         if let connection { return connection.field(name) }
@@ -92,11 +92,11 @@ package import World
 
     // MARK: Body
 
-    /// Fills what is free in `buffer`; less only at the end of the body. While nobody reads, the
-    /// socket isn't read either, once a connection's own memory is full.
+    /// Fills `buffer`, leaving space only at the end of the body. Without a reader, the socket
+    /// isn't read once the connection's own buffer is full.
     ///
-    /// One reader at a time. Throws `HTTPError` when the body passes the limit, `ConnectionError`
-    /// when the rest of it won't come.
+    /// Only one reader is allowed at a time. Throws `HTTPError` if the body exceeds the limit, and
+    /// `ConnectionError` if the rest of it won't arrive.
     nonisolated(nonsending) package func read(into buffer: AlignedBuffer) async throws {
         loop.checkIsolated()
         precondition(reader == nil, "a request's body has one reader at a time")
@@ -138,14 +138,14 @@ package import World
 
     var isWaitingForBody: Bool { reader != nil }
 
-    /// Whether what is missing of the body is so little that reading it is better than ending the
+    /// Whether the rest of the body is so small that reading it is better than closing the
     /// connection.
     var isWorthDraining: Bool {
         guard let byteCountDeclared, phase == .body || !expectsContinue else { return false }
         return byteCountDeclared - byteCountReceived <= 64 << 10
     }
 
-    /// Offers the next part of the body; says how much of it was taken.
+    /// Offers the next part of the body. Returns how many bytes were consumed.
     func receive(_ bytes: RawSpan) -> Int {
         if phase == .draining {
             byteCountReceived += bytes.byteCount
@@ -186,8 +186,7 @@ package import World
         self.server = server
     }
 
-    /// Called by the task. Returns the writer if there is a body to stream, and a client that
-    /// wants it.
+    /// Called by the task. Returns a writer if there is a body to stream and the client wants it.
     func send(_ response: Response) -> ResponseWriter? {
         guard let connection else { return nil }
         if let problem = response.problem {

@@ -7,7 +7,7 @@ package struct HeaderField: Equatable, Sendable {
         self.value = value
     }
 
-    /// Whether it can be written without ending its line or looking like another field.
+    /// Whether the field can be written without ending its line or injecting another field.
     var isValid: Bool {
         !name.isEmpty && name.utf8.allSatisfy(isTokenByte)
             && value.utf8.allSatisfy { $0 == 0x09 || (0x20...0x7E).contains($0) || $0 >= 0x80 }
@@ -58,7 +58,7 @@ package struct Response {
             body: .bytes(Array(text.utf8)))
     }
 
-    /// Streamed; without `byteCount` in chunks.
+    /// A streamed response. Without `byteCount` it uses chunked encoding.
     package static func stream(
         status: Int = 200, headers: [HeaderField] = [], byteCount: Int? = nil,
         write: @escaping (ResponseWriter) async throws -> Void
@@ -68,7 +68,7 @@ package struct Response {
             status: status, headers: headers, body: .stream(byteCount: byteCount, write: write))
     }
 
-    /// Nil, or what makes it an answer that can't be sent.
+    /// Why this response can't be sent, or nil if it can.
     var problem: String? {
         if !(200...599).contains(status), !(status == 101 && isUpgrade) {
             return "the status \(status) is not a final one"
@@ -101,7 +101,7 @@ package struct Response {
     }
 }
 
-/// For ASCII, which is what names of fields and their tokens are.
+/// Compares ASCII only, which is enough for field names and their tokens.
 func equalsIgnoringCase(_ left: some StringProtocol, _ right: some StringProtocol) -> Bool {
     let (left, right) = (left.utf8, right.utf8)
     return left.count == right.count

@@ -3,12 +3,12 @@ internal import CMicroHTTPD
 internal import Platform
 package import World
 
-/// Writes the body of a streamed answer. Each `write` returns when the connection has taken the
-/// bytes over, which it does as fast as the client reads: that is all the buffering there is.
+/// Writes the body of a streamed answer. Each `write` returns when the connection has accepted the
+/// bytes, which depends on how fast the client reads. There is no other buffering.
 ///
 /// `@unchecked Sendable`: used on its server's loop only, which is checked.
 @safe package final class ResponseWriter: @unchecked Sendable {
-    /// Nil from the end of the request on.
+    /// Nil once the request has ended.
     private var request: Request?
     private let byteCount: Int?
     private var byteCountWritten = 0
@@ -39,7 +39,7 @@ package import World
         self.byteCount = byteCount
     }
 
-    /// For an answer that lies ready.
+    /// Creates a writer for a body that is already in memory.
     init(request: Request, bytes: [UInt8]) {
         self.request = request
         byteCount = bytes.count
@@ -51,7 +51,7 @@ package import World
         try await write(.array(bytes), byteCount: bytes.count)
     }
 
-    /// Writes what is filled of the buffer, which may be reused when this returns.
+    /// Writes the filled part of the buffer, which may be reused when this returns.
     nonisolated(nonsending) package func write(_ buffer: AlignedBuffer) async throws {
         try await write(buffer, 0..<buffer.byteCount)
     }
@@ -92,7 +92,8 @@ package import World
         request?.connection?.bodyToSendIsReady()
     }
 
-    /// The client finds out by the connection's end: before the promised length, or the last chunk.
+    /// The client notices the failure because the connection ends before the declared length or the
+    /// last chunk.
     func fail(_ error: any Error) {
         end = .failed
         guard let request, let connection = request.connection else { return }
@@ -109,7 +110,7 @@ package import World
         pending.continuation?.resume(throwing: reason)
     }
 
-    /// Called when the connection has room: fills it, or says why there is nothing to fill it with.
+    /// Called when the connection can send. Fills `room`, or returns why there are no bytes.
     func fill(_ room: UnsafeMutableRawBufferPointer) -> Int {
         guard let connection = request?.connection, !connection.isEnding else {
             return content_failed

@@ -1,11 +1,11 @@
-/// The part of a request line that says what is asked for: a path and perhaps a query. Kept as it
-/// came, since decoding it as a whole would turn `%2F` inside a name into a separator.
+/// The path and optional query of a request line. It is kept encoded, since decoding it as a whole
+/// would turn `%2F` inside a name into a separator.
 package struct Target: Equatable, Sendable {
     package let text: String
     package let path: Substring
     package let query: Substring?
 
-    /// Nil for bytes that don't belong into a request line.
+    /// Returns nil if the text has bytes that aren't allowed in a request line.
     init?(_ text: String) {
         guard text.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) else { return nil }
         self.text = text
@@ -18,8 +18,8 @@ package struct Target: Equatable, Sendable {
         }
     }
 
-    /// The decoded names between the slashes of the path. Empty ones at the end (`/dav/folder/`)
-    /// and in the middle are left out; `.` and `..` are refused, so that no name walks up a tree.
+    /// The decoded path segments. Empty segments, as at the end of `/dav/folder/`, are left out.
+    /// `.` and `..` are refused, to prevent path traversal.
     package func names() throws(HTTPError) -> [String] {
         var names: [String] = []
         for part in path.split(separator: "/") {

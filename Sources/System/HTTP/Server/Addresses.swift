@@ -1,8 +1,8 @@
 internal import Glibc
 internal import World
 
-/// The client that a connection counts for: an IPv4 address, or an IPv6 network of 64 bits, as a
-/// customer gets it from a provider.
+/// Identifies a client for the connection limit: an IPv4 address, or an IPv6 /64 network, which is
+/// what a provider gives a customer.
 @safe struct AddressKey: Hashable {
     private let high: UInt64
     private let low: UInt64
@@ -17,7 +17,7 @@ internal import World
             let offset = MemoryLayout<sockaddr_in6>.offset(of: \.sin6_addr)!  // a stored property
             let start = unsafe UnsafeRawPointer(address) + offset
             high = unsafe start.loadUnaligned(as: UInt64.self)
-            // An IPv4 address in IPv6's clothes is one.
+            // An IPv4-mapped IPv6 address counts as IPv4.
             let isMapped =
                 unsafe high == 0
                 && start.loadUnaligned(fromByteOffset: 8, as: UInt32.self)
@@ -34,7 +34,7 @@ internal import World
 
 extension Endpoint {
     @safe init(_ address: UnsafePointer<sockaddr>) {
-        // The longest address in numbers, and a port.
+        // Large enough for the longest numeric address and port.
         var host = [CChar](repeating: 0, count: 64)
         var service = [CChar](repeating: 0, count: 8)
         let isV6 = unsafe Int32(address.pointee.sa_family) == AF_INET6
@@ -54,7 +54,7 @@ private func text(_ buffer: [CChar]) -> String {
     String(decoding: buffer.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
 }
 
-/// A socket that listens, and where it really does.
+/// Returns a listening socket and the address that it is bound to.
 func listen(at endpoint: Endpoint, sharesPort: Bool) throws(NetworkError) -> (Int32, Endpoint) {
     var hints = unsafe addrinfo()
     unsafe hints.ai_flags = AI_PASSIVE | AI_NUMERICSERV
@@ -100,7 +100,7 @@ private func networkError(_ code: Int32, _ endpoint: Endpoint) -> NetworkError {
     }
 }
 
-/// Constants that the toolchain's Glibc module leaves out or types in a way of its own.
+/// Constants that the toolchain's Glibc module omits or gives inconvenient types.
 let receiveFlags = Int32(bitPattern: 0x40)  // MSG_DONTWAIT
 let sendFlags = Int32(bitPattern: 0x40 | 0x4000)  // MSG_DONTWAIT, MSG_NOSIGNAL
 let pollPeerHungUp = Int16(0x2000)  // POLLRDHUP

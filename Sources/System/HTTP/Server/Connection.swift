@@ -19,21 +19,21 @@ internal import World
 @safe final class Connection: @unchecked Sendable {
     unowned let server: Server
     let address: AddressKey
-    /// Its place in the server's list.
+    /// The connection's index in the server's list.
     var position = 0
-    /// In the server's `now`.
+    /// On the same clock as the server's `now`.
     private(set) var deadline: UInt64
     private(set) var isSuspended = false
-    /// It is to end as soon as libmicrohttpd asks.
+    /// The connection ends at libmicrohttpd's next callback.
     private(set) var isEnding = false
     private(set) var request: Request?
-    /// From now on the WebSocket counts as what is open, in its place.
+    /// After the upgrade, the WebSocket is counted as open instead of the connection.
     private(set) var isUpgraded = false
     private weak var webSocket: WebSocket?
     private var upgrade: WebSocketUpgrade?
     private var hasLine = false
     private var line = ""
-    /// Why it ends, if not by the client's doing.
+    /// Why the connection ends, unless the client ended it.
     private var reason = ConnectionError.closed
     private var isGone = false
     private var isAnsweredEarly = false
@@ -53,7 +53,7 @@ internal import World
 
     // MARK: Header
 
-    /// The request line is here, the rest of the header not yet.
+    /// Called when the request line has arrived, before the rest of the header.
     func receive(line: UnsafePointer<CChar>) {
         unsafe self.line = String(cString: line)
         hasLine = true
@@ -83,8 +83,8 @@ internal import World
 
     // MARK: Steps
 
-    /// libmicrohttpd asks what to do: with the header, with a part of the body, with the complete
-    /// request. Takes from `bytes` what is wanted. False ends the connection.
+    /// libmicrohttpd's callback for the header, each part of the body, and the complete request.
+    /// Consumes as much of `bytes` as the request wants. Returns false to end the connection.
     func step(
         method: UnsafePointer<CChar>, isHTTP11: Bool, bytes: UnsafeRawBufferPointer,
         taken: inout Int
@@ -141,13 +141,13 @@ internal import World
             refusal = .internalError
         }
         server.report(.requestRefused(code: refusal.code))
-        // What follows a header that was refused can't be trusted to be a request.
+        // After a refused header, the following bytes can't be trusted to be a request.
         if request == nil { return answerOutOfTurn(refusal.response) }
         request?.answer = refusal.response
         return proceed(request!)
     }
 
-    /// Brings the request on as far as it can be brought now.
+    /// Advances the request as far as it can go now.
     private func proceed(_ request: Request) -> Bool {
         switch request.phase {
         case .head:
@@ -249,8 +249,8 @@ internal import World
         return unsafe MHD_queue_response(handle, UInt32(answer.status), native) == .YES
     }
 
-    /// Up to this much is copied into the answer; more is handed over in parts as the client takes
-    /// them.
+    /// A body up to this size is copied into the answer. A larger one is streamed as the client
+    /// reads.
     static let byteCountCopiedMax = 16 << 10
     private static let byteCountBlock = 64 << 10
 
@@ -294,9 +294,9 @@ internal import World
         return unsafe native
     }
 
-    /// Answers where libmicrohttpd takes no answer: before the header is complete, and in the
-    /// middle of a body. Nothing was sent for this request before, so the bytes can go out past
-    /// libmicrohttpd. The connection then ends; false, for callbacks to return.
+    /// Answers at a point where libmicrohttpd accepts no answer: before the header is complete, or
+    /// in the middle of a body. Nothing was sent for this request yet, so the bytes can bypass
+    /// libmicrohttpd. The connection then ends. Returns false, for callbacks to pass on.
     @discardableResult private func answerOutOfTurn(_ answer: Response) -> Bool {
         isEnding = true
         var body: [UInt8] = []
@@ -305,7 +305,7 @@ internal import World
         case .none: break
         case .bytes(let bytes) where bytes.count <= Self.byteCountCopiedMax: body = bytes
         case .bytes, .stream, .webSocket:
-            // Too much to send without asking whether the client takes it.
+            // Too large to send without waiting for the client to read.
             answer = HTTPError.internalError.response
             body = HTTPError.internalError.body
         }
@@ -389,7 +389,7 @@ internal import World
         end(.closed)
     }
 
-    /// Makes libmicrohttpd notice that it is over.
+    /// Makes libmicrohttpd notice that the connection has ended.
     func end(_ reason: ConnectionError) {
         isEnding = true
         self.reason = reason
@@ -413,7 +413,7 @@ internal import World
         }
     }
 
-    /// libmicrohttpd's last word; the handle is no more.
+    /// libmicrohttpd's last notification. The handle is invalid afterwards.
     func gone() {
         isGone = true
     }
@@ -432,7 +432,8 @@ internal import World
         isFresh = false
         deadline = server.now + server.limits.idle
         guard var request = request.take() else { return }
-        // Who still holds the request may ask for what libmicrohttpd is about to forget.
+        // If the request is still referenced, it has to copy the data that libmicrohttpd is about
+        // to free.
         let isHeld = !isKnownUniquelyReferenced(&request)
         request.ended(isAnswered && !isEnding ? nil : reason, isHeld: isHeld)
         if isAnsweredEarly { server.linger(descriptor) }

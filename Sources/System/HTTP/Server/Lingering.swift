@@ -1,8 +1,8 @@
 internal import Glibc
 internal import Platform
 
-/// A socket that libmicrohttpd is done with, kept open until the client has read its answer and
-/// hung up, or the time is over. What it still sends is thrown away.
+/// A socket that libmicrohttpd is done with. It stays open until the client has read its answer and
+/// hung up, or until a timeout. Incoming bytes are discarded.
 ///
 /// `@unchecked Sendable`: used on the server's loop only.
 final class Lingering: @unchecked Sendable {

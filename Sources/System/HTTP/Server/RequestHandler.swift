@@ -1,10 +1,10 @@
 import Platform
 
-/// Who answers the requests of a server: an actor that is pinned to the server's loop, so that
-/// being asked costs it no hop.
+/// An actor that answers a server's requests. It is pinned to the server's loop, so that calling it
+/// needs no thread switch.
 package protocol RequestHandler: Actor {
-    /// Asked first, and before any body is read. What it answers is sent at once, with no task and
-    /// no wait: for what is cheap and known. Nil passes the request on to `respond`.
+    /// The fast path for cheap answers, called before any body is read. Its response is sent at
+    /// once, without a task. Nil passes the request on to `respond`.
     func answer(_ request: Request) throws -> Response?
 
     /// Runs in a task that is cancelled when the client goes away. An `HTTPError` that it throws
@@ -17,8 +17,8 @@ extension RequestHandler {
 }
 
 extension RequestHandler {
-    /// The task prefers the loop: else what comes after each wait would first go through the process's
-    /// common threads, which others may hold up.
+    /// The task prefers the loop. Otherwise it would resume on the shared thread pool after each
+    /// wait, where other work may delay it.
     func start(_ request: Request, on loop: EventLoop) -> Task<Void, Never> {
         Task(executorPreference: loop) { await self.serve(request) }
     }

@@ -11,18 +11,18 @@ package import World
 /// libmicrohttpd has no thread of its own here: its epoll descriptor is watched by the loop, and
 /// `MHD_run` does one round whenever that is readable. All of this module runs on that one thread.
 ///
-/// What holds:
+/// Invariants:
 /// 1. libmicrohttpd's context pointer is the server, unretained: the daemon ends before the server.
-/// 2. `now` is read once a round, and is the only clock of all deadlines, which a timer looks at in
-///    turn: a busy server makes no system call for them.
-/// 3. Whatever arrives is taken in only when there is somebody to take it. There is no queue here
-///    that a client could fill.
+/// 2. `now` is read once per round and is the only clock for deadlines. A timer checks them
+///    periodically, so a busy server makes no system calls for them.
+/// 3. Input is read only when a consumer is ready for it. There is no queue that a client could
+///    fill.
 ///
 /// `@unchecked Sendable`: used on the loop only, which every method checks or hops to.
 @safe package final class Server: @unchecked Sendable {
     package let loop: EventLoop
     package let settings: ServerSettings
-    /// With the port that was really taken.
+    /// The listening address, with the port that was actually bound.
     package let endpoint: Endpoint
 
     /// Nanoseconds of the loop's clock when the present round began (2).
@@ -40,15 +40,17 @@ package import World
     private var connections: [Connection] = []
     private var webSockets: [WebSocket] = []
     private var lingering: [Lingering] = []
-    /// Connections and WebSockets. One that is upgraded counts once, though with TLS it is both.
+    /// Open connections and WebSockets. An upgraded connection counts once, although with TLS it is
+    /// both.
     private var openCount = 0
     private var openCountOfAddress: [AddressKey: Int] = [:]
     private var requestCount = 0
     private var certificate: Certificate?
-    /// Replaced, but perhaps still used by a handshake; each with the time when that can't be.
+    /// Replaced certificates that a handshake may still use, each with the time when it can be
+    /// freed.
     private var certificatesBefore: [(Certificate, until: UInt64)] = []
     private var stopped: [CheckedContinuation<Void, Never>] = []
-    /// Where sockets are read into, one after the other.
+    /// A read buffer that all sockets share.
     let scratch: UnsafeMutableRawBufferPointer
 
     /// The settings' durations, in nanoseconds.
@@ -63,13 +65,13 @@ package import World
             byteRateMin = UInt64(settings.byteRateMin)
         }
 
-        /// What the slowest client that is put up with takes for so many bytes.
+        /// The time that the slowest tolerated client needs for `byteCount` bytes.
         func time(for byteCount: Int) -> UInt64 {
             UInt64(byteCount) * 1_000_000_000 / byteRateMin
         }
     }
 
-    /// Listens from when this returns.
+    /// The server is listening when this returns.
     package static func start(
         at endpoint: Endpoint, settings: ServerSettings = ServerSettings(),
         handler: any RequestHandler, on loop: EventLoop,
@@ -116,7 +118,7 @@ package import World
 
     private func startDaemon() -> NetworkError? {
         let settings = settings
-        // Room above the limit, so that further clients can be told about it.
+        // Allow a few more than the limit, so that excess clients can get an error response.
         let countMax = UInt32(settings.connectionCountMax + 64)
         unsafe "NORMAL:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:%SERVER_PRECEDENCE".withCString {
             priorities in
@@ -129,7 +131,7 @@ package import World
             unsafe arguments.request_line = Self.requestLine
             unsafe arguments.completed = Self.completed
             unsafe arguments.connection = Self.connectionChanged
-            // Targets are decoded by us, name by name.
+            // We decode targets ourselves, one segment at a time.
             unsafe arguments.unescape = { _, _, text in unsafe strlen(text!) }
             unsafe arguments.log = log
             if settings.certificate != nil { unsafe arguments.certificate = Self.showCertificate }
@@ -151,13 +153,12 @@ package import World
         watch.watch(for: .readable)
         sweepTimer = loop.makeTimer { [unowned self] in sweep() }
         sweepTimer?.arm(after: settings.sweepInterval)
-        // The first round is what makes it listen.
+        // The daemon starts listening in its first round.
         runDaemon()
         return nil
     }
 
-    /// One round, or more while libmicrohttpd says that it has something at hand that no
-    /// descriptor will tell of.
+    /// Runs one round, or more while libmicrohttpd has pending work that no descriptor will signal.
     private func runDaemon() {
         now = loop.clock.now().nanoseconds
         for _ in 0..<8 {
@@ -166,12 +167,13 @@ package import World
             var milliseconds: UInt64 = 0
             guard unsafe MHD_get_timeout(daemon, &milliseconds) == .YES else { return }
         }
-        // Others on this loop have their turn first.
+        // Let other work on this loop run first.
         runSoon()
     }
 
-    /// For what no descriptor tells libmicrohttpd: without threads of its own it has nothing to
-    /// wake itself with when a connection is resumed. However many are, one round does.
+    /// Schedules a round for work that no descriptor signals. Without its own threads,
+    /// libmicrohttpd can't wake itself when a connection is resumed. One round serves all resumed
+    /// connections.
     func runSoon() {
         guard !isRoundDue else { return }
         isRoundDue = true
@@ -368,7 +370,8 @@ package import World
 
     private func sweep() {
         now = loop.clock.now().nanoseconds
-        // Backwards, since ending one may take it off the list and put the last in its place.
+        // Iterate backwards: ending a connection may remove it and move the last one into its
+        // place.
         for index in connections.indices.reversed() where index < connections.count {
             if connections[index].deadline < now { connections[index].clientIsTooSlow() }
         }
@@ -378,15 +381,14 @@ package import World
         lingering.removeAll { $0.isOver(now) }
         certificatesBefore.removeAll { $0.until < now }
         noticeThoseGone()
-        // What libmicrohttpd is to do without an event that says so.
+        // Let libmicrohttpd do the work that no event signals.
         runSoon()
         sweepTimer?.arm(after: settings.sweepInterval)
     }
 
-    /// While a connection is suspended libmicrohttpd doesn't look at its socket, and of one that
-    /// became a WebSocket over TLS it doesn't pass on that the client hung up. One call asks the
-    /// system whose client has gone meanwhile. A client that only ends its side of the connection
-    /// and goes on listening can't be told from one that is gone, and is taken for that.
+    /// Finds clients that have hung up, with one system call. libmicrohttpd doesn't watch a
+    /// suspended connection's socket, and doesn't report a hang-up on a WebSocket over TLS. A
+    /// client that only shuts down its sending side looks the same, and counts as gone.
     private func noticeThoseGone() {
         let unseen = connections.filter { $0.isSuspended || $0.isUpgraded }
         guard !unseen.isEmpty else { return }
@@ -397,8 +399,8 @@ package import World
         }
     }
 
-    /// A client that is still sending when it has been answered would lose the answer if the socket
-    /// were closed under its hands: the system answers bytes for a closed socket with a reset.
+    /// Keeps the socket open for a client that is still sending. The kernel answers bytes for a
+    /// closed socket with a reset, which would make the client lose its answer.
     func linger(_ descriptor: Int32) {
         guard lingering.count < 256, !isStopping else { return }
         let copy = fcntl(descriptor, F_DUPFD_CLOEXEC, 0)
@@ -408,7 +410,7 @@ package import World
 
     // MARK: Certificate
 
-    /// Shown to all who connect from now on; those connected notice nothing.
+    /// New connections get this certificate. Open connections are unaffected.
     package func replace(certificate: Certificate) async {
         precondition(settings.certificate != nil, "the server was started without TLS")
         await withCheckedContinuation { continuation in
@@ -425,9 +427,9 @@ package import World
 
     // MARK: Stop
 
-    /// Accepts nothing more, lets requests end and says goodbye to WebSockets (1001); what is not
-    /// done within `time` is broken off. Handlers of broken-off requests are cancelled, and not
-    /// waited for. May be called again, to wait too.
+    /// Stops accepting connections, lets requests finish, and closes WebSockets with code 1001.
+    /// Anything still open after `time` is aborted. Handlers of aborted requests are cancelled and
+    /// not awaited. A second call waits too.
     package func stop(within time: Duration) async {
         await withCheckedContinuation { continuation in
             loop.run { [self] in beginStopping(time, continuation) }
@@ -459,8 +461,8 @@ package import World
         finishStopping()
     }
 
-    /// libmicrohttpd must not be stopped from within its own callback, nor with suspended
-    /// connections: so not before all of them have gone.
+    /// Stops the daemon once all connections are gone. libmicrohttpd must not be stopped with
+    /// suspended connections, or from within its own callback.
     private func finishStopping() {
         guard isStopping, connections.isEmpty, webSockets.isEmpty, unsafe daemon != nil,
             requestCount == 0 || isBreakingOff

@@ -1,5 +1,5 @@
-/// What a server allows. Past each limit the client gets an answer that says so, or where there is
-/// no way to answer, the end of its connection; and `ServerEvent` counts it.
+/// A server's limits. A client that exceeds one gets an error response or, if that is impossible,
+/// is disconnected. A `ServerEvent` reports it.
 package struct ServerSettings: Sendable {
     /// Further connections are answered 503 and closed.
     package var connectionCountMax = 16_384
@@ -8,24 +8,25 @@ package struct ServerSettings: Sendable {
     package var connectionCountPerAddressMax = 4_096
     /// Requests that asynchronous handlers are working on; further ones are answered 503.
     package var requestCountMax = 4_096
-    /// Request line and fields; more is answered 431. At most half of `byteCountConnection`.
+    /// The limit for request line and fields. More is answered 431. At most half of
+    /// `byteCountConnection`.
     package var byteCountHeaderMax = 16 << 10
-    /// A body that says it is larger, or turns out to be, is answered 413. Bodies are streamed, so
-    /// this bounds what one request may bring, not memory.
+    /// A body that is declared or found to be larger is answered 413. Bodies are streamed, so this
+    /// limits the size of a request, not memory.
     package var byteCountBodyMax = 64 << 30
     /// From accepting a connection to the end of its first header, TLS handshake included, and
     /// from a later request's first line to the end of its header.
     package var headerTimeout: Duration = .seconds(10)
     /// From the end of one answer to the header of the next request.
     package var idleTimeout: Duration = .seconds(75)
-    /// Bytes a second. Who sends or takes less, while the server waits for nothing else, is sent
-    /// away; `rateGrace` is how far behind it may fall.
+    /// Bytes per second. A client that sends or reads more slowly is disconnected, if the server is
+    /// waiting only for it. `rateGrace` is how far the client may fall behind.
     package var byteRateMin = 1024
     package var rateGrace: Duration = .seconds(10)
-    /// What one connection holds outside of handlers: the header, and the part of a body that was
-    /// read ahead. Above 32 KiB it is mapped for itself, and so given back to the system.
+    /// The buffer of each connection, for the header and for body bytes that were read ahead. Above
+    /// 32 KiB it is mapped separately, and so is returned to the system afterwards.
     package var byteCountConnection = 36 << 10
-    /// Serves TLS with it. See `Server.replace(certificate:)`.
+    /// The certificate to serve TLS with. See `Server.replace(certificate:)`.
     package var certificate: Certificate? = nil
     /// Lets servers on other loops listen at the same port, each with a share of the connections.
     package var sharesPort = false
@@ -33,7 +34,7 @@ package struct ServerSettings: Sendable {
 
     package init() {}
 
-    /// How often deadlines are looked at: each is met within a quarter of the shortest.
+    /// How often deadlines are checked. Each is enforced within a quarter of the shortest timeout.
     var sweepInterval: Duration {
         let shortest =
             [
@@ -45,19 +46,19 @@ package struct ServerSettings: Sendable {
     }
 }
 
-/// What the people who run a server may want to count or read. Called on the loop.
+/// An event that operators may want to count or log. Reported on the loop.
 package enum ServerEvent: Sendable, Equatable {
     case connectionAccepted
     case connectionRefused(code: String)
     /// Answered by the server itself.
     case requestRefused(code: String)
-    /// Sent away for taking too long with what is named.
+    /// The client was disconnected for being too slow in this phase.
     case clientTooSlow(Slowness)
-    /// The handler threw something else than an `HTTPError`, or answered what can't be sent.
+    /// The handler threw an error other than `HTTPError`, or returned an invalid response.
     case handlerFailed(method: String, path: String, reason: String)
     case webSocketOpened
     case webSocketClosed(WebSocketCloseCode)
-    /// In libmicrohttpd's words: bad requests, failed handshakes, and the like.
+    /// A log message from libmicrohttpd, such as for a bad request or a failed handshake.
     case note(String)
 
     package enum Slowness: Sendable, Equatable {

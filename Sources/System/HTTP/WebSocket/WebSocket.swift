@@ -6,7 +6,7 @@ package import World
 ///
 /// `@unchecked Sendable`: used on its server's loop only, which is checked.
 @safe package final class WebSocket: @unchecked Sendable, WebSocketSessionDelegate {
-    /// Its place in the server's list.
+    /// The socket's index in the server's list.
     var position = 0
     let address: AddressKey
     private unowned let server: Server
@@ -15,9 +15,9 @@ package import World
     private let session: WebSocketSession
     private let transport: WebSocketTransport
     private var watch: DescriptorWatch?
-    /// Nil from the end on.
+    /// Nil once the socket has closed.
     private var handler: (any WebSocketHandler)?
-    /// Server's time of the last byte from the peer, and of the last that it took.
+    /// The server's time when the peer last sent a byte, and when it last accepted one.
     private var heard: UInt64
     private var taken: UInt64
     private var closeUntil: UInt64 = .max
@@ -42,7 +42,7 @@ package import World
         taken = server.now
     }
 
-    /// `extra` came in behind the handshake.
+    /// `extra` holds the bytes that arrived after the handshake.
     func start(extra: [UInt8]) {
         guard transport.descriptor >= 0 else { return ended(.abnormal, "no descriptor left") }
         let watch = DescriptorWatch(descriptor: transport.descriptor, on: loop) {
@@ -58,7 +58,7 @@ package import World
 
     // MARK: What handlers call
 
-    /// Takes the message to be sent, unless too much is unsent already, or it is closing.
+    /// Queues the message, unless too much is unsent already or the socket is closing.
     package func send(_ text: String) -> WriteOutcome {
         send(byteCount: text.utf8.count) { $0.send(text) }
     }
@@ -96,8 +96,8 @@ package import World
         return session.byteCountUnsent
     }
 
-    /// Sends what was accepted, then says goodbye. `webSocketClosed` follows once the peer has
-    /// answered, or its time for that is over.
+    /// Sends the queued messages, then a close frame. `webSocketClosed` follows when the peer
+    /// answers or times out.
     package func close(_ code: WebSocketCloseCode, reason: String = "") {
         loop.checkIsolated()
         session.close(code, reason: reason)
@@ -228,7 +228,8 @@ package import World
         }
     }
 
-    /// Told at each sweep from when it is so; what came before has been read by the second time.
+    /// Called at each sweep after the peer has hung up. By the second call, its earlier bytes have
+    /// been read.
     func peerHasGone() {
         guard isPeerGone else {
             isPeerGone = true
@@ -241,7 +242,7 @@ package import World
         guard let handler = handler.take() else { return }
         watch = nil
         transport.close()
-        // Not from within a call of the handler's own.
+        // Deferred, so that the handler isn't called back from within its own call.
         loop.run { [self] in
             server.closed(self, code)
             handler.webSocketClosed(self, code, reason: reason)

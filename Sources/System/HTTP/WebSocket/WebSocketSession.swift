@@ -1,6 +1,6 @@
 internal import CWslay
 
-/// What a session tells while it is given bytes.
+/// Receives the messages that a session decodes.
 package protocol WebSocketSessionDelegate: AnyObject {
     func session(received text: String)
     func session(received bytes: RawSpan)
@@ -12,13 +12,13 @@ package protocol WebSocketSessionDelegate: AnyObject {
 /// To use it: `receive` what came, then `fillOutput`, send some of `output` and `drop` it, until
 /// `output` stays empty. `isOver` says when nothing more is to be sent or received.
 ///
-/// What holds:
-/// 1. wslay's context takes 9 KB, so it exists only while something is under way: bytes of an
-///    unfinished frame or message, bytes to send, a close. `byteCountFramed == byteCountFed` says
-///    that no byte of a begun frame is in it.
-/// 2. A message is put together here, so that its memory is what has arrived of it and not what
-///    its header claims, and fragments cost nothing beyond their bytes.
-/// 3. `output` has at most `byteCountOutputMax` and a header or short body more.
+/// Invariants:
+/// 1. wslay's context takes 9 KB, so it exists only during activity: an unfinished frame or
+///    message, unsent bytes, or a close. `byteCountFramed == byteCountFed` means that it holds no
+///    partial frame.
+/// 2. Messages are assembled here. So their memory depends on the bytes received, not on the length
+///    in the header, and fragments cost nothing extra.
+/// 3. `output` exceeds `byteCountOutputMax` by at most one header or short body.
 ///
 /// Not thread-safe. Has one owner.
 @safe package final class WebSocketSession {
@@ -44,12 +44,13 @@ package protocol WebSocketSessionDelegate: AnyObject {
     package private(set) var output: [UInt8] = []
     /// The close frame of the peer. The code is `none` if the frame had none.
     package private(set) var closeReceived: (code: WebSocketCloseCode, reason: String)?
-    /// What we said, once it has gone to `output`.
+    /// The code of our close frame, once that is in `output`.
     package private(set) var closeSent: WebSocketCloseCode?
     private var isClosing = false
-    /// Ours, held back until what was accepted before it is in `output`: wslay would let it overtake.
+    /// Our close frame, held back until earlier messages are in `output`. wslay would send it ahead
+    /// of them.
     private var closeToSend: (code: WebSocketCloseCode, reason: [UInt8])?
-    /// wslay gave up over a frame's header, and queued a close that doesn't say so.
+    /// wslay rejected a frame's header, and queued a close frame without that reason.
     private var isGarbled = false
 
     package init(byteCountMessageMax: Int) {
@@ -66,7 +67,7 @@ package protocol WebSocketSessionDelegate: AnyObject {
 
     package var isOpen: Bool { !isClosing && closeReceived == nil }
 
-    /// Whether bytes of the peer still mean something.
+    /// Whether input from the peer is still processed.
     package var isReadable: Bool {
         guard let context = unsafe context else { return true }
         return unsafe wslay_event_want_read(context) != 0
@@ -146,7 +147,7 @@ package protocol WebSocketSessionDelegate: AnyObject {
 
     // MARK: Out
 
-    /// False once it is closing.
+    /// Returns false once the session is closing.
     package func send(_ text: String) -> Bool {
         var text = text
         return text.withUTF8 { unsafe send(WSLAY_TEXT_FRAME, UnsafeRawBufferPointer($0)) }
@@ -183,7 +184,7 @@ package protocol WebSocketSessionDelegate: AnyObject {
         closeToSend = (code, bytes)
     }
 
-    /// Moves what is queued to `output`, as much as it takes.
+    /// Moves queued bytes to `output`, as many as fit.
     package func fillOutput() {
         guard let context = unsafe context else { return }
         if unsafe wslay_event_want_write(context) != 0 { unsafe wslay_event_send(context) }
@@ -202,7 +203,7 @@ package protocol WebSocketSessionDelegate: AnyObject {
         rest()
     }
 
-    /// The first bytes of `output` are sent.
+    /// Removes `count` bytes that were sent from the start of `output`.
     package func drop(_ count: Int) {
         if count == output.count {
             // The memory goes too: an idle connection keeps none.
@@ -212,14 +213,14 @@ package protocol WebSocketSessionDelegate: AnyObject {
         }
     }
 
-    /// Nothing more will be sent, and what is received means nothing.
+    /// Nothing more will be sent, and further input is ignored.
     package var isOver: Bool {
         closeSent != nil && output.isEmpty && (closeReceived != nil || !isReadable)
     }
 
     // MARK: wslay
 
-    /// (1)
+    /// Frees wslay's context if the session is idle (1).
     private func rest() {
         guard let context = unsafe context, !isReceiving, byteCountFed == byteCountFramed,
             !isInMessage, isOpen, closeSent == nil,

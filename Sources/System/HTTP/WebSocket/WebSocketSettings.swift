@@ -1,18 +1,18 @@
 package struct WebSocketSettings: Sendable {
     /// A longer message ends the WebSocket with 1009.
     package var byteCountMessageMax = 1 << 20
-    /// With this many bytes unsent, sending asks for a pause; at a quarter of it
-    /// `webSocketDrained` ends that.
+    /// With this many bytes unsent, sending asks for a pause. `webSocketDrained` ends the pause at
+    /// a quarter of this.
     package var byteCountHighMark = 256 << 10
     /// With this many bytes unsent, sending is refused.
     package var byteCountUnsentMax = 2 << 20
-    /// A peer that is silent for this long is asked whether it is there…
+    /// A peer that is silent for this long gets a ping.
     package var pingInterval: Duration = .seconds(30)
-    /// …and if it says nothing for this long, it is not.
+    /// A peer that stays silent for this long after a ping is dropped.
     package var pongTimeout: Duration = .seconds(20)
-    /// A peer that takes no byte for this long, while there are some for it, is dropped.
+    /// A peer that reads none of its pending bytes for this long is dropped.
     package var sendTimeout: Duration = .seconds(30)
-    /// How long the peer may take to answer our goodbye.
+    /// How long the peer may take to answer our close frame.
     package var closeTimeout: Duration = .seconds(5)
 
     package init() {}
@@ -46,7 +46,7 @@ package protocol WebSocketHandler: AnyObject, Sendable {
     func webSocketOpened(_ socket: WebSocket)
     func webSocket(_ socket: WebSocket, received text: String)
     func webSocket(_ socket: WebSocket, received bytes: RawSpan)
-    /// What was unsent when sending asked for a pause is sent, for the most part.
+    /// Most of the unsent bytes have been sent, so a paused sender may continue.
     func webSocketDrained(_ socket: WebSocket)
     /// The last call for this WebSocket.
     func webSocketClosed(_ socket: WebSocket, _ code: WebSocketCloseCode, reason: String)

@@ -9,7 +9,7 @@ internal import Platform
 /// closes the original. With TLS it is one end of a pair of sockets, and libmicrohttpd translates
 /// between the other end and the connection.
 @safe final class WebSocketTransport {
-    /// Negative if there was none to be had.
+    /// Negative if no descriptor was available.
     let descriptor: Int32
     private var handle: OpaquePointer?
     private unowned let server: Server

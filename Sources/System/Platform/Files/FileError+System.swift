@@ -15,7 +15,7 @@ extension FileError.Kind {
         case ENOENT: self = .notFound
         case EEXIST: self = .exists
         case EACCES, EPERM: self = .notPermitted
-        // Too large a file is the answer of a limit (`ulimit -f`): a full disk of its own kind.
+        // EFBIG comes from a limit (`ulimit -f`), and is treated like a full disk.
         case ENOSPC, EDQUOT, EFBIG: self = .full
         case EIO, ENXIO, ENODEV: self = .inputOutput
         // The kernel's "needs cleaning" and "bad message": checksums of ext4, XFS and Btrfs.
@@ -30,7 +30,7 @@ extension FileError.Kind {
     }
 }
 
-/// Calls again while a signal interrupts, and gives the error code of a call that failed.
+/// Retries a call that a signal interrupted. Returns the error code if the call fails.
 func uninterrupted<Result: FixedWidthInteger & SignedInteger>(
     _ call: () -> Result
 ) -> (result: Result, code: Int32) {

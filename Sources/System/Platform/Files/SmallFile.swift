@@ -1,12 +1,12 @@
 internal import Glibc
 package import World
 
-/// Files that people give to a program, such as certificates, or that a program keeps for itself
-/// beside its data: wherever they lie, and small enough to be read and written whole.
+/// Reads and writes small files whole, at any path. Examples are certificates, and a program's own
+/// records beside its data.
 package enum SmallFile {
     private static let byteCountMax = 1 << 20
 
-    /// At an absolute path or from the working folder. Blocks.
+    /// Reads the file at an absolute or relative path. Blocks.
     package static func text(at path: String) throws(FileError) -> String {
         checkMayBlock()
         guard let file = unsafe fopen(path, "re") else {
@@ -57,7 +57,8 @@ package enum SmallFile {
         guard fsync(folder) == 0 else { throw FileError("sync", above, code: errno) }
     }
 
-    /// Of a file or a folder, within one folder or between two; durable in the first. Blocks.
+    /// Renames a file or folder, possibly into another folder. Only the source folder is synced.
+    /// Blocks.
     package static func rename(_ path: String, to new: String) throws(FileError) {
         checkMayBlock()
         guard unsafe Glibc.rename(path, new) == 0 else {

@@ -7,15 +7,15 @@ internal import World
 /// `Sendable` because the descriptor never changes and the kernel serialises; the buffers belong
 /// to the caller while a call lasts.
 final class SystemFile: File {
-    /// What one system call gathers at most; the kernel's UIO_MAXIOV.
+    /// The most buffers that one system call gathers: the kernel's UIO_MAXIOV.
     private static let bufferCountMax = 1024
 
     private let descriptor: Int32
-    /// As in messages.
+    /// The path shown in error messages.
     private let path: String
     private let isDirect: Bool
 
-    /// Takes over the descriptor, also when it throws.
+    /// Takes ownership of the descriptor, even if it throws.
     init(descriptor: Int32, path: String, isDirect: Bool) throws(FileError) {
         self.descriptor = descriptor
         self.path = path
@@ -31,7 +31,7 @@ final class SystemFile: File {
 
     func preallocate(byteCount: Int) throws(FileError) {
         checkMayBlock()
-        // Holes before the end stay: what lay there was removed.
+        // Keep existing holes: their data was deleted.
         let start = try min(self.byteCount(), byteCount)
         guard start < byteCount else { return }
         let (result, code) = uninterrupted {
@@ -39,12 +39,12 @@ final class SystemFile: File {
         }
         if result == 0 { return }
         guard code == EOPNOTSUPP else { throw FileError("preallocate", path, code: code) }
-        // A file system without `fallocate` (NFSv3, FAT): the room is taken by writing zeros
-        // behind what is there. Holes before the end, which none of our files have, stay holes.
+        // The file system has no `fallocate` (NFSv3, FAT), so reserve the space by appending zeros.
+        // Existing holes stay holes.
         try extendWithZeros(to: byteCount)
     }
 
-    /// Begins at the end rounded down to whole pages and ends rounded up, as direct access wants.
+    /// Rounds the start down and the end up to whole pages, as direct access requires.
     private func extendWithZeros(to target: Int) throws(FileError) {
         let size = try byteCount()
         guard size < target else { return }
@@ -96,7 +96,8 @@ final class SystemFile: File {
                 }
                 guard count >= 0 else { throw FileError("read", path, code: code) }
                 offset += count
-                // Direct access gives part of a page only at the end, and may not go on from there.
+                // Direct access returns a partial page only at the end of the file, and can't
+                // continue from there.
                 isAtEnd = count == 0 || isDirect && count % AlignedBuffer.alignment != 0
                 return count
             }
@@ -141,11 +142,11 @@ final class SystemFile: File {
     }
 }
 
-/// Where a gathered write has got to. Partial writes may end in the middle of a buffer.
+/// The progress of a gathered write. A partial write may end in the middle of a buffer.
 private struct GatherCursor {
     private let buffers: [AlignedBuffer]
     private var index = 0
-    /// Written of the buffer at `index`.
+    /// The bytes already written from the buffer at `index`.
     private var byteCountDone = 0
 
     init(_ buffers: [AlignedBuffer]) {
@@ -155,7 +156,8 @@ private struct GatherCursor {
 
     var isAtEnd: Bool { index == buffers.count }
 
-    /// Describes what is left, as much of it as `parts` has room for, and says how many it used.
+    /// Describes the remaining bytes in `parts`, as far as they fit. Returns the number of parts
+    /// used.
     func fill(_ parts: UnsafeMutableBufferPointer<iovec>) -> Int {
         var count = 0
         var skipped = byteCountDone

@@ -6,7 +6,7 @@ package import World
 /// absolute paths and `..` are refused. Symbolic links are followed, so that an operator can put a
 /// part of the data on another disk.
 package final class SystemFiles: FileSystem {
-    /// As in messages.
+    /// The path shown in error messages.
     private let root: String
     private let descriptor: Int32
 
@@ -35,8 +35,8 @@ package final class SystemFiles: FileSystem {
         if mode.isDirect {
             let (file, code) = openOnce(path, flags | Int32(open_direct))
             if file >= 0 { return try SystemFile(descriptor: file, path: full, isDirect: true) }
-            // Some file systems (tmpfs, overlays) know no direct access. What is then read and
-            // written is the same, only through the page cache.
+            // Some file systems (tmpfs, overlays) don't support direct access. The same reads and
+            // writes then go through the page cache.
             guard code == EINVAL else { throw FileError("open", full, code: code) }
             flags &= ~O_EXCL  // the attempt may have made the file
         }
@@ -107,7 +107,7 @@ package final class SystemFiles: FileSystem {
         var numbers = statvfs()
         let (result, code) = uninterrupted { unsafe fstatvfs(descriptor, &numbers) }
         guard result == 0 else { throw FileError("ask for free space of", root, code: code) }
-        // Of the blocks that are free some belong to root alone (`f_bfree`).
+        // Not `f_bfree`, which includes the blocks reserved for root.
         return Int(numbers.f_bavail) * Int(numbers.f_frsize)
     }
 
@@ -144,14 +144,13 @@ package final class SystemFiles: FileSystem {
     }
 }
 
-/// Files block. On a loop that serves connections that is a bug of ours, and not one to find out
-/// about from a slow disk.
+/// File operations block, so using them on a loop that serves connections is a bug. This check
+/// finds it without a slow disk.
 func checkMayBlock() {
     precondition(EventLoop.current?.mayBlock ?? true, "files are for lanes that may block")
 }
 
-/// A file that would pass the limit on file sizes is an error to be returned, not a signal that
-/// ends the process.
+/// Makes exceeding the file size limit an error, instead of a signal that ends the process.
 private let fileSizeSignalsAreIgnored: Void = {
     signal(SIGXFSZ, SIG_IGN)
 }()

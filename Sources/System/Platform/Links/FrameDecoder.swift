@@ -1,4 +1,4 @@
-/// Cuts what a message link receives into messages. Pure: bytes in, messages out.
+/// Splits the bytes of a message link into messages. Does no I/O.
 ///
 /// A link begins, in each direction, with a preface of eight bytes, and frames follow. Version 1,
 /// numbers little-endian:
@@ -9,14 +9,14 @@
 ///     frame     0  4  byte count of the message, 0 to `byteCountMessageMax`
 ///               4  n  the message
 ///
-/// Frames carry no checksum of their own: between nodes TLS vouches for every byte, and what is
-/// kept carries a checksum from its maker to its reader, which a sum for one hop cannot replace.
+/// Frames have no checksum. Between nodes, TLS protects every byte. Stored data has an end-to-end
+/// checksum, which a checksum for one hop couldn't replace.
 ///
-/// What holds:
-/// 1. A length is believed only as far as bytes have come: memory is taken as they come, never for
-///    more than twice one message.
-/// 2. A message that lies in the input as a whole is shown where it lies; only one that came in
-///    pieces is put together first.
+/// Invariants:
+/// 1. A frame's length field doesn't cause an allocation. Memory grows as bytes arrive, to at most
+///    twice the size of one message.
+/// 2. A message that is contiguous in the input is delivered in place. Only a message that arrived
+///    in pieces is copied.
 /// 3. After an error nothing more is decoded.
 package struct FrameDecoder: Sendable {
     package static let version: UInt16 = 1
@@ -28,10 +28,10 @@ package struct FrameDecoder: Sendable {
     /// The other side speaks our protocol and version.
     package private(set) var hasPreface = false
     private var failure: FrameError?
-    /// The beginning of a preface or frame whose rest has not come.
+    /// The start of an incomplete preface or frame.
     private var pending: [UInt8] = []
 
-    /// What memory it has taken for what came in pieces; kept for the next.
+    /// The memory allocated for messages that arrived in pieces. It is kept for reuse.
     package var byteCountHeld: Int { pending.capacity }
 
     package init(byteCountMessageMax: Int) {
@@ -47,8 +47,8 @@ package struct FrameDecoder: Sendable {
         ]
     }
 
-    /// Takes all of `input` and shows each message that is complete. `show` returns whether to go
-    /// on; if not, what follows is dropped, since nobody wants it any more.
+    /// Consumes all of `input`, and calls `show` for each complete message. If `show` returns
+    /// false, the remaining input is dropped.
     package mutating func decode(
         _ input: RawSpan, show: (RawSpan) -> Bool
     ) throws(FrameError) {
@@ -73,7 +73,7 @@ package struct FrameDecoder: Sendable {
                 guard take(unit, show) else { return }
                 continue
             }
-            // In pieces: first as much as tells the unit's size, then the rest of the unit.
+            // The unit is in pieces. First collect enough bytes to know its size, then the rest.
             let goal = try unsafe byteCountOfUnit(pending.span.bytes) ?? byteCountStart
             let step = min(goal - pending.count, rest.byteCount)
             unsafe rest.extracting(first: step).withUnsafeBytes {
@@ -95,7 +95,7 @@ package struct FrameDecoder: Sendable {
         hasPreface ? Self.byteCountHeader : Self.preface.count
     }
 
-    /// The size of the preface or frame that `bytes` begin with; nil while too few have come.
+    /// The size of the preface or frame at the start of `bytes`. Nil if too few bytes have arrived.
     private func byteCountOfUnit(_ bytes: RawSpan) throws(FrameError) -> Int? {
         guard hasPreface else {
             try checkPreface(bytes)
@@ -112,7 +112,7 @@ package struct FrameDecoder: Sendable {
         return Self.byteCountHeader + byteCount
     }
 
-    /// Looks at as much of it as is there, so that garbage need not be long to be known.
+    /// Checks a partial preface too, so that even short garbage is detected.
     private func checkPreface(_ bytes: RawSpan) throws(FrameError) {
         let count = min(bytes.byteCount, Self.preface.count)
         for index in 0..<min(count, 4) where byte(bytes, index) != Self.preface[index] {
@@ -137,7 +137,7 @@ package struct FrameDecoder: Sendable {
     }
 }
 
-/// Why the bytes of a link make no sense. The link has to end: what follows cannot be found.
+/// Why a link's bytes can't be decoded. The link has to end, because the next frame can't be found.
 package enum FrameError: Error, Equatable, Sendable, CustomStringConvertible {
     case notOurs
     case otherVersion(UInt16)

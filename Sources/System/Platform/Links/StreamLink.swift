@@ -1,15 +1,15 @@
 internal import World
 
-/// A message link over a byte stream: see `FrameDecoder` for what travels.
+/// A message link over a byte stream. `FrameDecoder` describes the wire format.
 ///
-/// Each side sends its preface as soon as the stream is open, and counts the link as open when the
-/// other's has come. Under TLS 1.3 a client's handshake is done before the server has looked at
-/// its certificate, so only this tells the client that it was accepted.
+/// Each side sends its preface as soon as the stream is open. The link is open when the peer's
+/// preface has arrived. Under TLS 1.3 a client finishes its handshake before the server checks its
+/// certificate. So only the preface tells the client that it was accepted.
 ///
-/// The stream holds the link as its handler until it has ended; that ends the circle.
+/// The stream retains the link as its handler until it ends, which breaks the reference cycle.
 /// `@unchecked Sendable` because everything happens on the stream's lane.
 final class StreamLink: MessageLink, StreamHandler, @unchecked Sendable {
-    /// Whom the opening and the failing of a link is told.
+    /// Determines who is notified when the link opens or fails.
     enum Origin {
         case asked(any LinkHandler)
         case accepted(
@@ -24,7 +24,7 @@ final class StreamLink: MessageLink, StreamHandler, @unchecked Sendable {
     private var decoder: FrameDecoder
     private var isOpen = false
     private var wasOpen = false
-    /// Why we ended the stream ourselves, which it knows nothing of.
+    /// Why we ended the stream. The stream itself doesn't know the reason.
     private var failure: NetworkError?
     private var timer: (any LaneTimer)?
 
@@ -39,7 +39,7 @@ final class StreamLink: MessageLink, StreamHandler, @unchecked Sendable {
         }
     }
 
-    /// Once, before anything is called.
+    /// Call this once, before any other method.
     func use(_ stream: any ByteStream) {
         self.stream = stream
     }

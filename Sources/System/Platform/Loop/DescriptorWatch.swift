@@ -22,7 +22,7 @@ internal import CEvent
     private let event: OpaquePointer
     private var interest: Readiness = []
 
-    /// Fires for nothing until `watch(for:)` says for what.
+    /// Doesn't fire until `watch(for:)` selects the events.
     package init(
         descriptor: Int32, on loop: EventLoop, fire: @escaping @Sendable (Readiness) -> Void
     ) {

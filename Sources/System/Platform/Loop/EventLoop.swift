@@ -36,30 +36,30 @@ package import World
 
     private struct Inbox {
         var jobs: [Job] = []
-        /// True from when the loop goes to wait until somebody has woken it.
+        /// True while the loop sleeps and no thread has woken it yet.
         var wantsWake = false
         var isStopping = false
     }
 
-    /// All tasks that come here prefer this loop, and go from one of its actors to the next without
-    /// being enqueued. Where others come too, these would be.
+    /// Whether all tasks on this loop prefer it as their executor. They then move between its
+    /// actors without being enqueued. On a loop with other tasks, those would be enqueued.
     private let isPreferred: Bool
-    /// Other threads come first where processors are short.
+    /// The thread has a low priority, and yields to other threads when processors are busy.
     private let isBackground: Bool
     private let inbox = Mutex(Inbox())
     private let wakeDescriptor: Int32
-    /// For what else lives on the loop, inside this module only. Freed with the loop, which every
-    /// event and timer holds, and so after them.
+    /// The libevent base, for use inside this module. Every event and timer retains the loop, so
+    /// the base is freed after them.
     let base: OpaquePointer
-    /// What the connections of this loop share.
+    /// The buffers that this loop's connections share.
     let buffers = LoopBuffers()
     private var thread: pthread_t?
     private var wakeEvent: OpaquePointer?
-    /// What lives on this loop and is held by nobody else: connections and listeners.
+    /// Connections and listeners, which only the loop keeps alive.
     private var residents: [ObjectIdentifier: any LoopResident] = [:]
-    /// What the loop is working through. Kept for its memory.
+    /// The jobs of the current round. The array is kept for its capacity.
     private var jobs: [Job] = []
-    /// Streams with something to send or to read, and those that are just served.
+    /// Streams that wait to send or read, and streams that are being served now.
     private var waiting: [SocketStream] = []
     private var served: [SocketStream] = []
 
@@ -118,7 +118,7 @@ package import World
         max(1, Int(sysconf(Int32(_SC_NPROCESSORS_ONLN))))
     }
 
-    /// The loop whose thread this is, if it is one's.
+    /// The loop that runs on the current thread, if any.
     package static var current: EventLoop? {
         guard let pointer = unsafe pthread_getspecific(currentKey) else { return nil }
         return unsafe Unmanaged<EventLoop>.fromOpaque(pointer).takeUnretainedValue()
@@ -130,7 +130,7 @@ package import World
             defer { inbox.wantsWake = false }
             return inbox.wantsWake
         }
-        // (3) From a callback of its own the loop comes back to the inbox before it sleeps.
+        // (3) The loop's own thread needs no wake-up: it checks the inbox before it sleeps.
         if wakes && !isCurrent { eventfd_write(wakeDescriptor, 1) }
     }
 
@@ -157,14 +157,13 @@ package import World
     }
 
     private func startThread() throws(NetworkError) {
-        // Told of each write once, and so never read: it would take as many wakes as fit 64 bits to
-        // fill it.
+        // The event is edge-triggered, so the descriptor is never read. Its counter would only
+        // overflow after 2^64 wake-ups.
         unsafe wakeEvent = event_new(
             base, wakeDescriptor, Int16(EV_READ | EV_PERSIST | EV_ET), { _, _, _ in }, nil)
         unsafe event_add(wakeEvent, nil)
         var thread = pthread_t()
-        // The thread holds the loop until it ends, so a loop that nobody stops is never freed
-        // under its own feet.
+        // The thread retains the loop until it ends, so a running loop is never freed.
         let context = unsafe Unmanaged.passRetained(self)
         let code = unsafe pthread_create(
             &thread, nil,
@@ -183,16 +182,17 @@ package import World
     private func runUntilStopped() {
         unsafe pthread_setspecific(Self.currentKey, Unmanaged.passUnretained(self).toOpaque())
         unsafe name_this_thread(name)
-        // Linux takes the calling thread for 0, not its process.
+        // On Linux, 0 means the calling thread, not its process.
         if isBackground { setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, 10) }
         var isStopping = false
         var hasSlept = false
         while !isStopping {
             isStopping = runJobs()
             serve()
-            // Only now, since nobody waits any more: what they held may be much.
+            // Release the jobs only now, when no job is waiting: freeing their captures may take
+            // long.
             jobs.removeAll(keepingCapacity: true)
-            // (3) From here on whoever fills the inbox wakes the loop.
+            // (3) From here on, the thread that adds a job has to wake the loop.
             let mustWait = inbox.withLock { inbox in
                 inbox.wantsWake = inbox.jobs.isEmpty && waiting.isEmpty && !inbox.isStopping
                 return inbox.wantsWake
@@ -211,7 +211,8 @@ package import World
         waiting = []
     }
 
-    /// Runs what lies in the inbox now, not what that adds. Says whether the loop is to stop.
+    /// Runs the jobs that are in the inbox now, but not the jobs that they add. Returns whether the
+    /// loop should stop.
     private func runJobs() -> Bool {
         let isStopping = inbox.withLock { inbox in
             swap(&inbox.jobs, &jobs)
@@ -230,7 +231,7 @@ package import World
         return isStopping
     }
 
-    /// (5) At the end of the round.
+    /// Schedules the stream to be served at the end of the round (5).
     func serveSoon(_ stream: SocketStream) {
         guard !stream.isWaiting else { return }
         stream.isWaiting = true

@@ -1,19 +1,19 @@
 /// Buffers that the connections of one loop share, so that an idle connection needs none.
 /// `@unchecked Sendable`: used on the loop's thread only.
 @safe final class LoopBuffers: @unchecked Sendable {
-    /// What one read takes at most. Larger ones gained nothing on loopback.
+    /// The size limit of one read. Larger reads gained nothing on loopback.
     static let byteCountInput = 128 << 10
     /// The most that a TLS record holds.
     static let byteCountBlock = 16 << 10
-    /// What is kept after a burst: 4 MiB.
+    /// The number of blocks kept after a burst: 4 MiB.
     private static let spareCountMax = 256
 
-    /// Where connections read to. What is in it is shown to the handler and then forgotten.
+    /// The read buffer of all connections. Its content is valid only during the handler's callback.
     let input: UnsafeMutableRawBufferPointer
     private var spare: [UnsafeMutableRawPointer] = unsafe []
 
     init() {
-        // Untouched, it costs a loop without connections nothing.
+        // Untouched pages cost nothing, so a loop without connections doesn't pay for this.
         unsafe input = .allocate(byteCount: Self.byteCountInput, alignment: 64)
     }
 

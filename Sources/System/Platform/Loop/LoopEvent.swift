@@ -3,8 +3,8 @@ internal import CEvent
 /// Interest in one descriptor, or none (-1), on a loop: calls back while the descriptor is ready,
 /// and once for each `activate`.
 ///
-/// Has one owner, who keeps `context` alive until the event is released, and releases it on the
-/// loop's thread: then no callback can come any more, since callbacks come on that thread too.
+/// The owner keeps `context` alive until the event is released, and releases the event on the
+/// loop's thread. Callbacks run on that thread too, so none can follow the release.
 @safe struct LoopEvent: ~Copyable {
     typealias Callback = @convention(c) (Int32, Int16, UnsafeMutableRawPointer?) -> Void
 

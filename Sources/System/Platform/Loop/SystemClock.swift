@@ -8,8 +8,8 @@ package final class SystemClock: Clock {
     private init() {}
 
     package func now() -> Instant {
-        // Goes on while the machine sleeps, as everybody else's does: what is measured by it, leases
-        // above all, must not be longer here than there.
+        // This clock keeps running while the machine is suspended. A lease must not last longer
+        // here than on the other machines.
         let time = read(CLOCK_BOOTTIME)
         return Instant(nanoseconds: UInt64(time.tv_sec) * 1_000_000_000 + UInt64(time.tv_nsec))
     }

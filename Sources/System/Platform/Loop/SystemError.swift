@@ -1,7 +1,7 @@
 internal import Glibc
 internal import World
 
-/// The system's own words for an error code.
+/// The system's message for an error code.
 func systemReason(_ code: Int32) -> String {
     unsafe String(cString: strerror(code))
 }
@@ -17,8 +17,7 @@ extension NetworkError {
     }
 }
 
-/// Writing to a socket that the peer has closed is an error to be returned, not a signal that
-/// ends the process.
+/// Makes writing to a closed socket an error, instead of a signal that ends the process.
 let brokenPipesAreIgnored: Void = {
     signal(SIGPIPE, SIG_IGN)
 }()

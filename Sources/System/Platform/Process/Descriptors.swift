@@ -2,7 +2,8 @@ internal import Glibc
 
 /// Open files and connections of this process.
 package enum Descriptors {
-    /// Shells and container runtimes begin with few, and a node that can't open a file ends.
+    /// Raises the limit on open files. Shells and container runtimes set it low, and a node exits
+    /// if it can't open a file.
     package static func allowAsManyAsPossible() {
         let resource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
         var limit = rlimit()

@@ -1,8 +1,8 @@
 internal import Glibc
 package import World
 
-/// Keeps a folder for one process: a second one is refused for as long as this object lives. The
-/// kernel lets go of the lock when the process ends, however it ends.
+/// An exclusive lock on a folder. Other processes are refused while this object lives. The kernel
+/// releases the lock when the process ends for any reason.
 package final class FolderLock: Sendable {
     private let descriptor: Int32
 
@@ -27,7 +27,7 @@ package final class FolderLock: Sendable {
         }
     }
 
-    /// Why there is no lock: another process has the folder, and may let go of it.
+    /// Whether locking failed because another process holds the lock, and may release it later.
     package static func isTaken(_ error: FileError) -> Bool {
         error.kind == .other(code: EWOULDBLOCK)
     }

@@ -3,8 +3,8 @@ internal import World
 
 /// Another program that does a piece of work and ends.
 package enum HelperProcess {
-    /// The exit code; nil if it can't be started, was killed, or took too long. The program gets no environment
-    /// and no input, and its output is dropped. Blocks.
+    /// Returns the exit code, or nil if the program can't start, was killed, or took too long. The
+    /// program gets no environment and no input, and its output is dropped. Blocks.
     package static func run(_ words: [String], within time: Duration) -> Int32? {
         checkMayBlock()
         var actions = unsafe posix_spawn_file_actions_t()

@@ -1,7 +1,7 @@
 internal import CLinux
 internal import Glibc
 
-/// What the kernel says of this process, for metrics. What can't be read is nil.
+/// The kernel's statistics about this process, for metrics. Unreadable values are nil.
 package struct ProcessFigures: Sendable {
     package let byteCountResident: Int?
     package let processorTime: Duration?
@@ -13,13 +13,13 @@ package struct ProcessFigures: Sendable {
 
     /// Blocks, though never for long.
     package init() {
-        // The name, in parentheses, may hold anything; what follows it is numbers.
+        // The name in parentheses may contain any character, so parse from its end.
         let stat = Self.text("/proc/self/stat")
         let fields = stat.flatMap { text in
             text.lastIndex(of: ")").map { text[$0...].dropFirst(2).split(separator: " ") }
         }
         func field(_ number: Int) -> Int? {
-            // proc(5) counts from 1, and the first behind the name is the third.
+            // proc(5) counts fields from 1, and the first field after the name is number 3.
             fields.flatMap { $0.count > number - 3 ? Int($0[number - 3]) : nil }
         }
         let ticks = max(1, sysconf(Int32(_SC_CLK_TCK)))
@@ -44,13 +44,13 @@ package struct ProcessFigures: Sendable {
     }
 }
 
-/// How much room there is where a folder lies.
+/// The size and free space of the file system that holds a folder.
 package struct FolderRoom: Sendable {
     package let byteCount: Int
-    /// For this process: what is kept for the system's administrator is not free.
+    /// The space available to this process, without the part reserved for root.
     package let byteCountFree: Int
 
-    /// Nil if it can't be told. Blocks.
+    /// Returns nil if the space can't be determined. Blocks.
     package init?(of folder: String) {
         var room = statvfs()
         guard unsafe statvfs(folder, &room) == 0 else { return nil }

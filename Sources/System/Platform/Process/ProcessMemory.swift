@@ -1,5 +1,5 @@
-/// How much memory this process may use: what the machine has, or less where the control group that
-/// it runs in, or one above that, sets a bound. A process that takes more is killed.
+/// How much memory this process may use before it is killed. That is the machine's memory, or a
+/// lower limit of the process's cgroup or its ancestors.
 package struct ProcessMemory: Sendable {
     /// Nil if nothing could be read.
     package let byteCountMax: Int?
@@ -9,7 +9,7 @@ package struct ProcessMemory: Sendable {
         self.init { try? SmallFile.text(at: $0) }
     }
 
-    /// With the text of the file at a path; nil where there is none.
+    /// `text` returns the content of the file at a path, or nil if there is no such file.
     package init(reading text: (String) -> String?) {
         var bounds: [Int] = []
         // "MemTotal:       24684096 kB"
@@ -30,15 +30,15 @@ package struct ProcessMemory: Sendable {
         byteCountMax = bounds.min()
     }
 
-    /// Of a group and of all above it. Inside a container the path may be the machine's, of which
-    /// only the top is there: that is the container's own group.
+    /// The limits of a cgroup and its ancestors. Inside a container the path may be the host's.
+    /// Only its root exists then, and that is the container's own cgroup.
     private static func bounds(
         _ root: String, _ path: Substring, _ file: String, _ text: (String) -> String?
     ) -> [Int] {
         let names = path.split(separator: "/")
         return (0...names.count).compactMap { depth in
             let group = ([root] + names.prefix(depth).map(String.init)).joined(separator: "/")
-            // "max" is none; version 1 has a number there that no machine reaches.
+            // "max" means no limit. Version 1 uses a huge number instead.
             return text("\(group)/\(file)").flatMap { text in
                 text.split(separator: "\n").first.flatMap { Int($0) }
             }

@@ -5,11 +5,11 @@ internal import Glibc
 @safe struct OutputQueue: ~Copyable {
     private let buffers: LoopBuffers
     private var blocks: [UnsafeMutableRawPointer] = unsafe []
-    /// Blocks in front that have been sent and given back.
+    /// The number of leading blocks that were sent and returned to the pool.
     private var sentCount = 0
-    /// Sent of the first block that is left.
+    /// The bytes already sent from the first remaining block.
     private var head = 0
-    /// Filled of the last block.
+    /// The bytes filled in the last block.
     private var tail = LoopBuffers.byteCountBlock
     private(set) var byteCount = 0
 
@@ -47,7 +47,7 @@ internal import Glibc
         unsafe part(sentCount)
     }
 
-    /// Describes what is in front for one gathered write, and says how many parts that took.
+    /// Describes the first blocks for one gathered write. Returns the number of parts used.
     func fill(_ parts: UnsafeMutableBufferPointer<iovec>) -> Int {
         let count = unsafe min(parts.count, blocks.count - sentCount)
         for index in 0..<count {

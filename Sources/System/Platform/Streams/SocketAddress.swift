@@ -6,7 +6,8 @@ internal import World
     private var storage: sockaddr_storage
     private var byteCount: socklen_t
 
-    /// `host` in numbers, as in 127.0.0.1 or ::1. Nil for a name, which has to be looked up.
+    /// Parses a numeric host such as 127.0.0.1 or ::1. Returns nil for a name, which needs a
+    /// lookup.
     init?(numeric endpoint: Endpoint) {
         guard let first = try? Self.lookUp(endpoint, flags: AI_NUMERICHOST).first else {
             return nil
@@ -51,7 +52,7 @@ internal import World
         return addresses
     }
 
-    /// Asks the kernel: `getsockname`, `getpeername` or `accept` fill in what they are given.
+    /// Returns the address that a call such as `getsockname`, `getpeername` or `accept` fills in.
     static func filled<Result>(
         by call: (UnsafeMutablePointer<sockaddr>, UnsafeMutablePointer<socklen_t>) -> Result
     ) -> (SocketAddress, Result) {
@@ -80,7 +81,7 @@ internal import World
 
     var family: Int32 { Int32(storage.ss_family) }
 
-    /// In numbers.
+    /// The address in numeric form.
     var endpoint: Endpoint {
         var host = [CChar](repeating: 0, count: Int(NI_MAXHOST))
         var port = [CChar](repeating: 0, count: Int(NI_MAXSERV))

@@ -4,8 +4,8 @@ internal import World
 
 /// Finds the addresses of an endpoint and connects to the first that answers.
 ///
-/// Its one owner keeps it until `done` is called or drops it to give up, both on the loop. `done`
-/// is called once, and never from within `start`.
+/// The owner keeps the connector until `done` is called, or releases it to cancel, both on the
+/// loop. `done` is called once, and never from within `start`.
 @safe final class SocketConnector: @unchecked Sendable {
     private let endpoint: Endpoint
     private let timeout: Duration
@@ -14,8 +14,8 @@ internal import World
     private var addresses: ArraySlice<SocketAddress> = []
     private var descriptor: Int32 = -1
     private var event: LoopEvent?
-    /// Cuts an attempt short only if there is another address to try: the time for all of them is
-    /// the owner's to watch.
+    /// Ends an attempt early, but only if another address is left to try. The owner enforces the
+    /// overall timeout.
     private var timer: (any LaneTimer)?
 
     /// `timeout` is shared out evenly between the addresses that are left.
@@ -49,7 +49,7 @@ internal import World
         }
     }
 
-    /// Tries the next address, or reports what the last one met.
+    /// Tries the next address, or reports the last address's error.
     private func attempt(after error: NetworkError?) {
         dropDescriptor()
         guard let address = addresses.popFirst() else {
@@ -66,7 +66,7 @@ internal import World
         event = unsafe LoopEvent(
             .writing, in: descriptor, on: loop, context: Unmanaged.passUnretained(self).toOpaque()
         ) { _, _, context in
-            // Taken as a strong reference: the owner may let go of the connector in the middle.
+            // Take a strong reference: the owner may release the connector during the callback.
             let connector = unsafe Unmanaged<SocketConnector>.fromOpaque(context!)
                 .takeUnretainedValue()
             connector.attemptEnded()
@@ -92,7 +92,7 @@ internal import World
         if unsafe getsockopt(descriptor, SOL_SOCKET, SO_ERROR, &code, &byteCount) != 0 {
             code = errno
         }
-        // A connection to a free port of one's own machine can, by chance, come to meet itself.
+        // A connection to an unused local port can, by chance, connect to itself.
         if code == 0 && isConnectedToItself { code = ECONNREFUSED }
         guard code == 0 else {
             return attempt(after: .connecting(to: endpoint, code: code))
@@ -122,7 +122,7 @@ internal import World
 /// For `socket` and `accept4`.
 let socketFlags = Int32(SOCK_NONBLOCK.rawValue) | Int32(SOCK_CLOEXEC.rawValue)
 
-/// What every connection gets. None of it can fail in a way that matters.
+/// Sets the options that every connection has. Failures are harmless.
 func setSocketOptions(_ descriptor: Int32) {
     // We batch ourselves, so the kernel need not wait for more.
     set(descriptor, Int32(IPPROTO_TCP), TCP_NODELAY, 1)

@@ -4,15 +4,15 @@ internal import Glibc
 internal import Synchronization
 internal import World
 
-/// A listening socket. Each connection it has accepted holds it, and is counted, until it is gone.
+/// A listening socket. Each accepted connection retains it, and is counted until it ends.
 ///
 /// Held by the loop until it is closed. `@unchecked Sendable` because all but `close` happens on
 /// the loop.
 @safe final class SocketListener: Listener, LoopResident, @unchecked Sendable {
     /// The largest number of connections accepted per round.
     private static let turnCountMax = 64
-    /// How long to wait for descriptors to become free. While there is nothing to accept with, the
-    /// socket would call again and again.
+    /// How long to pause when descriptors have run out. Without a pause, the socket's event would
+    /// fire continuously.
     private static let exhaustedDelay = Duration.milliseconds(50)
 
     typealias Accept = @Sendable (any ByteStream) -> (any StreamHandler)?
@@ -103,7 +103,7 @@ internal import World
             event?.remove()
             if timer == nil { timer = loop.makeTimer { [unowned self] in event?.add() } }
             timer?.arm(after: Self.exhaustedDelay)
-        default: break  // nobody is waiting, or who waited has gone
+        default: break  // no connection is pending, or its client has left
         }
     }
 
@@ -127,7 +127,7 @@ internal import World
     private static func listeningSocket(
         at endpoint: Endpoint
     ) throws(NetworkError) -> (Int32, Endpoint) {
-        // Where to listen is this machine's own address, and looking names up would block.
+        // The address must be numeric, because a name lookup would block.
         guard let address = SocketAddress(numeric: endpoint) else {
             throw .unknownName(endpoint.host)
         }
@@ -135,7 +135,7 @@ internal import World
             address.family, Int32(SOCK_STREAM.rawValue) | socketFlags, Int32(IPPROTO_TCP))
         guard descriptor >= 0 else { throw .system(errno) }
         var one: Int32 = 1
-        // A restart must not wait for connections of the last run to be forgotten.
+        // A restart must not wait for the previous run's connections to time out.
         unsafe setsockopt(descriptor, SOL_SOCKET, SO_REUSEADDR, &one, 4)
         guard unsafe address.withAddress({ unsafe bind(descriptor, $0, $1) }) == 0,
             listen(descriptor, SOMAXCONN) == 0

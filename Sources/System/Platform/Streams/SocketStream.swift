@@ -22,17 +22,17 @@ internal import World
 /// `@unchecked Sendable` because of (1).
 @safe final class SocketStream: ByteStream, LoopResident, @unchecked Sendable {
     private enum State {
-        /// Looking for a way to the peer; `connector` is at work.
+        /// `connector` is establishing the connection.
         case connecting
         /// In the TLS handshake.
         case shaking
         case open
-        /// No more writes are taken and nothing more is shown; the rest is being sent.
+        /// The stream accepts no writes and delivers no input. The remaining output is being sent.
         case flushing
-        /// All is sent. What the peer still sends is thrown away until it hangs up too: closing
-        /// with bytes unread would reset the connection and could destroy what we sent last.
+        /// All output is sent. Input is discarded until the peer hangs up too. Closing with unread
+        /// bytes would reset the connection and could destroy our last output.
         case lingering
-        /// The handler is to be told in the next turn.
+        /// The handler will be notified in the next turn.
         case ended
         case gone
     }
@@ -45,34 +45,35 @@ internal import World
     private(set) var peerKey: [UInt8] = []
     private let settings: StreamSettings
     private let loop: EventLoop
-    /// Who accepted the stream; nil for one that was asked for.
+    /// The listener that accepted the stream. Nil for an outgoing stream.
     private var listener: SocketListener?
     private var handler: (any StreamHandler)?
     private var state: State
-    /// Why it ends, from `flushing` on.
+    /// Why the stream ends. Valid from `flushing` on.
     private var reason = NetworkError.closed
     private var connector: SocketConnector?
     private var transfer: Transfer?
     private var readable: LoopEvent?
-    /// Comes when the socket is writable, or when something is left to do: see (2).
+    /// Fires when the socket is writable, or when deferred work is due (2).
     private var turn: LoopEvent?
     private var timer: (any LaneTimer)?
     private var lastActivity: Instant
     private var output: OutputQueue
-    /// What the handler left lying.
+    /// Bytes that the handler hasn't consumed yet.
     private var unread: [UInt8] = []
     private var isOpened = false
     private var isPaused = false
-    /// The peer has said that it sends no more.
+    /// The peer has finished sending.
     private var isAtEnd = false
     private var wantsDrained = false
-    /// The socket takes no more; its event will tell when it does.
+    /// The socket's buffer is full. Its event fires when there is room.
     private var isBlocked = false
-    /// A write failed: the peer may have left word why before it hung up.
+    /// A write failed. The peer may have sent the reason before it hung up.
     private var diedWriting = false
-    /// Is served at the end of the round: once, however often it was asked for.
+    /// The stream is scheduled for the end of the round. It is served once, however often that was
+    /// requested.
     var isWaiting = false
-    /// When it is served next: show what is unread, and read what TLS holds back.
+    /// The next `serve` delivers the unread bytes, and reads the bytes that TLS has buffered.
     private var wantsToRead = false
 
     /// Starts connecting.
@@ -106,7 +107,7 @@ internal import World
         connector.start()
     }
 
-    /// Takes over an accepted connection. Comes from a callback, so it may open at once.
+    /// Takes over an accepted connection. This runs in a callback, so the stream may open at once.
     init(
         accepted descriptor: Int32, from remote: Endpoint, settings: StreamSettings,
         tls: TLSContext?, loop: EventLoop, listener: SocketListener
@@ -187,7 +188,7 @@ internal import World
         let context = unsafe Unmanaged.passUnretained(self).toOpaque()
         readable = unsafe LoopEvent(.reading, in: descriptor, on: loop, context: context) {
             _, _, context in
-            // A strong reference for as long as this takes, since it may end with `gone`.
+            // Hold a strong reference during the call, since the stream may become `gone` in it.
             let stream = unsafe Unmanaged<SocketStream>.fromOpaque(context!).takeUnretainedValue()
             stream.becameReadable()
         }
@@ -224,7 +225,7 @@ internal import World
         }
     }
 
-    /// Comes at the end of a round as well, if something was written or left to be read.
+    /// Also called at the end of a round, if there are bytes to send or to read.
     func serve() {
         guard case .open = state else { return }
         if wantsToRead {
@@ -276,7 +277,7 @@ internal import World
         case .wantsWrite: turn?.add()
         case .ended: end(.closedByPeer)
         case .failed(let error):
-            // The peer is to get the alert that says why.
+            // Linger, so that the peer receives the TLS alert with the reason.
             linger(error)
         }
     }
@@ -295,7 +296,7 @@ internal import World
         } else {
             handler?.streamOpened(self)
         }
-        // The handshake may have read more than itself.
+        // The handshake may have buffered application data too.
         if case .open = state, transfer?.hasMoreToRead ?? false { readSoon() }
     }
 
@@ -310,7 +311,7 @@ internal import World
     private func receive() {
         guard case .open = state, !isPaused else { return }
         guard canTakeMore else {
-            // Left where it was: its event would come again and again.
+            // Stop watching: with unread bytes in the socket, the event would fire continuously.
             readable?.remove()
             return
         }
@@ -341,14 +342,14 @@ internal import World
             unsafe unread.append(contentsOf: bytes)
             showUnread()
         }
-        // (5) A handler that needs more than that before it uses any asks for it in vain; it
-        // wants a larger bound, or to gather by itself.
+        // (5) A handler that needs more bytes than the limit before it consumes any will stall. It
+        // has to raise the limit or buffer the bytes itself.
         if !canTakeMore { readable?.remove() }
     }
 
     private func showUnread() {
         guard case .open = state, !isPaused, !unread.isEmpty else { return }
-        // Taken out while the handler looks at it, so that removing needs no copy.
+        // Move the array out during the callback, so that removing bytes needs no copy.
         var bytes = unread
         unread = []
         let used = unsafe handler?.stream(self, received: bytes.span.bytes) ?? bytes.count
@@ -362,7 +363,7 @@ internal import World
 
     // MARK: Writing
 
-    /// Sends what lies in the queue until the socket takes no more.
+    /// Sends queued bytes until the socket is full.
     private func sendQueue() {
         while !output.isEmpty {
             guard let sent = moved(transfer?.write(output)) else { return }
@@ -370,7 +371,7 @@ internal import World
         }
     }
 
-    /// Sends a large write past the queue; says how much of it the socket took.
+    /// Sends a large write without queueing it. Returns how many bytes the socket accepted.
     private func sendDirectly(_ bytes: RawSpan) -> Int {
         sendQueue()
         return unsafe bytes.withUnsafeBytes { bytes in
@@ -384,7 +385,8 @@ internal import World
         }
     }
 
-    /// How many bytes a step of writing moved, or nil after arranging for what comes instead.
+    /// Returns how many bytes a write step moved. If it moved none, handles the wait or error and
+    /// returns nil.
     private func moved(_ step: TransferStep?) -> Int? {
         switch step {
         case .moved(let count):
@@ -429,7 +431,7 @@ internal import World
         turn?.activate()
     }
 
-    /// Everything is sent, or is not to be.
+    /// Called when all output was sent or abandoned.
     private func linger(_ reason: NetworkError) {
         self.reason = reason
         if case .wantsWrite = transfer?.end() {
@@ -448,7 +450,7 @@ internal import World
         case .moved, .wantsRead, .wantsWrite: break
         case .ended, nil: end(reason)
         case .failed(let error):
-            // Whether the peer has read our last bytes is not known then.
+            // After an error, it is unknown whether the peer has read our last bytes.
             end(reason == .closed ? error : reason)
         }
     }

@@ -28,7 +28,7 @@ package final class SystemStreams: StreamNetwork {
             refused: refused)
     }
 
-    /// Whether this process could listen there.
+    /// Throws unless this process could listen at `endpoint`.
     package static func requireFree(_ endpoint: Endpoint) throws(NetworkError) {
         try SocketListener.requireFree(endpoint)
     }

@@ -1,12 +1,12 @@
 internal import Glibc
 internal import World
 
-/// What became of one attempt to move bytes without waiting.
+/// The result of one non-blocking attempt to move bytes.
 enum TransferStep {
     case moved(Int)
     case wantsRead
     case wantsWrite
-    /// The peer said that it sends no more.
+    /// The peer has finished sending.
     case ended
     case failed(NetworkError)
 }
@@ -38,10 +38,10 @@ enum TransferStep {
     var peer: PeerName { tls?.peer ?? PeerName("") }
     var peerKey: [UInt8] { tls?.peerKey ?? [] }
 
-    /// Whether there is more to read that the socket will not tell of.
+    /// Whether more can be read without the socket signalling it.
     var hasMoreToRead: Bool { tls?.hasMoreToRead ?? false }
 
-    /// `moved(0)` when the peers know each other.
+    /// Returns `moved(0)` when the handshake is complete.
     func handshake() -> TransferStep {
         tls?.handshake() ?? .moved(0)
     }
@@ -67,19 +67,19 @@ enum TransferStep {
         return count >= 0 ? .moved(count) : refusal(errno, .wantsWrite)
     }
 
-    /// Tells the peer that nothing more comes: `moved(0)`, or what must be waited for first.
+    /// Ends the sending side. Returns `moved(0)`, or the event to wait for first.
     func end() -> TransferStep {
         if let tls, case .wantsWrite = tls.end() { return .wantsWrite }
         shutdown(descriptor, Int32(SHUT_WR))
         return .moved(0)
     }
 
-    /// Throws away what the peer still sends.
+    /// Reads and discards the peer's remaining bytes.
     func discard(into buffer: UnsafeMutableRawBufferPointer) -> TransferStep {
         unsafe readPlain(into: buffer)
     }
 
-    /// Why the peer hung up, if it left word before a write failed.
+    /// Why the peer hung up, if it sent a TLS alert before a write failed.
     func lastWords(into buffer: UnsafeMutableRawBufferPointer) -> NetworkError? {
         guard let tls else { return nil }
         while true {
@@ -91,8 +91,8 @@ enum TransferStep {
         }
     }
 
-    /// From here on closing throws away what is unsent, and tells the peer so: what it got must
-    /// not look complete.
+    /// Makes closing discard unsent bytes and reset the connection, so that the peer doesn't take
+    /// its input for complete.
     func resetOnClose() {
         var option: (isOn: Int32, seconds: Int32) = (1, 0)  // a `linger` of C
         unsafe setsockopt(descriptor, SOL_SOCKET, SO_LINGER, &option, 8)

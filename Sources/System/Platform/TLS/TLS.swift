@@ -25,8 +25,8 @@ package final class TLS: Sendable {
         context = Mutex(try TLSContext(credentials, least: .v13, asksPeers: false))
     }
 
-    /// For a client without a certificate: it accepts whom the authority vouches for whose
-    /// certificate, in DER, has this SHA-256, and which stands in the chain that is shown.
+    /// For a client without a certificate. It trusts the authority in the server's chain whose
+    /// certificate, in DER, has this SHA-256.
     package init(pinning fingerprint: [UInt8]) throws(TLSError) {
         context = Mutex(try TLSContext(pinning: fingerprint))
     }
@@ -50,15 +50,15 @@ package enum TLSVersion: Sendable {
 
 /// Certificates and key as PEM text.
 package struct TLSCredentials: Sendable {
-    /// The authorities whose signature counts. More than one while an authority is replaced.
+    /// The trusted authorities. There are several while an authority is being replaced.
     package var authority: String
-    /// Our own certificate, and then any between it and the authority.
+    /// Our own certificate, followed by any intermediate certificates.
     package var chain: String
     /// The key of our certificate, not encrypted.
     package var key: String
-    /// Whether peers that trust `authority` would accept `chain` today is checked on loading. Off
-    /// where a node starts that has yet to renew its own, and where a test plays a peer that is not
-    /// to be trusted.
+    /// Whether loading checks that peers who trust `authority` would accept `chain` today. Off when
+    /// a node starts with a certificate that it must renew, and when a test plays an untrusted
+    /// peer.
     package var areChecked = true
 
     package init(authority: String, chain: String, key: String) {
@@ -67,7 +67,7 @@ package struct TLSCredentials: Sendable {
         self.key = key
     }
 
-    /// Reads them from files, at absolute paths or from the working folder. Blocks.
+    /// Reads the credentials from files at absolute or relative paths. Blocks.
     package init(
         authorityFile: String, chainFile: String, keyFile: String
     ) throws(FileError) {
@@ -77,7 +77,7 @@ package struct TLSCredentials: Sendable {
     }
 }
 
-/// Why certificates or key cannot be used. What is in use stays in use.
+/// Why the certificates or the key can't be used. The current credentials stay in use.
 package enum TLSError: Error, Equatable, Sendable, CustomStringConvertible {
     /// No certificate in the PEM text of the authority or the chain.
     case noCertificate(in: String)

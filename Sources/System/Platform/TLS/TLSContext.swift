@@ -49,7 +49,7 @@ internal import World
     private func setOptions() {
         let version = least == .v13 ? TLS1_3_VERSION : TLS1_2_VERSION
         control(SSL_CTRL_SET_MIN_PROTO_VERSION, Int(version))
-        // A resumed session would skip the look at the peer's certificate.
+        // A resumed session would skip the check of the peer's certificate.
         control(SSL_CTRL_SET_SESS_CACHE_MODE, Int(SSL_SESS_CACHE_OFF))
         unsafe SSL_CTX_set_num_tickets(context, 0)
         let noTicket = UInt64(1) << 14  // SSL_OP_NO_TICKET, a macro with a cast
@@ -60,7 +60,7 @@ internal import World
             SSL_CTRL_MODE,
             Int(SSL_MODE_ENABLE_PARTIAL_WRITE) | Int(SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER)
                 | Int(SSL_MODE_RELEASE_BUFFERS))
-        // Else each record costs two reads, one for its five bytes of header.
+        // Without read-ahead each record costs two reads, one of them for its five-byte header.
         control(SSL_CTRL_SET_READ_AHEAD, 1)
         unsafe SSL_CTX_set_default_read_buffer_len(context, 64 << 10)
         guard asksPeers else { return unsafe SSL_CTX_set_verify(context, SSL_VERIFY_NONE, nil) }
@@ -135,7 +135,7 @@ internal import World
         guard count > 0 else { throw .noCertificate(in: part) }
     }
 
-    /// As a peer would that trusts the same authorities.
+    /// Verifies our certificate as a peer with the same authorities would.
     private func checkOwnCertificate() throws(TLSError) {
         guard let check = unsafe X509_STORE_CTX_new() else { throw .other(reason: lastReason()) }
         defer { unsafe X509_STORE_CTX_free(check) }

@@ -1,7 +1,7 @@
 internal import COpenSSL
 internal import World
 
-/// The number within its library, which is what OpenSSL's `…_R_…` constants are.
+/// The reason part of an error code, to compare with OpenSSL's `…_R_…` constants.
 func reasonNumber(_ code: UInt) -> Int32 {
     Int32(code & 0x7f_ffff)
 }
@@ -29,7 +29,7 @@ func withPEM<Result>(
 }
 
 extension TrustFailure {
-    /// From the verdict of OpenSSL on `certificate`, or on one whose name is not of interest.
+    /// Converts OpenSSL's verification result. `certificate` is nil if its name doesn't matter.
     init(code: Int32, of certificate: OpaquePointer? = nil) {
         let words = unsafe String(cString: X509_verify_cert_error_string(Int(code)))
         let subject = unsafe commonName(of: certificate).map { "\(words) (\($0))" } ?? words
@@ -50,7 +50,7 @@ func peerName(of certificate: OpaquePointer?) -> PeerName? {
     (unsafe firstURI(of: certificate) ?? commonName(of: certificate)).map { PeerName($0) }
 }
 
-/// SHA-256 of its public key in DER: what stays when the certificate is renewed.
+/// SHA-256 of the certificate's public key in DER. It stays the same across renewals.
 func keyHash(of certificate: OpaquePointer?) -> [UInt8]? {
     guard let key = unsafe X509_get_X509_PUBKEY(certificate) else { return nil }
     var start: UnsafeMutablePointer<UInt8>?
@@ -90,7 +90,8 @@ private func commonName(of certificate: OpaquePointer?) -> String? {
     return unsafe text(of: X509_NAME_ENTRY_get_data(entry))
 }
 
-/// Nil for what is empty or holds a zero byte, with which a name could pass for a shorter one.
+/// Returns nil if the text is empty or has a zero byte, which could make a name pass for a shorter
+/// one.
 private func text(of value: UnsafePointer<ASN1_STRING>?) -> String? {
     guard let value = unsafe value, let start = unsafe ASN1_STRING_get0_data(value) else {
         return nil

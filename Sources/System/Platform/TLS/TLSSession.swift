@@ -5,27 +5,27 @@ internal import World
 /// TLS over one connected socket, which it does not own. Used on one loop; never waits.
 @safe final class TLSSession {
     enum Role {
-        /// Nil: whoever the authority vouches for.
+        /// If `expecting` is nil, any certificate from the authority is accepted.
         case client(expecting: PeerName?)
         case server
     }
 
-    /// From here on the socket is asked for more at once. After less it mostly has none, and tells if
-    /// it has: a message costs one system call.
+    /// After reading at least this much, the socket is read again at once. After less it is usually
+    /// empty, and signals if it isn't. So a small message costs one system call.
     private static let byteCountBurst = 16 << 10
 
     private let session: OpaquePointer
     private let expected: PeerName?
-    /// SHA-256 of the authority that is trusted, where no certificate of it is at hand.
+    /// SHA-256 of the trusted authority's certificate, used if we don't have that certificate.
     private let pin: [UInt8]?
     private let isServer: Bool
-    /// As the peer's certificate says; known once the handshake is done.
+    /// The name in the peer's certificate. Known once the handshake is done.
     private(set) var peer = PeerName("")
     private(set) var peerKey: [UInt8] = []
     /// Why the peer was not accepted, when that broke off the handshake.
     private var trustFailure: TrustFailure?
     private var isEstablished = false
-    /// How reading ended, kept while the bytes that came before are still to be given out.
+    /// How reading ended. It is reported after the earlier bytes have been delivered.
     private var last: TransferStep?
     /// Whether the socket has to become readable before there is anything more to read.
     private var isDrained = false
@@ -39,7 +39,8 @@ internal import World
         self.expected = expected
         self.pin = pin
         self.isServer = isServer
-        // For `peerVerified`: the session's callbacks come within our own calls only.
+        // For `peerVerified`. Unretained is safe, because callbacks only happen within our own
+        // calls.
         unsafe SSL_set_ex_data(session, 0, Unmanaged.passUnretained(self).toOpaque())
         unsafe SSL_set_fd(session, descriptor)
         if isServer {
@@ -64,10 +65,10 @@ internal import World
 
     deinit { unsafe SSL_free(session) }
 
-    /// Whether there is more to read that the socket will not tell of.
+    /// Whether more can be read without the socket signalling it.
     var hasMoreToRead: Bool { last != nil || !isDrained }
 
-    /// In place of what the context says of all its sessions.
+    /// Keeps this session's buffers while it is idle, overriding the context's setting.
     func keepBuffers() {
         unsafe SSL_ctrl(session, SSL_CTRL_CLEAR_MODE, Int(SSL_MODE_RELEASE_BUFFERS), nil)
     }
@@ -119,7 +120,7 @@ internal import World
         return result == 1 ? .moved(count) : refusal(result)
     }
 
-    /// Says goodbye, so that the peer knows that nothing is missing.
+    /// Sends close_notify, so that the peer knows that the stream wasn't truncated.
     func end() -> TransferStep {
         guard isEstablished else { return .moved(0) }
         ERR_clear_error()
@@ -133,7 +134,7 @@ internal import World
     private func refusal(_ result: Int32) -> TransferStep {
         let systemCode = errno
         let kind = unsafe SSL_get_error(session, result)
-        // What is left in the queue would be taken for the next call's error.
+        // An error left in the queue would be blamed on the next call.
         defer { ERR_clear_error() }
         switch kind {
         case SSL_ERROR_WANT_READ: return .wantsRead
@@ -153,20 +154,21 @@ internal import World
         case SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE:
             return .untrusted(.noCertificate)
         case SSL_R_UNEXPECTED_EOF_WHILE_READING:
-            // Without a goodbye: bytes may be missing, so this is no end to be trusted.
+            // Without close_notify the stream may be truncated, so this isn't a clean end.
             return isEstablished ? .reset : .handshakeFailed(reason: "the peer hung up")
         case SSL_R_UNSUPPORTED_PROTOCOL, SSL_R_VERSION_TOO_LOW, SSL_R_NO_SHARED_CIPHER,
             SSL_R_NO_SUITABLE_KEY_SHARE:
             return .handshakeFailed(reason: reason)
         case let number where number > SSL_AD_REASON_OFFSET:
-            // The peer's own words. Under TLS 1.3 a client hears them after its handshake is done.
+            // An alert from the peer. Under TLS 1.3 a client receives it after finishing its
+            // handshake.
             return .handshakeFailed(reason: "the peer says: \(reason)")
         default:
             return .garbage(reason: reason)
         }
     }
 
-    /// OpenSSL asks for each certificate of the peer's chain, its own last, whether to accept it.
+    /// OpenSSL's callback for each certificate in the peer's chain, ending with the peer's own.
     static func peerVerified(_ isSound: Int32, _ store: OpaquePointer?) -> Int32 {
         let index = SSL_get_ex_data_X509_STORE_CTX_idx()
         guard let native = unsafe X509_STORE_CTX_get_ex_data(store, index),
@@ -204,7 +206,7 @@ internal import World
         return true
     }
 
-    /// The certificate is sound; is it of whom we want?
+    /// Checks that a valid certificate belongs to the expected peer.
     private func meet(_ certificate: OpaquePointer?) -> TrustFailure? {
         guard let name = unsafe peerName(of: certificate) else {
             return .invalid(reason: "it names nobody")

@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// Writes to a file descriptor that stays open, such as standard error's, and waits where it must.
+/// Writes to a file descriptor that stays open, such as standard error. May block.
 package struct DescriptorSink: LogSink {
     package static let standardError = DescriptorSink(STDERR_FILENO)
 

@@ -71,7 +71,7 @@ struct Line {
 }
 
 extension Level {
-    /// As it stands in the line and in the configuration.
+    /// The level's name in log lines and in the configuration.
     package var name: String {
         switch self {
         case .debug: "debug"
@@ -99,7 +99,7 @@ extension [UInt8] {
         }
     }
 
-    /// As many digits as `width` says.
+    /// Appends exactly `width` digits.
     mutating func append(decimal number: Int, width: Int) {
         var divisor = 1
         for _ in 1..<width { divisor *= 10 }
@@ -155,7 +155,7 @@ extension [UInt8] {
         append(UInt8(ascii: "\""))
         var byteCount = 0
         for byte in text {
-            // Cut between characters: a byte that continues one is still let through.
+            // Truncate only between characters, never before a continuation byte.
             if byteCount >= Line.textByteCountMax, byte & 0xc0 != 0x80 {
                 append(utf8: "…")
                 break

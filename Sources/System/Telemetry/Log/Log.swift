@@ -2,7 +2,7 @@ internal import Dispatch
 internal import Synchronization
 package import World
 
-/// The process's log: JSON lines, one for each event, written whole whoever writes at the same time.
+/// The process's log, with one JSON line per event. Lines from concurrent writers never mix.
 ///
 /// 1. A caller never waits for the sink. Lines go to a queue of bounded bytes; a line that finds it
 ///    full is dropped and counted, and the log says so itself once there is room.
@@ -19,9 +19,9 @@ package final class Log: Sendable {
     package struct Options: Sendable {
         package var node: UInt64?
         package var level = Level.info
-        /// Of single components, which need not exist yet.
+        /// The levels of individual components, which need not exist yet.
         package var levels: [String: Level] = [:]
-        /// Bytes that wait for the sink. As many again may be on their way into it.
+        /// The limit on queued bytes. The same amount again may be in the process of being written.
         package var queueByteCountMax = 1 << 20
         package var repeatsMax = 10
         package var repeatsWindow = Duration.seconds(10)
@@ -32,17 +32,17 @@ package final class Log: Sendable {
     package enum Delivery: Sendable {
         /// The caller writes to the sink. For the simulator and for tests.
         case immediate
-        /// A thread of the log's own does.
+        /// The log's own thread writes to the sink.
         case queued
     }
 
     private struct Queue {
         var lines: [UInt8] = []
         var lineCount = 0
-        /// Dropped since the log last said so.
+        /// The lines dropped since the log last reported drops.
         var droppedCount = 0
         var repeats: Repeats
-        /// Whether the writer has been told of `lines`.
+        /// Whether the writer has been woken for `lines`.
         var isWriterAwake = false
     }
 
@@ -59,7 +59,7 @@ package final class Log: Sendable {
     private let writer: DispatchQueue?
     private let queue: Mutex<Queue>
     private let components: Mutex<Components>
-    /// Held while the sink is written to; the buffer changes places with the queue's.
+    /// Locked while writing to the sink. The buffer is swapped with the queue's.
     private let writing = Mutex<[UInt8]>([])
     private let writtenTotal: Counter
     private let suppressedTotal: Counter
@@ -103,7 +103,7 @@ package final class Log: Sendable {
         return Logger(log: self, component: component)
     }
 
-    /// Of every component that has no level of its own. Takes effect with the next line.
+    /// Sets the level of all components without their own level. Takes effect with the next line.
     package func setLevel(_ level: Level) {
         components.withLock { components in
             components.level = level
@@ -113,7 +113,7 @@ package final class Log: Sendable {
         }
     }
 
-    /// Nil takes the component back to the level of all.
+    /// Sets one component's level. Nil restores the default level.
     package func setLevel(_ level: Level?, for name: String) throws(UnknownComponent) {
         let known: [String]? = components.withLock { components in
             guard let component = components.byName[name] else {
@@ -136,8 +136,8 @@ package final class Log: Sendable {
         }
     }
 
-    /// Waits, at most so long, until everything logged before is in the sink; false if it is not.
-    /// Blocks the calling thread.
+    /// Waits until all earlier lines are in the sink. Returns false on timeout. Blocks the calling
+    /// thread.
     @discardableResult
     package func flush(within timeout: Duration) -> Bool {
         deliver { queue in finishRepeats(&queue) { $0.nextUnfinished() } }
@@ -178,7 +178,7 @@ package final class Log: Sendable {
         }
     }
 
-    /// Changes the queue, and sees to it that its lines reach the sink.
+    /// Changes the queue, and makes sure that its lines reach the sink.
     private func deliver(_ change: (inout Queue) -> Void) {
         let mustWake = queue.withLock { queue in
             change(&queue)
@@ -231,7 +231,7 @@ package struct UnknownComponent: Error, Equatable, CustomStringConvertible {
 
 /// Where the lines go.
 package protocol LogSink: Sendable {
-    /// Takes whole lines, as long as it needs; called by one thread at a time. False if they are
-    /// lost. Must not log.
+    /// Writes whole lines, and may block. Called by one thread at a time. Returns false if the
+    /// lines are lost. Must not log.
     func write(_ lines: RawSpan) -> Bool
 }

@@ -17,7 +17,7 @@ package struct TraceID: Hashable, Sendable {
     }
 }
 
-/// What a component logs through. Cheap to copy, also with a group or a trace bound to it.
+/// A component's handle to the log. Cheap to copy, also with a group or a trace bound to it.
 package struct Logger: Sendable {
     private let log: Log
     private let component: Component
@@ -92,7 +92,7 @@ package struct LogFields: ExpressibleByDictionaryLiteral, Sendable {
 
 package enum LogValue: Sendable {
     case text(String)
-    /// Shown as text: what is not UTF-8 in it becomes U+FFFD.
+    /// Shown as text, with invalid UTF-8 replaced by U+FFFD.
     case bytes([UInt8])
     case signed(Int64)
     case unsigned(UInt64)

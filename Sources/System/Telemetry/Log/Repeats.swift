@@ -1,12 +1,12 @@
 internal import World
 
-/// Counts how often each message has been written lately, and decides which to leave out. Pure:
-/// time comes in.
+/// Counts how often each message was written recently, and decides which lines to suppress. The
+/// caller passes in the time.
 ///
 /// 1. A message's window opens with its first line and stays open for `window`.
-/// 2. Windows stand in the order in which they opened; there are at most `countMax`, and one more
-///    closes the oldest.
-/// 3. A window that closes having suppressed lines gives one summary.
+/// 2. Windows are ordered by opening time. There are at most `countMax`, and opening another closes
+///    the oldest.
+/// 3. A window that has suppressed lines produces one summary when it closes.
 struct Repeats {
     private struct Window {
         var line: Line
@@ -34,7 +34,7 @@ struct Repeats {
         self.window = window
     }
 
-    /// The second is a summary which is due because the line needed room.
+    /// `evicted` is the summary of a window that was closed to make room for this line.
     mutating func admit(_ line: Line, at now: Instant) -> (isAdmitted: Bool, evicted: Line?) {
         for index in windows.indices where windows[index].line.isRepeat(of: line) {
             if windows[index].admittedCount == admittedMax {
@@ -71,7 +71,7 @@ struct Repeats {
 }
 
 extension Line {
-    /// The text by its address: the same statement in the code, which is what repeats.
+    /// Compares the message by address, so that only the same log statement counts as a repeat.
     fileprivate func isRepeat(of other: Line) -> Bool {
         unsafe message.utf8Start == other.message.utf8Start && component === other.component
             && level == other.level && group == other.group

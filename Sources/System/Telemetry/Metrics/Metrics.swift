@@ -1,7 +1,7 @@
 internal import Synchronization
 internal import World
 
-/// What a family has one of for each set of label values.
+/// One time series. A family has one for each set of label values.
 package protocol Metric: AnyObject, Sendable {
     static var typeName: String { get }
     func write(to output: inout [UInt8], name: String, labels: [(String, String)])
@@ -19,7 +19,7 @@ package final class Counter: Metric {
 
     package var value: UInt64 { count.load(ordering: .relaxed) }
 
-    /// For what is counted elsewhere. Never goes back: a lower total is one of before.
+    /// Mirrors a total that is counted elsewhere. A lower total is stale, and is ignored.
     package func advance(to total: UInt64) { count.max(total, ordering: .relaxed) }
 
     package func write(to output: inout [UInt8], name: String, labels: [(String, String)]) {
@@ -136,7 +136,7 @@ package final class Histogram: Metric {
     package static let typeName = "histogram"
 
     private let buckets: Buckets
-    /// One for each bound, then the rest.
+    /// One count for each bound, then one for larger values.
     private let counts: [32 of Atomic<UInt64>] = .init { _ in Atomic(0) }
     private let sum = Atomic<UInt64>(0)
 

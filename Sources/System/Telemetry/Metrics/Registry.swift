@@ -8,7 +8,8 @@ internal import Synchronization
 /// 2. A family has at most `childCountMax` sets of label values. Further ones are counted together
 ///    under the value "other" for every label, and the family's name appears in
 ///    `cairn_metrics_overflow_total`: use a label with fewer values.
-/// 3. Counting takes no lock: keep the child, which `family.child(…)` looks up under one.
+/// 3. Counting takes no lock, but `family.child(…)` does. So keep the child instead of looking it
+///    up again.
 package final class Registry: Sendable {
     private let childCountMax: Int
     private let families = Mutex<[String: any AnyFamily]>([:])
@@ -166,8 +167,8 @@ package final class Family<M: Metric>: AnyFamily {
         }
     }
 
-    /// Shows these children and no others: what is no more has no last value that goes on. Past the
-    /// limit, the last in order are left out, and count as overflown.
+    /// Replaces all children, so that a series that has gone stops reporting its last value.
+    /// Children beyond the limit are dropped from the end, and count as overflow.
     package func show(_ shown: [(values: [String], set: (M) -> Void)]) {
         children.withLock { children in
             var kept: [[String]: M] = [:]
