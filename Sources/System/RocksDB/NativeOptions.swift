@@ -116,6 +116,8 @@ internal import KeyValue
         unsafe rocksdb_options_set_enable_blob_gc(handle, 1)
         unsafe rocksdb_options_set_blob_gc_age_cutoff(handle, 0.05)
         unsafe rocksdb_options_set_blob_gc_force_threshold(handle, 0.5)
+        // Memory tables get filters too, with this fraction of their size: misses are as common
+        // there as in files.
         unsafe rocksdb_options_set_memtable_prefix_bloom_size_ratio(handle, 0.02)
         unsafe rocksdb_options_set_memtable_whole_key_filtering(handle, 1)
     }

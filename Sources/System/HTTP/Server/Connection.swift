@@ -10,9 +10,10 @@ internal import World
 /// step again whenever something changed. So the request's state (`Request.Phase`) decides what
 /// happens, and not the caller.
 ///
-/// What holds:
-/// 1. It is suspended exactly while libmicrohttpd would ask in vain: without a reader for an
-///    arrived body, without an answer for a complete request, or without bytes for a begun answer.
+/// Invariants:
+/// 1. The connection is suspended exactly while libmicrohttpd's callbacks could make no progress.
+///    That is, a body has no reader, a complete request has no answer, or a started answer has no
+///    bytes.
 /// 2. `deadline` is set exactly while the server waits for the client.
 ///
 /// `@unchecked Sendable`: used on the server's loop only.

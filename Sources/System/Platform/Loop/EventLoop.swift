@@ -42,7 +42,7 @@ package import World
     }
 
     /// Whether all tasks on this loop prefer it as their executor. They then move between its
-    /// actors without being enqueued. On a loop with other tasks, those would be enqueued.
+    /// actors without being enqueued. A task without that preference would be enqueued each time.
     private let isPreferred: Bool
     /// The thread has a low priority, and yields to other threads when processors are busy.
     private let isBackground: Bool

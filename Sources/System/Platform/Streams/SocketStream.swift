@@ -66,7 +66,7 @@ internal import World
     /// The peer has finished sending.
     private var isAtEnd = false
     private var wantsDrained = false
-    /// The socket's buffer is full. Its event fires when there is room.
+    /// Writing has to wait for the socket. An event fires when it can continue.
     private var isBlocked = false
     /// A write failed. The peer may have sent the reason before it hung up.
     private var diedWriting = false
