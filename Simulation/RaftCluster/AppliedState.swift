@@ -1,6 +1,6 @@
 package import Raft
 
-/// What a member's state machine holds: where it stands, and a digest of everything applied.
+/// A member's state machine: its position in the log, and a digest of all applied entries.
 package struct AppliedState: Hashable, Sendable {
     package private(set) var base: LogBase
     /// Equal for equal histories. Not cryptographic: nobody here cheats.

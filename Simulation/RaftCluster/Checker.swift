@@ -18,13 +18,12 @@ internal import VirtualWorld
 ///     that has committed in its own term. The latest configuration in the log is in force.
 /// 11. Messages and memory stay within the settings.
 /// 12. A member enters a new term as a candidate only after a pre-vote, or when its leader hands
-///     over
-///     to it and knows that it has the whole log on disk.
+///     over to it. That leader has to know that the member has the whole log on disk.
 package struct Checker: Sendable {
     /// From index 1 on.
     package private(set) var committed: [Committed] = []
     package private(set) var coverage = Coverage()
-    /// Proposals that were answered, and how at last.
+    /// The latest outcome of each answered proposal.
     package private(set) var outcomes: [ProposalID: ProposalOutcome] = [:]
     package private(set) var readOutcomes: [ReadID: ReadOutcome] = [:]
 
@@ -119,7 +118,8 @@ package struct Checker: Sendable {
         proposals[id] = Proposed(first: first, member: member.id)
     }
 
-    /// The network has doubled it: the answer to one copy says nothing about the other.
+    /// Records that the network duplicated a proposal. One copy's answer says nothing about the
+    /// other.
     mutating func doubled(_ id: ProposalID) {
         doubled.insert(id)
         if let proposal = proposals[id] { refused[proposal.first] = nil }
@@ -236,7 +236,7 @@ package struct Checker: Sendable {
             return vote(member, message.term, for: message.to)
         case .acknowledge(let answer):
             let durable = max(store.lastIndex, store.state.index)
-            // An answer that only teaches the term promises nothing to a leader of an older one.
+            // An answer that only tells an old leader about the new term promises nothing.
             let isPromise = member.replica?.leader == message.to
             guard answer.match <= durable, store.hardState.term >= message.term || !isPromise else {
                 return "(7) member \(member.id) has \(durable) on disk and sends \(message)"
@@ -251,14 +251,14 @@ package struct Checker: Sendable {
         return nil
     }
 
-    /// `latest` still says what its sender was before the step.
+    /// `latest` still holds the sender's state from before the step.
     private func seeCampaign(_ message: Message, _ replica: Replica) -> String? {
         switch message.body {
         case .voteRequest(let request) where !request.isPreVote && !request.isTransfer:
             guard latest[replica.id]?.role == .preCandidate else {
                 return "(12) member \(replica.id) campaigns without a pre-vote: \(message)"
             }
-        // A leader that is removed leaves at once, to whoever has the most.
+        // A removed leader is exempt: it hands over at once, to the member with the longest log.
         case .campaignNow where replica.role == .leader:
             let place = Place(index: replica.lastIndex, term: replica.lastTerm)
             let isHeld = holders[place]?.contains { $0.id == message.to } ?? false
@@ -297,7 +297,7 @@ package struct Checker: Sendable {
                 refused[proposal.first] = answer.id
             }
         case .appended(let index, let term):
-            guard let proposal = proposals[answer.id] else { return nil }  // a change
+            guard let proposal = proposals[answer.id] else { return nil }  // a membership change
             guard let entry = entries[Place(index: index, term: term)],
                 entry.payload == .command(proposal.first)
             else { return "(9) \(answer.id) is not at \(index)/\(term)" }
@@ -325,7 +325,7 @@ package struct Checker: Sendable {
         return nil
     }
 
-    /// An operator gave up what this member lacks: nobody can be held to it any more.
+    /// Forgets committed entries that this member lacks, because an operator has given them up.
     private mutating func forget(after replica: Replica) {
         let kept = committed.indices.first { place in
             replica.term(at: LogIndex(UInt64(place + 1))).map { $0 != committed[place].term }
@@ -455,7 +455,7 @@ package struct Checker: Sendable {
         return nil
     }
 
-    /// The first time that anybody commits this index.
+    /// Records and checks the first commit of this index by any member.
     private mutating func commit(_ index: LogIndex, _ term: Term, _ replica: Replica) -> String? {
         let place = Place(index: index, term: term)
         guard let entry = entries[place] else { return "\(index)/\(term) was never written" }
@@ -499,7 +499,7 @@ package struct Checker: Sendable {
         return isStep ? nil : "(10) \(before) becomes \(after) at \(index) in one step"
     }
 
-    /// What a search has to tell apart beside the members themselves.
+    /// Hashes the state that a search has to distinguish, besides the members themselves.
     func hash(into hasher: inout Hasher) {
         hasher.combine(committed)
         hasher.combine(leaders)

@@ -1,10 +1,10 @@
 package import Raft
 
-/// Cores in one process, over a modelled network and modelled disks. Nothing happens by itself:
-/// each method is one thing that can happen, so a script, a random run and an exhaustive search
-/// drive the same cluster. A value, so that a search can go back.
+/// Raft cores in one process, over a modelled network and modelled disks. Nothing happens by
+/// itself: each method is one possible event. So a script, a random run and an exhaustive search
+/// can drive the same cluster. It is a value, so that a search can backtrack.
 ///
-/// Every step is looked at by a `Checker`; the first broken rule is `failure`.
+/// A `Checker` checks every step. The first broken rule is `failure`.
 package struct Cluster: Sendable {
     package private(set) var members: [ClusterMember] = []
     /// In the order in which they were sent; may be delivered in any.
@@ -12,14 +12,14 @@ package struct Cluster: Sendable {
     package private(set) var checker = Checker()
     /// The first rule that was broken.
     package private(set) var failure: String?
-    /// What happened, line by line, if anyone wants to know. Costs more than the run itself.
+    /// A line for each event, unless nil. Recording costs more than the run itself.
     package var journal: [String]?
 
     package var settings: Settings
     package let seed: UInt64
     package var snapshotByteCount: UInt64
     private var cuts: Set<Link> = []
-    /// What the network loses always, and whether it keeps no second copy of a packet.
+    /// Whether the network drops all heartbeats, and whether it merges identical packets.
     package var losesHeartbeats = false
     package var mergesCopies = false
     /// Reused from step to step.
@@ -58,7 +58,7 @@ package struct Cluster: Sendable {
         place(of: id).map { members[$0].replica != nil } ?? false
     }
 
-    /// Of those that lead, the one with the highest term.
+    /// The leader with the highest term.
     package var leader: NodeID? {
         members.filter { $0.replica?.role == .leader }
             .max { ($0.replica?.term ?? .zero) < ($1.replica?.term ?? .zero) }?.id
@@ -79,7 +79,7 @@ package struct Cluster: Sendable {
         if let flaw = checker.took(Effects(), members[place], settings) { fail(flaw) }
     }
 
-    /// Of the writes that are under way, the first `kept` become durable all the same.
+    /// Crashes a member. The first `kept` of its pending writes still become durable.
     package mutating func crash(_ id: NodeID, keeping kept: Int = 0) {
         guard let place = place(of: id), members[place].replica != nil else { return }
         let writeCount = members[place].writes.count
@@ -90,7 +90,7 @@ package struct Cluster: Sendable {
         checker.stopped(members[place])
     }
 
-    // Faults of a disk; its member is down.
+    // Disk faults. The member is down while they happen.
 
     package mutating func wipe(_ id: NodeID, incarnation: Incarnation) {
         guard let place = place(of: id), members[place].replica == nil else { return }
@@ -185,7 +185,7 @@ package struct Cluster: Sendable {
         step(id, .persisted(last.number))
     }
 
-    /// Makes durable what the writes under way promise, and none of them: the disk is full.
+    /// Makes only the term and vote of the pending writes durable, as on a full disk.
     package mutating func promise(_ id: NodeID) {
         guard let place = place(of: id), members[place].replica != nil,
             let last = members[place].writes.last, let state = last.hardState
@@ -267,7 +267,7 @@ package struct Cluster: Sendable {
 
     // MARK: Steps
 
-    /// One input for a running core, and what it says is to be done.
+    /// Gives one input to a running core, and carries out its effects.
     package mutating func step(_ id: NodeID, _ input: Input) {
         guard failure == nil, let place = place(of: id), members[place].replica != nil else {
             return
@@ -348,7 +348,7 @@ package struct Cluster: Sendable {
         }
     }
 
-    /// For whoever drives the cluster and finds that a rule is broken.
+    /// Lets the cluster's driver report a broken rule.
     package mutating func `break`(_ rule: String) { fail(rule) }
 
     private mutating func fail(_ text: String) {

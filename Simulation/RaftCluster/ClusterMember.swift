@@ -15,11 +15,11 @@ package struct ClusterMember: Sendable {
     /// Snapshots to build, each of at least this index.
     package internal(set) var builds: [LogIndex] = []
     package internal(set) var snapshots: [Snapshot] = []
-    /// The snapshot whose pieces it wants.
+    /// The snapshot that the member is fetching.
     var pulling: SnapshotID?
     /// An older copy of the store, to roll back to.
     package internal(set) var copy: Store?
-    /// Starts so far.
+    /// How often the member has started.
     package internal(set) var life: UInt64 = 0
 
     package enum Apply: Hashable, Sendable {

@@ -15,7 +15,7 @@ package struct Exploration {
         package var crashCount = 0
         package var proposalCount = 1
         package var copyCount = 0
-        /// In flight at once; the oldest is lost beyond that.
+        /// The limit on packets in flight. Beyond it the oldest is lost.
         package var packetCountMax = 6
         package var start = Start.fresh
 
@@ -25,8 +25,8 @@ package struct Exploration {
     package enum Start: String, CaseIterable, Sendable {
         /// Nothing has happened.
         case fresh
-        /// Member 1 has led and holds an entry that nobody else has; member 3 leads after it, and
-        /// holds another: where figure 8 of the Raft paper begins.
+        /// The start of figure 8 in the Raft paper. Member 1 has led and holds an entry that nobody
+        /// else has. Member 3 leads after it and holds another.
         case conflict
     }
 
@@ -93,7 +93,7 @@ package struct Exploration {
 
     package init(_ scope: Scope) { self.scope = scope }
 
-    /// Walks until everything was seen, or so many states, or a broken rule.
+    /// Walks until all states were seen, `stateCountMax` is reached, or a rule is broken.
     package mutating func run(stateCountMax: Int = .max) -> Counterexample? {
         let root = State(
             cluster: Self.cluster(scope), campaignCount: scope.campaignCount,
@@ -101,7 +101,7 @@ package struct Exploration {
             proposalCount: scope.proposalCount, copyCount: scope.copyCount)
         if let rule = root.cluster.failure { return Counterexample(rule: rule, steps: []) }
         seen.insert(root.fingerprint())
-        // A stack of its own: paths are longer than a thread's stack is deep.
+        // Use an explicit stack, because paths are too long for recursion.
         var path: [(state: State, steps: [Step], next: Int)] = [(root, Self.steps(root), 0)]
         while let top = path.last {
             guard top.next < top.steps.count else {
@@ -189,7 +189,7 @@ package struct Exploration {
 
     // MARK: Where it begins
 
-    /// As large as a message may be: each entry travels alone.
+    /// A command that fills a message, so that each entry travels alone.
     private static func command(_ mark: UInt8) -> [UInt8] {
         [UInt8](repeating: mark, count: commandByteCount)
     }
@@ -231,7 +231,7 @@ package struct Exploration {
         cluster.dropAll { _ in true }
         cluster.step(last, .campaign)
         settle(&cluster) { cluster, id in
-            // Until it leads: its own entry stays with it.
+            // Deliver only until the member leads, so that its own entry isn't replicated.
             id != 1 && cluster[last]?.replica?.role != .leader
         }
         cluster.persist(last)

@@ -1,6 +1,6 @@
 package import VirtualWorld
 
-/// States that a run should reach now and then: a hunt that never does proves little.
+/// States that runs should reach now and then. A search that never reaches them proves little.
 package enum Landmark: Int, CaseIterable, Sendable {
     case election
     case electionInJoint

@@ -24,8 +24,9 @@ struct Profile: Sendable {
         }
         let usesLeases = draws.chance(0.3)
         let faults = draws.chance(0.15) ? 0 : 1
-        // Leaders come and go, much happens between two ticks, and little is proposed: what two of
-        // them do to each other shows only while the first does not know of the second.
+        // In a restless run, leaders change often, much happens between ticks, and little is
+        // proposed. Conflicts between two leaders show only while the first doesn't know of the
+        // second.
         let isRestless = draws.chance(0.3)
         let unrest = isRestless ? 4 : 1
         let weights: [(action: Action, weight: Int)] = [
@@ -66,7 +67,8 @@ struct Profile: Sendable {
         settings.uncommittedByteCountMax = Int.random(in: 2_000...12_000, using: &draws)
         settings.applyingByteCountMax = Int.random(in: 2_000...4_000, using: &draws)
         settings.cachedByteCountMax = Int.random(in: 0...3_000, using: &draws)
-        // With little of it kept, a member with entries of its own meets snapshots instead of appends.
+        // With little log kept, a member with conflicting entries gets snapshots instead of
+        // appends.
         settings.keptByteCount =
             draws.chance(0.3) ? 1 : Int.random(in: 200...3_000, using: &draws)
         settings.stragglerByteCountMax = settings.keptByteCount * 2

@@ -1,8 +1,8 @@
 internal import Raft
 internal import VirtualWorld
 
-/// One run of a cluster that a seed decides: work, faults, and at the end peace, in which the
-/// cluster must come to rest with a leader and everything answered.
+/// One seeded run of a cluster, with work and faults. In a final phase without faults, the cluster
+/// must elect a leader and answer all requests.
 package struct RandomRun: Sendable {
     package let seed: UInt64
     package private(set) var cluster: Cluster
@@ -16,8 +16,8 @@ package struct RandomRun: Sendable {
     /// Members whose disks can't be written for a while.
     private var stalled: Set<NodeID> = []
     private var full: Set<NodeID> = []
-    /// Members that lost their disk, or a part of it, and have not been made whole. Never more
-    /// than the group can do without.
+    /// Members that lost all or part of their disk and aren't repaired yet. There are never more
+    /// than the group can tolerate.
     private var impaired: Set<NodeID> = []
     private var asked: [Asked] = []
 
@@ -31,7 +31,7 @@ package struct RandomRun: Sendable {
         let life: UInt64
     }
 
-    /// What a failed seed leaves.
+    /// The report of a failed seed.
     package struct Failure: Error, Sendable, CustomStringConvertible {
         package let seed: UInt64
         package let memberCount: Int
@@ -99,7 +99,7 @@ package struct RandomRun: Sendable {
         for _ in 0..<stepCount where cluster.failure == nil {
             self.stepCount += 1
             act()
-            // A network holds no more than so much; the oldest is long lost.
+            // The network's capacity is limited, so drop the oldest packets.
             while cluster.packets.count > 300 { cluster.drop(0) }
         }
         if cluster.failure == nil { comeToRest() }
@@ -227,7 +227,7 @@ package struct RandomRun: Sendable {
 
     // MARK: Membership and lost disks
 
-    /// No change is anywhere on its way, and everybody is whole: nil otherwise.
+    /// The leader, if no membership change is in progress and no member is impaired.
     private var settledLeader: Replica? {
         guard let leader = cluster.leader, let replica = cluster[leader]?.replica,
             !replica.membership.configuration.isJoint, replica.membership.target == nil,
@@ -301,7 +301,7 @@ package struct RandomRun: Sendable {
             default: break
             }
         }
-        // A plan of an old configuration now and then: it must be refused.
+        // Sometimes base the plan on an old configuration, which must be refused.
         let plannedOn = draws.chance(0.1) ? .zero : leader.membershipIndex
         let plan = MembershipPlan(plannedOn: plannedOn, voters: voters, learners: learners)
         cluster.step(leader.id, .changeMembership(ProposalID(fresh()), plan))
@@ -322,7 +322,7 @@ package struct RandomRun: Sendable {
         let electionTicks = profile.settings.electionTicks
         guard wait(ticks: 60 * electionTicks, until: { $0.cluster.leader != nil && $0.isSettled })
         else { return cluster.break("(liveness) no settled leader") }
-        // Callers have waited for this, and ask until the leader takes no more.
+        // Simulate a backlog of callers: propose until the leader accepts no more.
         while let leader = cluster.leader, place(of: propose(at: leader)) != nil {}
         guard writeSucceeds() else { return cluster.break("(liveness) no write succeeds") }
         guard wait(ticks: 60 * electionTicks, until: { $0.isLevel }) else {
@@ -334,7 +334,8 @@ package struct RandomRun: Sendable {
         leaveLeaderAlone()
     }
 
-    /// Asks whoever leads, and again after a refusal: that is an answer, and no progress.
+    /// Proposes at the current leader, and retries after a refusal, which doesn't count as
+    /// progress.
     private mutating func writeSucceeds() -> Bool {
         var proposal: ProposalID?
         for _ in 0..<20 {
@@ -352,7 +353,7 @@ package struct RandomRun: Sendable {
         return committed.first?.term == term
     }
 
-    /// In the leader's log, unless it was refused or lost.
+    /// The proposal's position in the leader's log. Nil if it was refused or lost.
     private func place(of proposal: ProposalID?) -> (index: LogIndex, term: Term)? {
         guard let proposal, case .appended(let index, let term) = cluster.checker.outcomes[proposal]
         else { return nil }
@@ -393,7 +394,7 @@ package struct RandomRun: Sendable {
             && !replica.membership.configuration.isJoint
     }
 
-    /// Everybody whom the leader counts has applied all of the leader's log.
+    /// Whether all members of the leader's configuration have applied its whole log.
     private var isLevel: Bool {
         guard let leader = cluster.leader, let replica = cluster[leader]?.replica,
             replica.commit == replica.lastIndex

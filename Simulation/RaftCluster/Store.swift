@@ -4,10 +4,10 @@ package import Raft
 package struct Store: Hashable, Sendable {
     package var incarnation: Incarnation
     package private(set) var hardState = HardState()
-    /// Of the last write: term and vote may be ahead of it.
+    /// The term of the last write. The promised term and vote may be newer.
     private var termWritten = Term.zero
     package private(set) var base: LogBase
-    /// After `base`.
+    /// The entries after `base`.
     package private(set) var entries: [Entry] = []
     /// The state machine as of its last flush.
     package var state: AppliedState
@@ -65,7 +65,7 @@ package struct Store: Hashable, Sendable {
         hardState = HardState(term: state.term, vote: state.vote, commit: hardState.commit)
     }
 
-    /// Loses the entries from `first` on, and knows it.
+    /// Loses the entries from `first` on, in a way that the member detects.
     mutating func damage(from first: LogIndex) {
         guard first > base.index, first <= lastIndex else { return }
         loss.add(through: lastIndex, term: term(at: lastIndex))

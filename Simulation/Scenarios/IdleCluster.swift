@@ -7,12 +7,12 @@ internal import World
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 package final class IdleCluster: @unchecked Sendable {
-    /// What nodes say of themselves.
+    /// Statistics that the nodes report.
     package struct Figures: Equatable, Sendable {
         /// How many groups each node leads.
         package fileprivate(set) var leaderCounts: [Int] = []
         package fileprivate(set) var quietReplicaCount = 0
-        /// Since their starts: frames sent to peers, and messages of groups in them.
+        /// The frames sent to peers since the nodes started, and the group messages in them.
         package fileprivate(set) var roundCount = 0
         package fileprivate(set) var messageCount = 0
     }

@@ -3,22 +3,22 @@ internal import Replication
 internal import VirtualWorld
 internal import World
 
-/// A quorum that is lost, and groups that go on without it.
+/// Loses a quorum, and recovers the groups without it.
 ///
-/// What only the lost nodes had acknowledged would be lost, and no checker could tell that from a
-/// bug. So the nodes are lost at a moment at which callers rest and the others have everything; from
-/// then on nothing may be missing.
+/// Entries that only the lost nodes had acknowledged would be lost, and no checker could tell that
+/// from a bug. So the nodes are lost when callers are idle and the survivors have all entries. No
+/// data may be missing afterwards.
 extension Operator {
     /// `@unchecked Sendable` for the reason that `Simulator` gives.
     final class Loss: @unchecked Sendable {
         let lost: [SimulatedCluster.Node]
         let left: [SimulatedCluster.Node]
         let comeBack: Bool
-        /// The members' latest words, by group.
+        /// The members' latest statuses, by group.
         var statuses: [UInt64: [NodeID: GroupStatus]] = [:]
         var reports: [UInt64: [NodeID: RecoveryReport]] = [:]
 
-        /// Groups that are not yet recovered.
+        /// The number of groups that aren't recovered yet.
         var missing = 0
 
         init(_ nodes: [SimulatedCluster.Node], _ choice: Int) {
@@ -36,7 +36,8 @@ extension Operator {
         wait(Loss(cluster.founders, choice), until: simulator.now + .seconds(8))
     }
 
-    /// As by an operator who can't reach the leader, but whoever hears it: nothing may come of that.
+    /// Tries to recover groups at members that still hear a leader, as an operator who can't reach
+    /// the leader might. The members have to refuse.
     private func decreeToFollowers() {
         let all = NodeSet(cluster.nodes.map(\.id))
         for node in cluster.founders {
@@ -59,9 +60,10 @@ extension Operator {
         }
     }
 
-    /// For a moment at which nothing is at risk. In a cluster that finds no rest, nothing is lost.
+    /// Waits for a moment at which no data is at risk. If the cluster never becomes idle, no nodes
+    /// are lost.
     private func wait(_ loss: Loss, until deadline: Instant) {
-        // Else something may become committed after the statuses were taken.
+        // Check this first, or an entry could be committed after the statuses were taken.
         let wasQuiet = cluster.callersWaiting == 0
         loss.statuses = [:]
         for node in loss.lost + loss.left {
@@ -110,7 +112,7 @@ extension Operator {
         }
     }
 
-    /// Asks what is left for reports, and the one that has the most to lead.
+    /// Collects the survivors' reports, and makes the most up-to-date survivor the leader.
     func recover(
         _ group: UInt64, _ loss: Loss, then next: @escaping @Sendable () -> Void
     ) {
@@ -155,7 +157,7 @@ extension Operator {
         }
     }
 
-    /// Members are added, and what comes back is cleared away.
+    /// Adds new members, and removes the groups from lost nodes that return.
     private func goOn(_ loss: Loss) {
         cluster.isHeld = false
         let spares = cluster.nodes.filter { node in

@@ -38,7 +38,7 @@ extension Operator {
         }
     }
 
-    /// Once nobody waits for an answer.
+    /// Loses the nodes as soon as no caller waits for an answer.
     private func lose(
         _ loss: Loss, of group: UInt64, until deadline: Instant,
         then next: @escaping @Sendable () -> Void

@@ -11,9 +11,9 @@ internal import World
 final class Operator: @unchecked Sendable {
     unowned let cluster: SimulatedCluster
     var random: SeededGenerator
-    /// What was begun and is not yet done.
+    /// The names of unfinished operations.
     private var pending: Set<String> = []
-    /// How often each sort of thing was done.
+    /// How often each kind of operation was done.
     private(set) var counts: [String: Int] = [:]
     private var groupNext: UInt64 = 100
     /// Groups whose members are being changed.
@@ -28,7 +28,8 @@ final class Operator: @unchecked Sendable {
 
     // MARK: Groups
 
-    /// Unless there are many already: each is to be worked on, and looked through in the end.
+    /// Founds a group, unless there are many already. Each group needs traffic, and a check at the
+    /// end.
     func found(on members: [SimulatedCluster.Node]) {
         guard cluster.groups.count < 6 else { return }
         let group = groupNext
@@ -37,7 +38,8 @@ final class Operator: @unchecked Sendable {
         insistOfAll("found group \(group)", at: members) { host, whenDone in
             host.createGroup(group, founding: membership) { error in
                 guard error == .used(group) else { return whenDone(error) }
-                // It has had groups with higher numbers by now, and joins what the others founded.
+                // The node already had groups with higher numbers, so it joins the group that the
+                // others founded.
                 host.assumeIsolated { $0.createGroup(group, founding: nil, whenDone: whenDone) }
             }
         } isDone: {
@@ -47,8 +49,8 @@ final class Operator: @unchecked Sendable {
         }
     }
 
-    /// A disk that loses even what a group began with leaves a member without the group. Nothing but
-    /// the membership says so, and whoever keeps that has the node join.
+    /// Makes members rejoin groups that they have lost. A disk can lose even a group's initial
+    /// data, and then only the membership shows that the node belongs to the group.
     func restoreLostReplicas() {
         for group in cluster.groupNumbers where !busy.contains(group) {
             insistOfAll("keep group \(group)", at: cluster.groups[group] ?? []) {
@@ -76,7 +78,7 @@ final class Operator: @unchecked Sendable {
         }
     }
 
-    /// The number of a removed group is used up, also after restarts.
+    /// Checks that a removed group's number can't be used again, even after restarts.
     private func refound(
         _ group: UInt64, at node: SimulatedCluster.Node, among members: [SimulatedCluster.Node]
     ) {
@@ -120,7 +122,7 @@ final class Operator: @unchecked Sendable {
         }
     }
 
-    /// Asks whoever leads, until the membership is the wanted one and nothing is left to do.
+    /// Asks the current leader until the membership is the wanted one and no change is pending.
     private func reach(_ goal: Goal) {
         pending.insert(goal.name)
         let node = goal.nodes[Int.random(in: goal.nodes.indices, using: &random)]
@@ -161,7 +163,7 @@ final class Operator: @unchecked Sendable {
     private final class Goal: @unchecked Sendable {
         let group: UInt64
         let wanted: [SimulatedCluster.Node]
-        /// Who may lead on the way.
+        /// The nodes that may lead during the change.
         let nodes: [SimulatedCluster.Node]
         let next: () -> Void
         var isReached = false
@@ -194,7 +196,7 @@ final class Operator: @unchecked Sendable {
         }
     }
 
-    /// A group that nothing is being done to.
+    /// Picks a group without a pending change.
     private func pick(_ choice: Int) -> UInt64? {
         let groups = cluster.groupNumbers.filter { !busy.contains($0) }
         return groups.isEmpty ? nil : groups[choice % groups.count]
@@ -221,7 +223,7 @@ final class Operator: @unchecked Sendable {
             isolated ReplicaHost, @escaping ReplicaHost.Completion
         ) -> Void
 
-    /// Calls a node until it gives the answer that says so; whatever is down comes up again.
+    /// Repeats a call until the node gives the expected answer. A node that is down will come back.
     func insist(
         _ what: String, at node: SimulatedCluster.Node, _ call: @escaping Call,
         isDone: @escaping (GroupError?) -> Bool, then next: @escaping () -> Void
@@ -238,7 +240,7 @@ final class Operator: @unchecked Sendable {
         }
     }
 
-    /// Asks until `take` is content with the answer.
+    /// Asks until `take` accepts the answer.
     private func ask(
         _ name: String, at node: SimulatedCluster.Node, _ call: @escaping Call,
         _ take: @escaping (GroupError?) -> Bool
@@ -290,7 +292,8 @@ final class Operator: @unchecked Sendable {
         counts[what, default: 0] += 1
     }
 
-    /// What is left undone, or lying about, when all has been well for long enough.
+    /// Finds unfinished operations and leftover data, after the cluster has been healthy for long
+    /// enough.
     func finalFlaw() throws -> String? {
         if let name = pending.min() { return "it could not \(name)" }
         for group in cluster.removedGroups + cluster.groupNumbers {

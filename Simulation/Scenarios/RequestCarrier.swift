@@ -10,7 +10,7 @@ internal import World
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class RequestCarrier: RequestClient, @unchecked Sendable {
-    /// Told of each request that leaves, so also when one is sent again.
+    /// Called for each request that is sent, including retries.
     var whenSent: (ClientRequestBody) -> Void = { _ in }
 
     private let cluster: SimulatedCluster
@@ -19,9 +19,9 @@ final class RequestCarrier: RequestClient, @unchecked Sendable {
     private var requests: GroupClient
     private var callers: [UInt64: (ClientAnswerBody) -> Void] = [:]
     private var callerLast: UInt64 = 0
-    /// Of the last request.
+    /// The target of the last request.
     private var target = GroupClient.Target.node
-    /// For which there is an event.
+    /// The time for which a timer event is scheduled.
     private var due: Duration?
 
     private var simulator: Simulator { cluster.simulator }
@@ -40,10 +40,10 @@ final class RequestCarrier: RequestClient, @unchecked Sendable {
         requests = GroupClient(settings, slots: slots, seed: random.next())
     }
 
-    /// Which group it would ask.
+    /// The group that the client would ask about this drive.
     func shard(of drive: UInt64) -> UInt64 { requests.slots.shard(of: drive) }
 
-    /// One at a time. Without a `patience`, the caller waits for as long as it takes.
+    /// Only one request may be pending. Without a `patience`, the caller waits indefinitely.
     func ask(
         _ question: GroupClient.Question, to target: GroupClient.Target,
         patience: Duration = .seconds(86_400), whenAnswered: @escaping (ClientAnswerBody) -> Void
@@ -79,7 +79,7 @@ final class RequestCarrier: RequestClient, @unchecked Sendable {
                 step(.answered(ticket: request.ticket, .refused(removal(of: request.body))))
             }
         }
-        // Any node may be asked: it passes on what another has to do.
+        // Any node may be asked, because nodes forward requests.
         let place = random.chance(0.5) ? send.node : Int.random(in: 0..<nodes.count, using: &random)
         let node = nodes[place % nodes.count]
         guard let host = node.host, let process = node.machine.process,
@@ -91,7 +91,7 @@ final class RequestCarrier: RequestClient, @unchecked Sendable {
         }
     }
 
-    /// The group is no more, and what it remembered is gone with it.
+    /// The failure for a request to a removed group, whose sessions are gone too.
     private func removal(of body: ClientRequestBody) -> Failure {
         if case .command = body { return .unknown(.sessionExpired, "the group was removed") }
         if case .drive = target { return .notDone(.noGroup, "the group was removed") }

@@ -7,8 +7,8 @@ internal import StorageMachines
 internal import VirtualWorld
 internal import World
 
-/// What a plan says, done: then everything has to be well again, and all that was seen has to have
-/// been right.
+/// Executes a plan. Then checks that the cluster has recovered, and that all observations were
+/// correct.
 package struct Run {
     package struct Report: Sendable {
         package let plan: Plan
@@ -22,7 +22,7 @@ package struct Run {
         package internal(set) var coverage = Coverage()
         /// The longest that a caller waited after all was mended.
         package internal(set) var longestWait: Duration = .zero
-        /// What the disks' dice did, as a plan would say it.
+        /// The disks' random crashes, as faults of a plan.
         package internal(set) var crashes: [Fault] = []
         package internal(set) var lines: [String] = []
 
@@ -44,17 +44,17 @@ package struct Run {
     private let people: [FileUser]
     private let auditor: SimulatedClient
 
-    /// Within which a caller is answered once all is well: nodes come back within 3 seconds, and
-    /// links notice within that time that they are dead.
+    /// How soon a caller has to be answered after healing. Nodes come back within 3 seconds, and
+    /// dead links are noticed within that time.
     private static let patience: Duration = .seconds(10)
-    /// Before the end, so that the audit is over by then.
+    /// The audit starts this long before the end, so that it finishes in time.
     private static let auditDuration: Duration = .seconds(4)
 
     package static func report(of plan: Plan, keepsTimeline: Bool = false) -> Report {
         report(of: plan, keepsTimeline: keepsTimeline) { _ in }
     }
 
-    /// With something done to the cluster that no plan would do: for tests of the checkers.
+    /// `prepare` changes the cluster in ways that no plan would. For tests of the checkers.
     static func report(
         of plan: Plan, keepsTimeline: Bool = false, after prepare: (SimulatedCluster) -> Void
     ) -> Report {
@@ -101,8 +101,8 @@ package struct Run {
         simulator.run(for: restDuration)
         let storageFlaw = storageFlaw
         cluster.files?.machines.endUpkeep()
-        // Nobody has asked for anything for a while: what was damaged is to be whole all the same.
-        // Where members come and go, somebody still has.
+        // Damage has to be repaired even though no requests came for a while. Skip this if members
+        // come and go, since that still causes requests.
         let restFlaw = plan.spareCount == 0 ? digestFlaw : nil
         if !plan.hasDrives { auditor.audit() }
         people.first?.readAll()
@@ -159,7 +159,7 @@ package struct Run {
             ?? sweepsFlaw ?? backupsFlaw
     }
 
-    /// What copies are missing after a rest, and what garbage is left.
+    /// Finds copies that are still missing after a rest, and leftover garbage.
     private var storageFlaw: Flaw? {
         guard let files = cluster.files else { return nil }
         var flaw: String?
@@ -203,8 +203,8 @@ package struct Run {
         return nil
     }
 
-    /// All has been well for long enough: nobody waits any more, or waited for long, and something
-    /// was done at all.
+    /// Checks, after enough healthy time, that no caller still waits or waited too long, and that
+    /// some work was done.
     private var progressFlaw: Flaw? {
         for client in callers + [auditor as any Caller] where !client.isIdle {
             return Flaw(.progress, "\(client.pendingText) long after all was mended")
@@ -232,10 +232,10 @@ package struct Run {
         }
     }
 
-    /// Nothing happens any more, so all members of a group have applied the same, and hold the same.
+    /// Checks that, at rest, all members of a group have the same applied index and state.
     private var digestFlaw: Flaw? {
-        // A leader that just moved, because a disk is well again, has written an entry. Or a sweep was
-        // due, and drives tell each other what is gone.
+        // Entries may still be in flight. A leader may just have moved because a disk recovered, or
+        // drives may be delivering the results of a sweep.
         for _ in 0..<6 where isApplying { simulator.run(for: .milliseconds(500)) }
         for group in cluster.groupNumbers {
             do {
@@ -247,8 +247,8 @@ package struct Run {
         return nil
     }
 
-    /// Replicas apply entries in memory and write to their stores a little later. The models that
-    /// these are compared with have each entry at once.
+    /// Replicas apply entries in memory and write to their stores a little later, whereas the
+    /// models reflect each entry at once.
     private var isApplying: Bool {
         if cluster.record.shards.isTelling { return true }
         return cluster.groupNumbers.contains { group in
@@ -305,7 +305,7 @@ package struct Run {
         return nil
     }
 
-    /// All has been well for long, so what is due to be swept is swept.
+    /// Checks, after enough healthy time, that everything due was swept.
     private var sweepsFlaw: Flaw? {
         guard plan.hasDrives else { return nil }
         let record = cluster.record
@@ -328,19 +328,19 @@ package struct Run {
     }
 }
 
-/// Who works on a cluster while things go wrong.
+/// A client that works on a cluster during faults.
 protocol Caller: AnyObject {
     var name: String { get }
     var isStopping: Bool { get set }
     var isIdle: Bool { get }
-    /// Nothing, or as much as it was asked to.
+    /// Whether the caller has had a minimum of answers.
     var hasBegun: Bool { get }
     var answeredCount: Int { get }
-    /// The longest that it waited while all was well.
+    /// The caller's longest wait while the cluster was healthy.
     var longestWait: Duration { get }
-    /// What it is still waiting for.
+    /// Describes the pending request.
     var pendingText: String { get }
-    /// An answer that it should not have got.
+    /// Describes a wrong answer, if there was one.
     var flaw: String? { get }
     func begin()
 }

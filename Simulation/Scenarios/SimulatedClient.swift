@@ -28,7 +28,7 @@ final class SimulatedClient: @unchecked Sendable {
         case put(key: Key, Int)
         case compareAndSet(key: Key, from: Int, to: Int)
         case get(key: Key)
-        /// One of its latest requests, once more.
+        /// Repeats a recent request.
         case again(Done)
 
         var description: String {
@@ -66,22 +66,23 @@ final class SimulatedClient: @unchecked Sendable {
     private let cluster: SimulatedCluster
     private var random: SeededGenerator
     private let operationCountMax: Int
-    /// Only where clocks go ahead by hours.
+    /// Sessions may expire only in plans that allow it (`Plan.mayExpireSessions`).
     private let mayExpire: Bool
     private let keyCount: Int
     private let valueByteCount: Int
     private let number: Int
     private let requests: RequestCarrier
-    /// The latest requests of each group with their answers, and some that are too old to be remembered.
+    /// Each group's latest requests with their answers, including some that the session has
+    /// forgotten.
     private var done: [UInt64: [Done]] = [:]
-    /// That was sent last.
+    /// The command that was sent last.
     private var command: ClientCommand?
     /// By session.
     private var numberHighest: [UInt64: UInt64] = [:]
     private var operationCount = 0
     private var valueCount = 0
     private var unaudited: [Key] = []
-    /// The longest that it waited while all was well.
+    /// The longest wait while the cluster was healthy.
     private(set) var longestWait: Duration = .zero
     private var action: Action? {
         didSet { cluster.callersWaiting += (action == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
@@ -105,7 +106,7 @@ final class SimulatedClient: @unchecked Sendable {
         requests.whenSent = { [unowned self] in note(sent: $0) }
     }
 
-    /// Reads all keys there are, at the end of a run.
+    /// Creates the auditor, which reads all keys at the end of a run.
     init(auditing cluster: SimulatedCluster, keyCount: Int) {
         number = 0
         name = "auditor"
@@ -128,14 +129,14 @@ final class SimulatedClient: @unchecked Sendable {
 
     var isIdle: Bool { action == nil }
 
-    /// Nothing, or as much as it was asked to.
+    /// Whether two operations were answered, or all of them if the plan has fewer.
     var hasBegun: Bool { answeredCount >= min(2, operationCountMax) }
 
-    /// What it is still waiting for.
+    /// Describes the pending request.
     var pendingText: String { "\(name) waits for \(action.map { "\($0)" } ?? "nothing")" }
 
     func begin() {
-        // An auditor has many keys to read, and nothing to leave room for.
+        // An auditor has many keys to read, and needn't pause for other callers.
         let delay =
             unaudited.isEmpty ? random.duration(in: .zero...(.milliseconds(40))) : .zero
         simulator.schedule(after: delay) { [self] in next() }
@@ -179,14 +180,15 @@ final class SimulatedClient: @unchecked Sendable {
             case .again(let done): .other(.command(done.command))
             case .put, .compareAndSet: .command(operation(of: action), trace: trace)
             }
-        // Some give up early, and have to be told truly whether anything can have been done.
+        // Some callers give up early, and have to learn correctly whether the request may have had
+        // an effect.
         let isHasty = number > 0 && cluster.healedAt == nil && random.chance(0.1)
         let patience =
             isHasty ? random.duration(in: .milliseconds(1)...(.seconds(3))) : .seconds(86_400)
         requests.ask(question, to: .group(action.group), patience: patience) { [self] in take($0) }
     }
 
-    /// Half of the callers follow their requests.
+    /// Half of the callers trace their requests.
     private var trace: RequestTrace? {
         guard number % 2 == 1 else { return nil }
         return RequestTrace(high: UInt64(number), low: calledAt, span: UInt64(valueCount))
@@ -199,7 +201,7 @@ final class SimulatedClient: @unchecked Sendable {
             command.number, numberHighest[command.session] ?? 0)
     }
 
-    /// Beside whatever else it does. Nobody waits for the answer.
+    /// Runs beside the caller's other requests. The answer is ignored.
     private func renewSession(with group: UInt64) {
         guard let command, command.group == group, let nodes = cluster.groups[group] else { return }
         nodes.randomElement(using: &random)?.host?.enter { [requests] in
@@ -214,7 +216,7 @@ final class SimulatedClient: @unchecked Sendable {
             steps = [
                 MapStep(
                     action: .put(MapPut(key: Self.bytes(key.number), value: self.value(value)))),
-                // Beside it a row that nobody reads, as most rows of a real state.
+                // Also write a row that nobody reads, like most rows of a real state.
                 MapStep(
                     action: .put(
                         MapPut(
@@ -255,7 +257,7 @@ final class SimulatedClient: @unchecked Sendable {
         begin()
     }
 
-    /// Nil if it may be said.
+    /// Returns nil if this failure is allowed for the action.
     private func flaw(of failure: Failure, to action: Action) -> String? {
         switch (failure.reason, action) {
         case (.sessionExpired, _) where mayExpire, (_, _) where cluster.groups[action.group] == nil:
@@ -314,7 +316,7 @@ final class SimulatedClient: @unchecked Sendable {
     /// A few more than a session remembers.
     private static let doneCountMax = Int(Sessions.windowCount) + 16
 
-    /// Adds what it never got an answer to.
+    /// Adds the unanswered operation to the history.
     func close() {
         switch action {
         case .put(let key, let value):
@@ -331,7 +333,7 @@ final class SimulatedClient: @unchecked Sendable {
 
     private static func bytes(_ number: Int) -> [UInt8] { Array(String(number).utf8) }
 
-    /// With zeros before it, as large as the plan says.
+    /// Pads the number with leading zeros to the plan's value size.
     private func value(_ number: Int) -> [UInt8] {
         let digits = Self.bytes(number)
         return Array(repeating: UInt8(ascii: "0"), count: max(0, valueByteCount - digits.count))

@@ -6,7 +6,7 @@ internal import World
 
 // What a plan does to nodes and their disks.
 extension SimulatedCluster {
-    /// A process that is down already comes back when it was to.
+    /// A process that is already down keeps its planned restart time.
     func crash(_ node: Node, for downtime: Duration) {
         if node.machine.isUp { node.downtime = downtime }
         node.machine.crash()
@@ -22,8 +22,8 @@ extension SimulatedCluster {
         node.machine.kill()
     }
 
-    /// In the middle of a sync, which leaves in the page cache what was written; and after so many
-    /// syncs of the next process the power fails.
+    /// Kills the process during a sync, which leaves its writes in the page cache. The power then
+    /// fails after `syncCount` syncs of the next process.
     func kill(_ node: Node, for downtime: Duration, thenCrashAfterSyncs syncCount: Int) {
         let disk = node.machine.disk
         disk.interrupt { [self] in
@@ -38,7 +38,8 @@ extension SimulatedCluster {
         }
     }
 
-    /// Neither the first nor the last: such a one was perhaps never made, or is not needed.
+    /// Removes a middle segment. A missing first or last segment could be obsolete or never
+    /// created, and so can't be detected.
     func loseSegment(_ node: Node, for downtime: Duration) {
         kill(node, for: downtime)
         let disk = node.machine.disk
@@ -51,8 +52,8 @@ extension SimulatedCluster {
         try? disk.syncFolder("journal")
     }
 
-    /// Only rows that callers don't look at: of what no checksum shows nothing is known before the
-    /// digests are compared, and until then it is served.
+    /// Corrupts only rows that callers don't read. Damage that passes checksums is served until a
+    /// comparison of digests finds it.
     func rotSilently(_ node: Node) {
         guard let group = groupNumbers.randomElement(using: &node.random) else { return }
         let rows = GroupKeys(group: group).machineRows(from: SimulatedClient.ballast)
@@ -102,7 +103,7 @@ extension SimulatedCluster {
         }
     }
 
-    /// Of a node's disks. `@unchecked Sendable` for the reason that `Simulator` gives.
+    /// A copy of a node's disks. `@unchecked Sendable` for the reason that `Simulator` gives.
     private final class Copy: @unchecked Sendable {
         let node: Node
         let incarnation: Incarnation
@@ -122,7 +123,7 @@ extension SimulatedCluster {
         }
     }
 
-    /// The store as a whole: it does not open any more, or ends who writes to it.
+    /// Damages the whole store, so that it fails to open or fails on writes.
     func breakStore(of node: Node, _ damage: StoreDamage, for downtime: Duration) {
         simulator.note("store of \(node.machine.name) is damaged, seen \(damage)")
         node.storeDamage = damage
@@ -155,7 +156,7 @@ extension SimulatedCluster {
         pausedUntil = max(pausedUntil, simulator.now + duration)
     }
 
-    /// What it was is gone; the machine comes back with empty disks, and a name for them.
+    /// The machine comes back with empty disks and a new incarnation.
     func wipe(_ node: Node, for downtime: Duration) {
         crash(node, for: downtime)
         node.machine.disk.wipe()
@@ -180,7 +181,7 @@ extension SimulatedCluster {
         }
     }
 
-    /// With the next start, at the latest.
+    /// The upgrade takes effect at the node's next start, at the latest.
     func upgrade(_ node: Node, for downtime: Duration) {
         node.versions = Self.releases.new
         stop(node, for: downtime)
@@ -198,7 +199,7 @@ extension SimulatedCluster {
         if !node.machine.isUp { boot(node) }
     }
 
-    /// Takes back all that goes on going wrong.
+    /// Ends all ongoing faults.
     func heal() {
         simulator.note("all is mended")
         healedAt = simulator.now

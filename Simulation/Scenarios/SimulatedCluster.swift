@@ -18,41 +18,42 @@ final class SimulatedCluster: @unchecked Sendable {
     let nodes: [Node]
     /// The groups, and the nodes that callers ask: present and recent members.
     private(set) var groups: [UInt64: [Node]] = [:]
-    /// Groups that are no more.
+    /// The groups that were removed.
     private(set) var removedGroups: [UInt64] = []
-    /// Callers begin nothing new: for the operator's sake, or until then.
+    /// Callers send no new requests while the operator holds them, or until `pausedUntil`.
     var isHeld = false
     var pausedUntil = Instant(nanoseconds: 0)
     var isPaused: Bool { isHeld || simulator.now < pausedUntil }
-    /// How many of them wait for an answer.
+    /// How many callers wait for an answer.
     var callersWaiting = 0
     private(set) lazy var admin = Operator(self)
     private(set) lazy var backups = Backups(self)
-    /// Whether any are taken.
+    /// Whether the plan takes backups.
     let hasBackups: Bool
     let record: Record
     let machine: any StateMachine
-    /// What callers get instead of an answer: for tests of the checkers.
+    /// Changes the answers that callers get. For tests of the checkers.
     var distort: (Answer) -> Answer = { $0 }
     var healedAt: Instant?
-    /// What no fault of the world excuses.
+    /// Failures that no injected fault explains.
     private(set) var flaws: [String] = []
-    /// They keep what they have confirmed, so whatever is missing or damaged is a bug of ours.
+    /// Honest disks keep all acknowledged data, so any loss or damage is our bug.
     var hasHonestDisks: Bool
     private(set) var restartCount = 0
     var stopCount = 0
-    /// What the disks' dice did, as a plan would say it.
+    /// The disks' random crashes, as faults of a plan.
     private(set) var crashes: [Fault] = []
     private(set) var damagedCount = 0
-    /// Disks fail so that a node has to end.
+    /// Whether the plan has disk errors that force a node to exit.
     private let mayFail: Bool
     private let usesLeases: Bool
-    /// What each node has told the control group of its release, and the version that this keeps.
+    /// The versions that each node has reported to the control group, and the cluster's format
+    /// version.
     private var versionsTold: [NodeID: FormatVersions] = [:]
     private var version = releases.new.max
     let hasDrives: Bool
     private(set) var files: FileStorage?
-    /// Where the nodes look after their groups.
+    /// Present if the nodes manage their groups themselves.
     private(set) var memberships: MembershipRecord?
 
     /// `@unchecked Sendable` for the reason that `Simulator` gives.
@@ -60,32 +61,32 @@ final class SimulatedCluster: @unchecked Sendable {
         let id: NodeID
         let machine: Machine
         let device: MemoryDevice
-        /// Of the disks that the machine has now.
+        /// The incarnation of the machine's current disks.
         var incarnation: Incarnation
-        /// Of all groups that it is a member of.
+        /// Whether the node is a witness in all of its groups.
         let isWitness: Bool
         var host: ReplicaHost?
         var tasks: ClusterTasks?
-        /// Has not run yet; then it founds these groups.
+        /// The node hasn't run yet. At its first start it founds the groups in `founds`.
         var isNew = true
         var founds: [UInt64: Membership] = [:]
-        /// What is wrong with its store as a whole, until that is set aside.
+        /// Damage to the whole store. It lasts until the store is set aside.
         var storeDamage: StoreDamage?
-        /// Of the release that it is started with.
+        /// The format versions of the release that the node starts with.
         var versions = releases.new
-        /// At which the cluster works, as it has heard. Kept beside its disks.
+        /// The cluster's format version, as this node last learned it. Kept outside its disks.
         fileprivate(set) var clusterVersion = releases.new.max
-        /// Is down for good, as far as anybody knows.
+        /// The node is considered permanently down.
         var isLost = false
-        /// Kept beside its disks, where nodes learn of each other by the control group's tables; until
-        /// then all.
+        /// The peers that the node has learned of from the control group's tables, kept outside its
+        /// disks. Nil means all nodes.
         var peersKnown: Set<NodeID>?
         var nodeLast = NodeID(0)
-        /// Of what happens to the node from outside, and isn't in the plan.
+        /// Draws the node's external events that aren't in the plan.
         var random: SeededGenerator
-        /// Set by a fault just before it takes it down.
+        /// Set by a fault just before it takes the node down.
         var downtime: Duration?
-        /// From 1.
+        /// Counts the node's starts, from 1.
         fileprivate(set) var life = 0
 
         init(_ id: NodeID, _ machine: Machine, _ device: MemoryDevice, isWitness: Bool) {
@@ -100,10 +101,10 @@ final class SimulatedCluster: @unchecked Sendable {
         var endpoint: Endpoint { Endpoint(host: machine.name, port: 7000) }
     }
 
-    /// Where a store shows that it is damaged.
+    /// When a store's damage shows.
     enum StoreDamage {
         case whenOpened
-        /// Opens, and takes nothing in.
+        /// The store opens, but fails all writes.
         case whenWritten
     }
 
@@ -132,7 +133,7 @@ final class SimulatedCluster: @unchecked Sendable {
                     throw StoreError(.full, "simulated: the store's disk is full")
                 }
             }
-            // Set once the node is there: what is wrong with its store is the node's to say.
+            // Set after the node is created, because the node holds its store's damage.
             let damage = Mutable<() -> StoreDamage?>({ nil })
             let write: @Sendable () throws(StoreError) -> Void = {
                 () throws(StoreError) in
@@ -207,7 +208,7 @@ final class SimulatedCluster: @unchecked Sendable {
     /// Ascending, because the order of a dictionary must decide nothing.
     var groupNumbers: [UInt64] { groups.keys.sorted() }
 
-    /// From now on, callers ask these nodes about a group; none, if it is to be no more.
+    /// Sets the nodes that callers ask about a group. Nil removes the group.
     func serve(_ group: UInt64, from nodes: [Node]?) {
         groups[group] = nodes
         if nodes == nil { removedGroups.append(group) }
@@ -215,7 +216,7 @@ final class SimulatedCluster: @unchecked Sendable {
 
     // MARK: Nodes
 
-    /// As `Node.start` wants it: what was in a folder that is set aside is gone.
+    /// Opens the store for `Node.start`. If its folder was set aside, the store starts empty.
     private func openStore(of node: Node) throws(StoreError) -> any Store {
         let disk = node.machine.disk
         do throws(FileError) {
@@ -232,7 +233,7 @@ final class SimulatedCluster: @unchecked Sendable {
         return MemoryStore(on: node.device)
     }
 
-    /// Of a node that goes down without the plan.
+    /// The downtime of a node that goes down outside the plan.
     private static let downtimes: ClosedRange<Duration> = .milliseconds(5)...(.seconds(3))
 
     /// This release, and a next one with another format version.
@@ -293,7 +294,7 @@ final class SimulatedCluster: @unchecked Sendable {
             let homes = record.shards.homes
             let slots = hasDrives ? SlotMap { homes[$0] ?? 1 } : nil
             setup.settings.raft.usesLeases = usesLeases
-            // What is restored may be compared at any index.
+            // A restored state may be compared at any index, so every index needs a digest.
             if hasBackups { setup.settings.digestInterval = 1 }
             setup.journal = Self.journalSettings
             // Each segment lists all groups.
@@ -350,7 +351,7 @@ final class SimulatedCluster: @unchecked Sendable {
         }
     }
 
-    /// Nothing is used after this; what its parts hold of each other is let go.
+    /// Breaks the reference cycles between the parts. The cluster can't be used afterwards.
     func end() {
         for node in nodes {
             node.machine.whenDown = {}
@@ -365,7 +366,8 @@ final class SimulatedCluster: @unchecked Sendable {
         switch failure.kind {
         case .brokenInvariant, .tooOld: flaws.append(failure.description)
         case .device:
-            // A disk that is full, rotten or forgetful is no reason to end: only one that fails.
+            // Only an I/O error justifies an exit. A disk that is full, corrupt or loses writes
+            // doesn't.
             if !mayFail, node.storeDamage == nil { flaws.append(failure.description) }
         }
         let process = node.machine.process
@@ -374,7 +376,7 @@ final class SimulatedCluster: @unchecked Sendable {
         }
     }
 
-    /// With these voters.
+    /// A membership with these nodes as voters.
     func membership(of nodes: [Node]) -> Membership {
         do {
             return try Membership(

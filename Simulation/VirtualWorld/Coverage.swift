@@ -1,5 +1,5 @@
-/// How often runs came to the states that matter: a hunt that never does proves little. The names of
-/// the landmarks are those of the cases.
+/// How often runs reached the states that matter. A search that never reaches them proves little.
+/// Each landmark is named after its case.
 package struct Coverage<Landmark: CaseIterable & RawRepresentable<Int> & Sendable>: Sendable,
     CustomStringConvertible
 {

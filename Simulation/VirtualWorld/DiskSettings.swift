@@ -3,18 +3,18 @@ package import World
 /// How a virtual disk behaves, and how it misbehaves. Each run draws its own mix.
 package struct DiskSettings: Equatable, Sendable {
     package var byteCountMax = 1 << 30
-    /// What a call costs that goes to the page cache.
+    /// The duration of a call that only touches the page cache.
     package var callDuration: ClosedRange<Duration> = .microseconds(1)...(.microseconds(3))
     package var syncDuration: ClosedRange<Duration> = .microseconds(60)...(.microseconds(300))
-    /// How long before it is true a sync is said to be done. A power cut within it loses what was
-    /// acknowledged; an honest disk has zero.
+    /// How early a sync reports success, before the data is durable. A power cut within this time
+    /// loses acknowledged data. Zero for an honest disk.
     package var lieDuration: Duration = .zero
     package var bytesPerSecond = 500_000_000
 
     /// How often a sync takes `stallDuration` instead.
     package var stallProbability = 0.0
     package var stallDuration: ClosedRange<Duration> = .milliseconds(50)...(.seconds(3))
-    /// Until then each sync takes `stallDuration`, whatever the dice say.
+    /// Until this time every sync takes `stallDuration`, regardless of `stallProbability`.
     package var stallsUntil = Instant(nanoseconds: 0)
     /// How often a sync reports an error, and leaves the data as a power cut would.
     package var syncErrorProbability = 0.0

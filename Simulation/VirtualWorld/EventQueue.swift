@@ -1,9 +1,9 @@
 internal import World
 
-/// What is to happen, in the order of times and, within one time, in the order in which it came.
+/// Pending events, ordered by time and then by insertion.
 ///
-/// The heap holds numbers only, which move without a reference count; the actions stay where they
-/// were put until their turn comes.
+/// The heap holds only numbers, which move without reference counting. The actions stay in place
+/// until their turn.
 struct EventQueue {
     private struct Entry {
         let time: UInt64
@@ -54,7 +54,7 @@ struct EventQueue {
         return (Instant(nanoseconds: first.time), action)
     }
 
-    /// Puts an entry in the place of the first.
+    /// Replaces the root of the heap with `entry`, and sifts it down.
     private mutating func sink(_ entry: Entry) {
         var index = 0
         while true {

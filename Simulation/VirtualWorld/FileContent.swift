@@ -23,14 +23,14 @@ final class FileContent {
         let endedAt: Instant
     }
 
-    /// As programs see it.
+    /// The content as programs see it.
     private(set) var bytes: [UInt8] = []
     /// For each dirty sector its versions since it was last durable, the durable one first.
     private var dirty: [Int: [Version]] = [:]
-    /// Sectors that a failed sync left behind: programs see what they wrote, the disk holds this,
-    /// and the kernel will not try again.
+    /// The on-disk content of sectors whose sync failed. Programs still see their own writes, and
+    /// the kernel won't retry.
     private var unwritten: [Int: [UInt8]] = [:]
-    /// The sizes since the last durable one, that one first.
+    /// The file's sizes since it was last durable, starting with the durable size.
     private var sizes = [Size(setAt: Instant(nanoseconds: 0), byteCount: 0)]
     private var syncs: [Sync] = []
 
@@ -55,14 +55,14 @@ final class FileContent {
 
     func setByteCount(_ byteCount: Int, time: Instant) {
         if byteCount < bytes.count {
-            // What is cut off is gone for programs, and may yet be back after a power cut.
+            // Truncated bytes are gone for programs, but may reappear after a power cut.
             let sectors = (byteCount / Self.sectorSize)...((bytes.count - 1) / Self.sectorSize)
             for sector in sectors { keepDurableVersion(ofSector: sector) }
             bytes.removeLast(bytes.count - byteCount)
             for sector in sectors { addVersion(ofSector: sector, time: time) }
         } else {
-            // An array, whose memory is copied: without optimisation a byte at a time of a journal's
-            // segment takes minutes.
+            // Append an array, which is one memory copy. Byte by byte, a journal segment takes
+            // minutes in a debug build.
             bytes.append(contentsOf: [UInt8](repeating: 0, count: byteCount - bytes.count))
         }
         sizes.append(Size(setAt: time, byteCount: byteCount))
@@ -72,8 +72,8 @@ final class FileContent {
         syncs.append(Sync(beganAt: beganAt, endedAt: endedAt))
     }
 
-    /// A sync that reports an error. The kernel counts the pages as clean all the same, though each
-    /// holds on the disk whatever `choose` makes of it: what is in memory can't be trusted any more.
+    /// A sync that reports an error. The kernel marks the pages clean anyway, and the disk keeps
+    /// the version of each that `choose` picks. So the page cache can't be trusted any more.
     func failSync(at time: Instant, keeps choose: (_ count: Int) -> Int) {
         // What an earlier sync of the same job covered stays durable.
         let synced = syncs.last { $0.endedAt <= time }?.beganAt
@@ -87,8 +87,8 @@ final class FileContent {
         dirty = [:]
     }
 
-    /// Makes durable what syncs that have ended by `time` covered. Not to be called for a time that
-    /// a crash may still precede.
+    /// Makes durable the writes covered by syncs that ended by `time`. Must not be called for a
+    /// time that a crash may still precede.
     func settle(at time: Instant) {
         while let sync = syncs.first, sync.endedAt <= time {
             syncs.removeFirst()
@@ -104,8 +104,8 @@ final class FileContent {
         }
     }
 
-    /// Leaves of each dirty sector one of its versions, and of the sizes one; what was done after
-    /// `time` has not happened. `keeps` says for a number of choices which one it is to be.
+    /// Keeps one version of each dirty sector, and one of the sizes. Operations after `time` have
+    /// not happened. `keeps` picks an index, given the number of choices.
     func losePower(at time: Instant, keeps choose: (_ count: Int) -> Int) {
         goBack(to: time)
         resize(to: sizes[choose(sizes.count)].byteCount)
@@ -118,9 +118,9 @@ final class FileContent {
         sizes = [Size(setAt: time, byteCount: bytes.count)]
     }
 
-    /// The process ends at `time`, and the kernel goes on: programs see all that was written, and a
-    /// power cut may still take back what no sync has made durable. After a failed sync the kernel
-    /// may also read from the disk again: `dropsPages` is asked then.
+    /// The process ends at `time`, and the kernel goes on. Programs see all writes, but a power cut
+    /// may still undo those that weren't synced. After a failed sync, `dropsPages` decides whether
+    /// the kernel rereads the disk.
     func loseProcess(at time: Instant, dropsPages: () -> Bool) {
         goBack(to: time)
         resize(to: sizes[sizes.count - 1].byteCount)
@@ -132,7 +132,7 @@ final class FileContent {
         }
     }
 
-    /// Forgets the sizes and versions of after `time`, and syncs that had not returned by then.
+    /// Forgets the sizes and versions from after `time`, and syncs that had not returned by then.
     private func goBack(to time: Instant) {
         settle(at: time)
         syncs = []
@@ -151,8 +151,8 @@ final class FileContent {
         if byteCount < bytes.count {
             bytes.removeLast(bytes.count - byteCount)
         } else {
-            // An array, whose memory is copied: without optimisation a byte at a time of a journal's
-            // segment takes minutes.
+            // Append an array, which is one memory copy. Byte by byte, a journal segment takes
+            // minutes in a debug build.
             bytes.append(contentsOf: [UInt8](repeating: 0, count: byteCount - bytes.count))
         }
     }
@@ -173,14 +173,14 @@ final class FileContent {
         }
     }
 
-    /// Before a sector is changed.
+    /// Call this before a sector is changed.
     private func keepDurableVersion(ofSector sector: Int) {
         guard dirty[sector] == nil else { return }
         let bytes = unwritten.removeValue(forKey: sector) ?? content(ofSector: sector)
         dirty[sector] = [Version(writtenAt: Instant(nanoseconds: 0), bytes: bytes)]
     }
 
-    /// After it was changed.
+    /// Call this after a sector was changed.
     private func addVersion(ofSector sector: Int, time: Instant) {
         dirty[sector, default: []].append(
             Version(writtenAt: time, bytes: content(ofSector: sector)))

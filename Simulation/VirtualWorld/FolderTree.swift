@@ -92,7 +92,7 @@ struct FolderTree {
         for entry in pending { Self.apply(entry.change, to: &nodes) }
     }
 
-    /// Forgets changes of after `time`, and syncs that had not returned by then.
+    /// Forgets changes from after `time`, and syncs that had not returned by then.
     private mutating func goBack(to time: Instant) {
         settle(at: time)
         syncs = []

@@ -11,13 +11,13 @@ package final class Machine: @unchecked Sendable {
     package let clock: MachineClock
     fileprivate let random: VirtualRandom
     package private(set) var process: Process?
-    /// Called when a process has ended, for what other devices forget at that moment.
+    /// Called when a process has ended, so that other devices can drop their volatile state.
     package var whenDown: () -> Void = {}
-    /// Called when the disk's dice are about to cut the power.
+    /// Called when a random disk fault is about to cut the power.
     package var whenDiceCrash: () -> Void = {}
     /// How many times as long everything takes here.
     package var slowness = 1.0
-    /// Until then nothing runs here, though clocks go on and messages come in.
+    /// Until this time nothing runs here, though clocks go on and messages arrive.
     package private(set) var frozenUntil = Instant(nanoseconds: 0)
 
     package init(name: String, simulator: Simulator, disk: DiskSettings = DiskSettings()) {
@@ -36,10 +36,10 @@ package final class Machine: @unchecked Sendable {
     }
 
     package var isUp: Bool { process != nil }
-    /// The kernel runs, and has in its page cache what a killed process wrote.
+    /// Whether the kernel runs. Its page cache then still has the writes of a killed process.
     private var isPowered = false
 
-    /// Starts a process; the code that makes a node of it runs at once.
+    /// Starts a process, and calls `start` at once to set up its node.
     @discardableResult
     package func boot(_ start: (Process) -> Void) -> Process {
         precondition(process == nil, "\(name) is up already")
@@ -51,8 +51,8 @@ package final class Machine: @unchecked Sendable {
         return process
     }
 
-    /// The power fails: the process, if there is one, ends in the middle of whatever it does, and what
-    /// was not durable on the disk may be lost.
+    /// Cuts the power. Any process ends in the middle of its work, and data that isn't durable may
+    /// be lost.
     package func crash() {
         guard isPowered else { return }
         isPowered = false
@@ -61,8 +61,8 @@ package final class Machine: @unchecked Sendable {
         disk.losePower()
     }
 
-    /// The process is killed, and the kernel lives on. The next process finds what this one had
-    /// written, but until a sync a power cut may still take it back: a page cache promises no more.
+    /// Kills the process while the kernel lives on. The next process sees its writes, but until a
+    /// sync a power cut may still undo them.
     package func kill() {
         guard let process else { return }
         simulator.note("\(name) is killed")
@@ -70,8 +70,8 @@ package final class Machine: @unchecked Sendable {
         disk.loseProcess()
     }
 
-    /// The process stands still for a while, as one that is stopped, or whose machine sleeps. What it
-    /// has begun it still does.
+    /// Pauses the process for a while, as if it were stopped or its machine slept. A job that has
+    /// begun still finishes.
     package func freeze(for duration: Duration) {
         simulator.note("\(name) stands still")
         frozenUntil = max(frozenUntil, simulator.now + duration)
@@ -91,7 +91,7 @@ package final class Process: @unchecked Sendable {
     package let machine: Machine
     package private(set) var endedAt: Instant?
     private var lanes: [VirtualLane] = []
-    /// Called when the process ends, for what the world has to take back: its links and listeners.
+    /// Called when the process ends, to close its links and listeners.
     var whenEnded: [() -> Void] = []
 
     init(machine: Machine) {

@@ -9,7 +9,7 @@ package final class MachineClock: Clock, @unchecked Sendable {
     package private(set) var drift = 0
     /// Virtual time and clock reading at which the present drift began.
     private var anchor = (time: Instant(nanoseconds: 0), reading: Instant(nanoseconds: 0))
-    /// What the wall clock is ahead of the true date.
+    /// How far the wall clock is ahead of the true date.
     package var wallOffset: Duration = .zero
 
     /// The true date at virtual time zero: 2026-01-01.

@@ -1,7 +1,7 @@
 internal import RandomDraws
 internal import World
 
-/// What a simulated run draws: all of it is decided by the run's seed.
+/// The random numbers of a simulated run, all determined by the run's seed.
 package struct SeededGenerator: RandomNumberGenerator, Sendable {
     private var draws: Draws
 

@@ -14,13 +14,13 @@ package import World
 /// code is written for many threads.
 package final class Simulator: @unchecked Sendable {
     package let seed: UInt64
-    /// Of the event that runs now, or ran last.
+    /// The time of the current or last event.
     package private(set) var now = Instant(nanoseconds: 0)
     package private(set) var eventCount = 0
     package private(set) var trace: Trace
-    /// Jobs that were about to leave the simulation for a real thread, such as a task that inherits
-    /// no lane (they were not run), draws from the system's random source, readings of its clocks. A
-    /// run with any is not to be trusted.
+    /// Counts escapes from the simulation: reads of the system's clocks or random source, and jobs
+    /// for a real thread. Such jobs, as of a task without a lane, aren't run. A run with any escape
+    /// can't be trusted.
     package private(set) var escapeCount = 0
 
     /// The lane whose job runs now.
@@ -33,23 +33,23 @@ package final class Simulator: @unchecked Sendable {
         trace = Trace(keepsLines: keepsTimeline)
     }
 
-    /// Forgets what was still to happen. Actions hold the world, and the world holds its simulator.
+    /// Drops all pending events. This breaks a reference cycle: actions hold the world, which holds
+    /// its simulator.
     package func end() {
         events = EventQueue()
     }
 
-    /// Draws for one part of the world, under a name that no other part has.
+    /// A generator for one part of the world. Each part needs a unique name.
     package func draws(for part: String) -> SeededGenerator {
         SeededGenerator(seed: seed, for: part)
     }
 
-    /// Now, as seen by the code that asks: within a job, what the job has used up is included.
+    /// The current time. Within a job, it includes the time that the job has used.
     package var time: Instant {
         runningLane?.timeWithinJob ?? now
     }
 
-    /// Lets the job that runs now take `duration` longer, if one does: for devices of the world that
-    /// are not files.
+    /// Adds `duration` to the running job, if there is one. For simulated devices other than files.
     package func spend(_ duration: Duration) {
         runningLane?.pass(duration)
     }

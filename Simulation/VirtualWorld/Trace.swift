@@ -2,7 +2,8 @@ internal import World
 
 /// What happened in a run: a hash of all of it, and on demand the lines for people to read.
 package struct Trace {
-    /// FNV-1a over every line and the time of every event. Two runs with equal digests did the same in the same order.
+    /// FNV-1a over every line and the time of every event. Two runs with equal digests did the same
+    /// things in the same order.
     package private(set) var digest: UInt64 = 0xcbf2_9ce4_8422_2325
     package private(set) var lines: [String] = []
     private let keepsLines: Bool
@@ -11,7 +12,7 @@ package struct Trace {
         self.keepsLines = keepsLines
     }
 
-    /// An event was run: part of the digest only.
+    /// Adds an event's time to the digest, without a line.
     mutating func passed(_ time: Instant) {
         digest = (digest ^ time.nanoseconds) &* 0x100_0000_01b3
     }

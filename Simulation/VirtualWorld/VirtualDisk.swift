@@ -15,7 +15,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
     private var random: SeededGenerator
     private var tree = FolderTree()
     private var tricks: [(trick: Trick, folder: String)] = []
-    /// What is to happen in the middle of a sync, and how many go before that one.
+    /// An action to run during a sync, and how many syncs precede that one.
     private var interruption: (syncCount: Int, action: () -> Void)?
 
     init(name: String, simulator: Simulator, settings: DiskSettings, random: SeededGenerator) {
@@ -29,8 +29,8 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
 
     func losePower() {
         let time = simulator.now
-        // Now and then all is lost, or nothing: both ends are more often met in practice, and more
-        // often wrong in code, than an even mix would show.
+        // Sometimes lose everything, or nothing. Both extremes are more common in practice, and
+        // expose more bugs, than an even mix would suggest.
         let mood = random.next() % 4
         let choose = { [self] (count: Int) -> Int in
             switch mood {
@@ -60,7 +60,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
         tree = FolderTree()
     }
 
-    /// Flips a bit somewhere, if the settings' dice say so.
+    /// Flips a random bit, with probability `rotProbability`.
     private func rot() {
         guard random.chance(settings.rotProbability) else { return }
         let files = tree.files.filter { !$0.content.bytes.isEmpty }
@@ -89,19 +89,19 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
         simulator.note("disk of \(name): bit \(bit) of \(path) flips")
     }
 
-    /// What a disk does to a write, and says that it is done.
+    /// A way in which a write fails while the disk reports success.
     package enum Trick: String, Sendable {
         case loses
         /// Elsewhere in the same file.
         case misdirects
     }
 
-    /// Has the next write to a file of this folder go wrong.
+    /// Makes the next write to a file in this folder go wrong.
     package func play(_ trick: Trick, in folder: String) {
         tricks.append((trick, folder + "/"))
     }
 
-    /// Returns where the write goes; nil if nowhere.
+    /// Returns the offset at which the write lands, or nil if it is lost.
     private func place(_ byteCount: Int, of content: FileContent, path: String, at offset: Int)
         -> Int?
     {
@@ -117,7 +117,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
         return Int.random(in: 0..<placeCount, using: &random) * alignment
     }
 
-    /// All of it as it is now, to be put back later.
+    /// A copy of the whole disk, to be restored later.
     package struct Image {
         fileprivate let tree: FolderTree
     }
@@ -285,7 +285,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
         if happens(settings.crashProbability, "crash") { scheduleSoon { [crash] in crash() } }
     }
 
-    /// Has something happen in the middle of a sync, after so many others; nil calls it off.
+    /// Runs `action` during a sync, after `syncCount` other syncs. Nil cancels it.
     package func interrupt(afterSyncs syncCount: Int = 0, _ action: (() -> Void)?) {
         interruption = action.map { (syncCount, $0) }
     }
@@ -296,7 +296,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
         if syncCount == 0 { scheduleSoon(action) }
     }
 
-    /// Somewhere within what comes next or right behind it.
+    /// Schedules `action` during the next operation or right after it.
     private func scheduleSoon(_ action: @escaping () -> Void) {
         let delay = random.duration(in: .zero...settings.syncDuration.upperBound)
         simulator.schedule(after: delay, action)

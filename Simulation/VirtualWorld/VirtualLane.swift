@@ -15,13 +15,14 @@ package final class VirtualLane: Lane, @unchecked Sendable {
     }
 
     private var simulator: Simulator { process.machine.simulator }
-    /// Jobs with the time from which they may run, in that order; taken from the front by `next`.
+    /// Jobs ordered by their earliest start time. `next` is the index of the first pending job.
     private var jobs: [(job: Job, from: Instant)] = []
     private var next = 0
-    /// When the next job runs, as far as that is set; a later event that was set before is void.
+    /// When the next job is scheduled to run. An event that was scheduled earlier for a later time
+    /// is ignored.
     private var wakesAt: Instant?
     private var freeFrom = Instant(nanoseconds: 0)
-    /// Within a job: how far it has come.
+    /// The virtual time that the running job has reached.
     private(set) var timeWithinJob = Instant(nanoseconds: 0)
 
     /// The duration of a job without operations: a microsecond, so that time always passes.
@@ -53,18 +54,18 @@ package final class VirtualLane: Lane, @unchecked Sendable {
         simulator.runningLane === self
     }
 
-    /// Lets the job that runs now take `duration` longer, as a thread waits for its disk.
+    /// Adds `duration` to the running job, as when a thread waits for its disk.
     func pass(_ duration: Duration) {
         timeWithinJob = timeWithinJob + duration * process.machine.slowness
     }
 
-    /// Lets it take `duration` longer however slow the machine is.
+    /// Adds `duration` to the running job, without scaling it by the machine's slowness.
     func stall(_ duration: Duration) {
         timeWithinJob = timeWithinJob + duration
     }
 
-    /// Nothing runs here any more. A task that waits for a job dropped here never goes on, as in
-    /// any process that ends.
+    /// Drops all jobs. A task that waits for one of them never resumes, as in any process that
+    /// ends.
     func end() {
         jobs = []
         next = 0
@@ -72,7 +73,7 @@ package final class VirtualLane: Lane, @unchecked Sendable {
 
     private func put(_ job: Job) {
         guard process.endedAt == nil else { return }
-        // What a long job of another lane sends comes from later than what is put here meanwhile.
+        // Insert by time: a long job on another lane may have queued work with a later time.
         let time = simulator.time
         var place = jobs.count
         while place > next, jobs[place - 1].from > time { place -= 1 }
@@ -93,7 +94,7 @@ package final class VirtualLane: Lane, @unchecked Sendable {
     private func runNext() {
         wakesAt = nil
         guard process.endedAt == nil else { return }
-        // It froze after this was set.
+        // The machine froze after this event was scheduled.
         guard simulator.now >= process.machine.frozenUntil else { return scheduleNext() }
         let job = jobs[next].job
         next += 1
@@ -135,7 +136,7 @@ private final class VirtualTimer: LaneTimer, @unchecked Sendable {
         machine.simulator.schedule(after: delay) { [weak self, arming] in
             guard let self, self.arming == arming else { return }
             self.lane.run { [weak self] in
-                // Disarmed, or armed anew, while it waited for its lane.
+                // The timer may have been disarmed or rearmed while this job waited for its lane.
                 guard let self, self.arming == arming else { return }
                 self.fire()
             }

@@ -1,7 +1,7 @@
 package import World
 
-/// The wires between machines. They lose, double, delay and reorder messages, and let nothing
-/// through from one machine to another where they are cut, each direction on its own.
+/// The network between machines. It loses, duplicates, delays and reorders messages. Each direction
+/// between two machines can be cut separately.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 package final class VirtualNetwork: @unchecked Sendable {
@@ -72,7 +72,7 @@ package final class VirtualNetwork: @unchecked Sendable {
         if listeners[listener.endpoint] === listener { listeners[listener.endpoint] = nil }
     }
 
-    /// A handshake: there and back, at the end of which both sides hold a link.
+    /// Simulates a handshake of one round trip, after which both sides hold a link.
     fileprivate func connect(_ near: VirtualLink, to endpoint: Endpoint, settings: LinkSettings) {
         let begun = simulator.time
         simulator.schedule(after: drawDelay()) { [self] in
@@ -95,8 +95,8 @@ package final class VirtualNetwork: @unchecked Sendable {
 
     // MARK: Messages
 
-    /// Brings `message` to the other end, some time, unless something happens to it. `settle` is
-    /// called when it is on its way no longer.
+    /// Delivers `message` to the other end after a delay, unless a fault hits it. `settle` is
+    /// called when the message is no longer in flight.
     fileprivate func carry(
         _ message: [UInt8], from near: VirtualLink, to far: VirtualLink,
         settle: @escaping () -> Void
@@ -170,7 +170,7 @@ private final class VirtualMessages: MessageNetwork, @unchecked Sendable {
         accept: @escaping @Sendable (any MessageLink) -> (any LinkHandler)?,
         refused: @escaping @Sendable (Endpoint, NetworkError) -> Void
     ) throws(NetworkError) -> any Listener {
-        // Whom a listener here refuses it never gets to see: `refused` would say nothing.
+        // A virtual listener never sees the connections that it refuses, so `refused` isn't called.
         try VirtualListener(
             network: network, process: process, lane: lane, endpoint: endpoint,
             settings: settings, accept: accept)
@@ -238,7 +238,7 @@ private final class VirtualLink: MessageLink, @unchecked Sendable {
     private(set) var byteCountUnsent = 0
     var handler: (any LinkHandler)?
     var expected: PeerName?
-    /// Of the last message from this end that was not late: what keeps messages in order.
+    /// The arrival time of this end's last message that wasn't late. It keeps messages in order.
     var lastArrival = Instant(nanoseconds: 0)
 
     private let network: VirtualNetwork
@@ -321,13 +321,13 @@ private final class VirtualLink: MessageLink, @unchecked Sendable {
         finish(.closed)
     }
 
-    /// Lets the other end learn, after a while, that this one is gone. Where the wire is cut, it
-    /// learns so when its patience ends.
+    /// Tells the other end, after a delay, that this end is gone. If the network is cut, the other
+    /// end finds out by timeout.
     func breakOff(_ reason: NetworkError) {
         guard let other else { return }
         let isCut = network.isCut(from: process.machine, to: other.process.machine)
         let end = network.simulator.time + (isCut ? .seconds(15) : network.drawDelay())
-        // Who closes a link lets arrive what was sent before.
+        // After a clean close, earlier messages still arrive first.
         network.simulator.schedule(at: reason == .closedByPeer ? max(end, lastArrival) : end) {
             other.lane.run { other.finish(reason) }
         }
@@ -337,7 +337,7 @@ private final class VirtualLink: MessageLink, @unchecked Sendable {
         if state == .connecting { letGo() }
     }
 
-    /// Its process is gone, so nobody is to be told.
+    /// Ends the link without a callback, because its process is gone.
     func letGo() {
         state = .ended
         other = nil

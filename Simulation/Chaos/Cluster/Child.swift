@@ -1,8 +1,8 @@
 internal import Glibc
 internal import Platform
 
-/// A process that ends with this one, however this one ends. The kernel kills a child when its
-/// parent thread ends. Therefore a thread that runs to the end starts all children.
+/// A child process that ends with this process, however this process ends. The kernel kills a child
+/// when its parent thread ends. Therefore one long-lived thread starts all children.
 @MainActor final class Child {
     private static let nursery = Result { try EventLoop(name: "children", mayBlock: true) }
 
@@ -19,7 +19,7 @@ internal import Platform
         }
     }
 
-    /// What it says goes to the end of a file.
+    /// The child's output is appended to `file`.
     init(_ words: [String], variables: [String], saysTo file: String) async throws {
         let nursery = try Self.nursery.get()
         let all = ["setpriv", "--pdeathsig", "KILL"] + words
@@ -64,7 +64,7 @@ internal import Platform
         return status.map { $0 & 0x7f == 0 ? $0 >> 8 & 0xff : 128 + $0 & 0x7f }
     }
 
-    /// Does nothing to one that has ended.
+    /// Does nothing if the process has ended.
     func signal(_ signal: Int32) {
         if exitCode == nil { _ = Glibc.kill(number, signal) }
     }
@@ -84,7 +84,7 @@ internal import Platform
     }
 }
 
-/// A command that is run to its end.
+/// A command that has run to completion.
 @MainActor struct Tool {
     let code: Int32
     let output: String
@@ -93,7 +93,7 @@ internal import Platform
         let description: String
     }
 
-    /// What it said, together, is read back from `file`.
+    /// The command's combined output is read back from `file`.
     init(
         _ words: [String], variables: [String] = [], within time: Duration = .seconds(30),
         saysTo file: String
@@ -109,7 +109,7 @@ internal import Platform
         _ = unsafe unlink(file)
     }
 
-    /// As above, and has to succeed.
+    /// Runs a command, and throws unless it succeeds.
     static func run(
         _ words: [String], variables: [String] = [], within time: Duration = .seconds(30),
         saysTo file: String
@@ -128,7 +128,7 @@ internal import Platform
         }
     }
 
-    /// Where this program is.
+    /// The path of this executable.
     static var ownProgram: String? {
         var path = [CChar](repeating: 0, count: 4096)
         let count = unsafe readlink("/proc/self/exe", &path, path.count)

@@ -2,9 +2,9 @@ internal import Platform
 internal import Synchronization
 internal import World
 
-/// For how long no write went through while a majority was well.
+/// Measures the gaps without a successful write while a majority was healthy.
 ///
-/// Written by the load with each acknowledged write, and by whoever throws faults.
+/// The load updates it with each acknowledged write, and the fault injector with each fault.
 final class Progress: Sendable {
     struct Gap: Equatable, Sendable {
         let end: Instant
@@ -18,7 +18,7 @@ final class Progress: Sendable {
         var gaps: [Gap] = []
         var writeCount = 0
 
-        /// What has lasted since `last`, if that counts.
+        /// The gaps, including the current one since `last` if gaps are being counted.
         func gaps(at now: Instant) -> [Gap] {
             guard isCounting, now > last else { return gaps }
             let all = gaps + [Gap(end: now, time: now - last)]
@@ -26,7 +26,7 @@ final class Progress: Sendable {
         }
     }
 
-    /// Enough to see whether the longest is alone.
+    /// Enough to see whether the longest gap is an outlier.
     static let gapCountMax = 5
 
     private let clock: any Clock
@@ -45,7 +45,7 @@ final class Progress: Sendable {
         }
     }
 
-    /// From now on a write has to go through every now and then, or need not.
+    /// Sets whether writes are expected to succeed from now on.
     func count(_ isCounting: Bool) {
         let now = clock.now()
         state.withLock { state in
@@ -56,7 +56,7 @@ final class Progress: Sendable {
         }
     }
 
-    /// The longest up to now, and those after it.
+    /// The longest gaps so far, longest first.
     var gaps: [Gap] {
         let now = clock.now()
         return state.withLock { $0.gaps(at: now) }

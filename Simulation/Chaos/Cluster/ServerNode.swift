@@ -3,20 +3,20 @@ internal import Platform
 
 /// A node in a process of its own, with a folder of its own.
 @MainActor final class ServerNode {
-    /// As the cluster counts: from 1, in the order in which they joined.
+    /// The node's number in the cluster: from 1, in the order of joining.
     let number: Int
     let host: String
-    /// The data folder and the log are in it.
+    /// Contains the data folder and the log.
     let folder: String
-    /// Nil while nothing is to run.
+    /// Nil while the node is meant to be down.
     private(set) var child: Child?
-    /// It has been told to end, or killed.
+    /// The process was asked to stop, or was killed.
     private var isEnding = false
     /// The node is being removed from the cluster. Its process then ends by itself with an error.
     var isLeaving = false
-    /// What keeps it from doing its part; nil when nothing does.
+    /// The node's current fault, or nil.
     var trouble: String?
-    /// Words before the command, where it runs in a place of its own.
+    /// The command prefix that runs the node in its own namespace, if it has one.
     private let place: [String]
     /// Environment variables, for example to preload a library that shifts the clock.
     var variables: [String] = []
@@ -45,7 +45,7 @@ internal import Platform
         isEnding = false
     }
 
-    /// Does not wait until it has ended, as `kill` does.
+    /// Kills the process. Unlike `kill`, doesn't wait until it has ended.
     func strike() {
         isEnding = true
         child?.signal(SIGKILL)
@@ -57,7 +57,7 @@ internal import Platform
         child = nil
     }
 
-    /// Asks it to end, which it has to do.
+    /// Asks the process to stop, and throws if it doesn't.
     func stop() async throws {
         isEnding = true
         child?.signal(SIGTERM)
@@ -72,15 +72,15 @@ internal import Platform
     func pause() { child?.signal(SIGSTOP) }
     func resume() { child?.signal(SIGCONT) }
 
-    /// Ended though nobody asked it to.
+    /// Whether the process ended unexpectedly.
     var hasFailed: Bool { !isEnding && !isLeaving && child?.exitCode != nil }
 
-    /// By its own word, in half a second.
+    /// Whether the node reports itself ready within half a second.
     var isReady: Bool {
         child != nil && answer(to: "GET /health/ready").hasPrefix("HTTP/1.1 200 ")
     }
 
-    /// Of HTTP; empty if none comes in half a second.
+    /// The HTTP response, or an empty string if none comes within half a second.
     func answer(to request: String) -> String {
         let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         defer { close(descriptor) }
@@ -111,7 +111,7 @@ internal import Platform
     }
 }
 
-/// What a run was to find: something that must not be.
+/// A violation that a run has found.
 struct Finding: Error, CustomStringConvertible {
     let description: String
 

@@ -1,21 +1,22 @@
 internal import Glibc
 
-/// Where a run takes place: on this machine's own network and disks, or beside namespaces that are
-/// gone when the run ends, whatever ends it.
+/// Where a run takes place: on this machine's own network and disks, or with namespaces that vanish
+/// however the run ends.
 package enum Stage {
-    /// On loopback, where links between nodes can't be cut. The reason says why not in a lab.
+    /// On loopback, where links between nodes can't be cut. `reason` says why no lab is used.
     case plain(reason: String)
-    /// Beside the network that `cluster/lab within` has made, whose addresses begin so.
+    /// With the network that `cluster/lab within` has made. `network` is the prefix of its
+    /// addresses.
     case lab(network: String)
-    /// Where mounts are nobody else's.
+    /// In a private mount namespace.
     case mounts
     case skipped(reason: String)
 
     private static let variable = "CAIRN_CHAOS_STAGE"
 
-    /// Starts the program anew where it is to run, unless that is here. `lab` counts the nodes that
-    /// get a network of their own. If this machine can't make one, the run is skipped when it
-    /// `requiresLab`, and takes place on loopback when it doesn't.
+    /// Restarts the program in the required namespaces, unless it is there already. `lab` is the
+    /// number of nodes that get their own network. If this machine can't make a lab, the run uses
+    /// loopback, or is skipped if it `requiresLab`.
     @MainActor package static func enter(
         lab nodeCount: Int?, requiresLab: Bool, mounts: Bool, words: [String]
     ) async throws -> Stage {

@@ -14,11 +14,12 @@ internal import World
     package struct Order: Sendable {
         package var nodeCount = 3
         package var seed: UInt64 = 1
-        /// Everything of the run is kept in it.
+        /// The folder for all files of the run.
         package var folder = ""
-        /// The program; nil: the one beside this one.
+        /// The path of `cairn`. If nil, it is found beside this program.
         package var cairn: String?
-        /// Nodes in namespaces, which `cluster/lab within` has made; nil: on loopback.
+        /// The network of the namespaces that `cluster/lab within` has made. If nil, nodes use
+        /// loopback.
         package var lab: String?
         package var gapMax: Duration = .seconds(5)
         package var mendMax: Duration = .seconds(60)
@@ -28,7 +29,7 @@ internal import World
 
     let order: Order
     let cairn: String
-    /// Of a node, before it is made or joins.
+    /// Called for each node before it founds or joins the cluster.
     var prepare: @MainActor (ServerNode) async throws -> Void = { _ in }
     let progress = Progress()
     private(set) var nodes: [ServerNode] = []
@@ -46,7 +47,7 @@ internal import World
     private var isChunkDiskSpare = false
     private var chunksEmptied: Instant?
 
-    /// Empties its folder.
+    /// Empties the run's folder.
     package init(_ order: Order, say: @escaping (String) -> Void) async throws {
         var order = order
         order.folder = Tool.absolute(order.folder)
@@ -66,12 +67,12 @@ internal import World
         say("seed \(order.seed), in \(order.folder)\n")
     }
 
-    /// Of the last number in an address.
+    /// The offset of the last number in the nodes' addresses.
     private let base: Int
 
     // MARK: Making the cluster
 
-    /// With `count` nodes, which are ready.
+    /// Starts a cluster of `count` nodes, and waits until they are ready.
     private func begin(_ count: Int, of countMax: Int? = nil, _ settings: Load.Settings = .init())
         async throws
     {
@@ -164,16 +165,16 @@ internal import World
                 ], within: time, saysTo: "\(order.folder)/tool-\(toolCount)")
     }
 
-    /// Of the system.
+    /// Runs a system command.
     func command(_ words: [String]) async throws {
         toolCount += 1
         _ = try await Tool.run(words, saysTo: "\(order.folder)/tool-\(toolCount)")
     }
 
-    /// Of the network that `cluster/lab` has made.
+    /// Runs a `cluster/lab` command on the lab's network.
     func lab(_ words: String...) async throws { try await command(["cluster/lab"] + words) }
 
-    /// The node that leads the map, if somebody knows.
+    /// The node that leads the map group, if it is known.
     func leader() async -> ServerNode? {
         guard let groups = try? await tool(["admin", "group", "list", "--json"]),
             let map = groups.firstRange(of: #""group":4294967296,"leader":"#),
@@ -182,7 +183,7 @@ internal import World
         return nodes.first { $0.number == number }
     }
 
-    /// What keeps a node from doing its part, from now on.
+    /// Records the node's current fault, or nil for none.
     func set(_ node: ServerNode, _ trouble: String?) {
         node.trouble = trouble
         let members = nodes.filter { $0.trouble != Trial.notMember }
@@ -199,7 +200,7 @@ internal import World
         say(line)
     }
 
-    /// As the timeline has it.
+    /// Formats a time for the timeline.
     private func time(of instant: Instant) -> String {
         let tenths = (instant - begun).nanoseconds / 100_000_000
         return "\(tenths / 10).\(tenths % 10) s"
@@ -207,7 +208,7 @@ internal import World
 
     func count(_ kind: String) { counts[kind, default: 0] += 1 }
 
-    /// Throws what must not be, as soon as it is: (2) and (4). Returns when it is cancelled.
+    /// Throws as soon as (2) or (4) is violated. Returns when it is cancelled.
     private func watch() async throws {
         while !Task.isCancelled {
             for node in nodes where node.hasFailed { throw await failed(node) }
@@ -219,7 +220,7 @@ internal import World
         }
     }
 
-    /// What was on the disk of its replicas is gone. The node is down.
+    /// Deletes the node's replicas. The node has to be down.
     func empty(_ node: ServerNode) async throws {
         try await command(["find", node.data + "/replicas", "-mindepth", "1", "-delete"])
         guard isChunkDiskSpare else { return }
@@ -228,8 +229,8 @@ internal import World
         count("disk with chunks emptied")
     }
 
-    /// Asked before a disk is emptied: whether all chunks have three copies. What nodes say of that may be
-    /// some seconds old.
+    /// Checks whether all chunks have three copies, before a disk is emptied. The nodes' reports
+    /// may be some seconds old.
     func lookForSpareCopies() async {
         let isLongAgo = chunksEmptied.map { SystemClock.shared.now() - $0 > .seconds(30) } ?? true
         let status = try? await tool(["admin", "storage", "status"])
@@ -238,7 +239,8 @@ internal import World
 
     // MARK: From begin to end
 
-    /// Does something to a cluster under load, with `watch` at work. False if something was found.
+    /// Runs an action on a cluster under load, while `watch` checks it. Returns false if a
+    /// violation was found.
     func run(
         startingWith count: Int, of countMax: Int? = nil, _ settings: Load.Settings = .init(),
         _ body: @escaping @MainActor () async throws -> Void
@@ -264,14 +266,14 @@ internal import World
         return try await verdict(found)
     }
 
-    /// Ends the load, reads everything once more, and says what is wrong, if anything is.
+    /// Ends the load, reads everything once more, and reports any violations.
     private func verdict(_ found: (any Error)?) async throws -> Bool {
         guard let load, let loadTask else {
             note("FAILED: \(found.map { "\($0)" } ?? "there was no load")")
             try await end()
             return false
         }
-        // From here on there is less and less to write.
+        // Writes taper off from here on, so stop counting gaps.
         progress.count(false)
         await load.end()
         files?.end()
@@ -338,7 +340,7 @@ internal import World
         }
     }
 
-    /// A story in which each request has to be answered, if need be after retries.
+    /// Whether each request has to be answered, after retries if necessary.
     var requiresAnswers = false
 
     private func end() async throws {

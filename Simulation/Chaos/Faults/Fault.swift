@@ -1,22 +1,22 @@
 internal import RandomDraws
 
-/// What can be done to nodes of a cluster, and taken back.
+/// A reversible fault of a cluster's nodes.
 enum Fault: String, CaseIterable, Sendable {
     case kill
     case stop
     case pause
-    /// The disk with its replicas is empty afterwards; its name and its certificate stay. One node
-    /// at a time, until it votes in all groups again: of what a majority has, a majority stays.
+    /// Empties the disk with the node's replicas. Its name and certificate stay. No other node is
+    /// wiped until this one votes in all groups again, so that committed data survives.
     case wipe
     /// All nodes at once, as when the power fails.
     case killAll = "kill-all"
-    /// In the lab: nothing goes between the node and the others.
+    /// In the lab: the node is cut off from the others in both directions.
     case part
     /// In the lab: the node hears nobody.
     case deafen
     /// In the lab: nobody hears the node.
     case mute
-    /// In the lab: two nodes don't hear each other, and all others do.
+    /// In the lab: two nodes are cut off from each other, but not from the rest.
     case split
 
     var needsLab: Bool {
@@ -26,7 +26,7 @@ enum Fault: String, CaseIterable, Sendable {
         }
     }
 
-    /// Of a hundred and a few.
+    /// The relative frequency. The weights add up to a little over a hundred.
     var weight: Int {
         switch self {
         case .kill: 30

@@ -22,10 +22,10 @@ internal import RandomDraws
             + "not \(names(Fault.allCases.filter(\.needsLab))) (\(reason))\n"
     }
 
-    /// Ends it early.
+    /// Ends the run early.
     package func end() { isAskedToEnd = true }
 
-    /// False if something was found.
+    /// Returns false if a violation was found.
     package func run() async throws -> Bool {
         try await trial.run(startingWith: trial.order.nodeCount) { try await self.throwFaults() }
     }
@@ -37,7 +37,7 @@ internal import RandomDraws
                 try await Task.sleep(for: .milliseconds(300 + draws.below(3000)))
                 let fault = Fault.draw(&draws, inLab: trial.order.lab != nil)
                 if fault == .killAll {
-                    // Nobody else's fault may outlast it.
+                    // Let all other faults end first, so that none outlasts the blackout.
                     try await group.waitForAll()
                     try await killAll()
                     continue
@@ -114,7 +114,7 @@ internal import RandomDraws
         trial.note("\(node.number) is well after: \(fault.rawValue)")
     }
 
-    /// All that names the node, at every node.
+    /// Removes all network faults that involve this node, on every node.
     private func healAll(of node: ServerNode) async throws {
         for peer in trial.nodes where peer !== node {
             try await trial.lab("mend", "\(peer.number)", "\(node.number)")

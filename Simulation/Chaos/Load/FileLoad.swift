@@ -6,9 +6,9 @@ internal import Platform
 internal import RandomDraws
 internal import Synchronization
 
-/// People with files: each saves, replaces and reads files of its own, and compares every byte by its SHA-256.
+/// Simulated people who save, replace and read their own files, and verify each by its SHA-256.
 ///
-/// A file whose last save got no answer isn't looked at any more: that save may still be done.
+/// A file whose last save got no answer isn't checked any more, because that save may still happen.
 final class FileLoad: Sendable {
     private static let personCount = 4
     private static let fileCount = 6
@@ -58,7 +58,7 @@ final class FileLoad: Sendable {
         return tokens
     }
 
-    /// On threads of their own, which wait for answers.
+    /// Each person has a thread, which blocks while it waits for answers.
     func run() async throws {
         let loops = try clients.indices.map { try EventLoop(name: "person-\($0)", mayBlock: true) }
         await withTaskGroup(of: Void.self) { group in
@@ -100,7 +100,7 @@ final class FileLoad: Sendable {
             let name =
                 known.count < Self.fileCount || draws.chance(20)
                 ? "file-\(nameLast)" : draws.pick(known)
-            // In the log, and in several chunks.
+            // Some files are small enough for the log, and some need several chunks.
             let byteCount = draws.below(
                 draws.chance(50) ? 20_000 : draws.chance(20) ? 9_000_000 : 900_000)
             let content = content(byteCount, &draws)
@@ -130,7 +130,7 @@ final class FileLoad: Sendable {
         }
     }
 
-    /// Whether there was an answer.
+    /// Returns whether there was an answer.
     @discardableResult
     private func compare(_ name: String, _ digest: Digest?, _ client: CloudClient) -> Bool {
         do {

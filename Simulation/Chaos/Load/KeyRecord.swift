@@ -29,11 +29,11 @@ struct KeyRecord {
     private(set) var operationCount = 0
     /// No value is written twice.
     var valueLast = 0
-    /// What somebody saw or wrote last: a guess for who compares.
+    /// The value that was last read or written. Compare-and-set uses it as its guess.
     private(set) var valueSeen = 0
     private(set) var text = ""
 
-    /// False where even its first removal was refused.
+    /// False if even the key's first removal was refused.
     var isMade: Bool { !text.isEmpty }
 
     init(_ name: String) {
@@ -75,7 +75,7 @@ struct KeyRecord {
         text += "INFO  jepsen.util - \(process)\t:\(type)\t:\(function)\t\(value)\n"
     }
 
-    /// Nil if some order explains what was seen.
+    /// Returns nil if the history is linearizable.
     func flaw() -> String? {
         do {
             switch try HistoryFile(text).check() {

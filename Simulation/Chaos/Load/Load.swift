@@ -23,9 +23,9 @@ actor Load {
 
     struct Outcome {
         var operationCount = 0
-        /// Nobody knows whether they were done.
+        /// Operations with an unknown outcome.
         var unknownCount = 0
-        /// Not done, for the reason that was given.
+        /// Operations that were refused, and so had no effect.
         var refusedCount = 0
         var failures: [String: Int] = [:]
         var retryCount = 0
@@ -67,7 +67,7 @@ actor Load {
         }
     }
 
-    /// Until `end`.
+    /// Runs until `end` is called.
     func run() async {
         await withTaskGroup { group in
             for caller in 0..<settings.clientCount * settings.callersPerClient {
@@ -79,7 +79,7 @@ actor Load {
 
     func end() { isOver = true }
 
-    /// Reads each key once more, and says what everything together looks like.
+    /// Reads each key once more, and returns the overall outcome.
     func audit() async -> Outcome {
         await withTaskGroup { group in
             for (place, client) in clients.enumerated() {
@@ -117,7 +117,8 @@ actor Load {
                 keys.append(KeyRecord("register_\(keys.count + 1000)"))
                 let key = keys.count - 1
                 await perform(.write(0), on: key, client, &process)
-                // Only now: before its first removal a key is not what histories call 0.
+                // Use the key only now: before its first removal, its value isn't the 0 that
+                // histories assume.
                 makingCount -= 1
                 if keys[key].isMade { inUse.append(key) } else { await pause() }
                 continue
@@ -219,7 +220,7 @@ actor Load {
         return bytes
     }
 
-    /// Without what differs each time.
+    /// Describes an error without the details that vary.
     private static func kind(of error: any Error) -> String {
         switch error {
         case ClientError.timedOut(let time, let last):

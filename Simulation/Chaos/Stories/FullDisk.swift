@@ -1,7 +1,7 @@
 internal import Glibc
 
 extension Story {
-    /// A disk without room: a follower's, the leader's, everybody's. Each node's is of its own, in
+    /// Fills the disk of a follower, of the leader, and of all nodes. Each node has its own disk in
     /// memory.
     func fillDisks() async throws -> Bool {
         trial.prepare = { node in
@@ -24,7 +24,7 @@ extension Story {
             trial.count("full disks of all")
             trial.progress.count(false)
             try await writeMuch()
-            // What is there can be read, and what can't be written says why.
+            // Reads still work, and refused writes give the reason.
             _ = try await trial.tool(["kv", "range", "--limit", "1"])
             try await free(trial.nodes)
             for node in trial.nodes { trial.set(node, nil) }
@@ -36,7 +36,7 @@ extension Story {
 
     private func fill(_ nodes: [ServerNode], _ whose: String) async throws {
         for node in nodes {
-            // Ends with an error, when there is no room.
+            // `dd` ends with an error when the disk is full.
             _ = try await Tool(
                 ["dd", "if=/dev/zero", "of=\(ballast(node))", "bs=1M"],
                 saysTo: trial.order.folder + "/dd")
@@ -55,7 +55,7 @@ extension Story {
         }
     }
 
-    /// More than a journal's files have room for, and less than fills the disks of the others.
+    /// Writes more than a journal's files can hold, but not enough to fill the other nodes' disks.
     private func writeMuch() async throws {
         let bench = try? await trial.tool(
             [
@@ -71,7 +71,8 @@ extension Story {
         return look.contains(#""disk":"full""#)
     }
 
-    /// By its log: while nothing can be applied, a node knows no administrator.
+    /// Checks the node's log, because a node that can't apply entries can't authenticate an
+    /// administrator.
     private func expectFull(_ node: ServerNode) async throws {
         let says = try await eventually {
             try await Tool(

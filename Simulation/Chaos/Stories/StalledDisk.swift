@@ -1,6 +1,6 @@
 extension Story {
-    /// The leader's disk stands still for a while. Each node's is a file with a file system in it,
-    /// which can be frozen.
+    /// Stalls the leader's disk for a while. Each node's disk is an image file with a file system
+    /// that can be frozen.
     func stallDisk() async throws -> Bool {
         trial.prepare = { node in
             let image = node.folder + "/disk"
@@ -11,8 +11,8 @@ extension Story {
         }
         return try await trial.run(startingWith: 3) {
             guard let leader = await trial.leader() else { throw Finding("nobody leads") }
-            // In a process that outlives this one: as long as a disk stands still nobody, not even
-            // the kernel, can end who writes to it.
+            // Thaw from a process that outlives this one. Not even the kernel can kill a process
+            // that is writing to a frozen disk.
             let freeze = "fsfreeze -f \(leader.data) && sleep 12; fsfreeze -u \(leader.data)"
             async let isFrozen: Void = trial.command(["sh", "-c", "(\(freeze)) & wait"])
             trial.note("the disk of the leader, node \(leader.number), stands still")

@@ -15,7 +15,7 @@
         self.trial = trial
     }
 
-    /// False if something was found.
+    /// Returns false if a violation was found.
     package func run(_ title: Title) async throws -> Bool {
         switch title {
         case .replace: try await replace()
@@ -27,7 +27,7 @@
         }
     }
 
-    /// For callers all of whom have to get their answers.
+    /// Settings for a load in which every request has to be answered.
     var patient: Load.Settings {
         var settings = Load.Settings()
         settings.timeout = .seconds(60)
@@ -38,7 +38,7 @@
 }
 
 extension Story {
-    /// Each of three nodes in turn, until no original is left.
+    /// Replaces each of three nodes in turn, until no original is left.
     private func replace() async throws -> Bool {
         trial.requiresAnswers = true
         return try await trial.run(startingWith: 3, of: 6, patient) {
@@ -49,7 +49,7 @@ extension Story {
         }
     }
 
-    /// From one node to five, and back to three others than there were at first.
+    /// Grows from one node to five, then shrinks to three that don't include the first.
     private func grow() async throws -> Bool {
         trial.requiresAnswers = true
         return try await trial.run(startingWith: 1, of: 5, patient) {

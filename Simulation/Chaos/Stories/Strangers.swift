@@ -4,8 +4,8 @@ internal import RandomDraws
 extension Story {
     private static let ports: [UInt16] = [7400, 7401, 7402, 7403]
 
-    /// Those who connect and don't belong, at every port of every node: random bytes, handshakes
-    /// that are never ended, and ten thousand who say nothing, all at the same time.
+    /// Attacks every port of every node, all at once, with random bytes, unfinished handshakes, and
+    /// ten thousand silent connections.
     func meetStrangers() async throws -> Bool {
         trial.requiresAnswers = true
         return try await trial.run(startingWith: 3, patient) {
@@ -55,7 +55,7 @@ extension Story {
         for descriptor in halfOpen { close(descriptor) }
     }
 
-    /// How many were let in. All stay until the last has tried.
+    /// Returns how many connections were accepted. All stay open until the last has been tried.
     @concurrent private nonisolated static func crowd(_ count: Int, at host: String, _ port: UInt16)
         async
         -> Int

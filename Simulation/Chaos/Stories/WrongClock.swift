@@ -1,8 +1,8 @@
 internal import Glibc
 
 extension Story {
-    /// The clock of one node is an hour ahead, then that of another an hour behind; each leads
-    /// meanwhile.
+    /// Sets one node's clock an hour ahead, then another's an hour behind. Each node leads while
+    /// its clock is wrong.
     func setClocksWrong() async throws -> Bool {
         trial.requiresAnswers = true
         let library = trial.order.folder + "/clock.so"
@@ -43,7 +43,7 @@ extension Story {
             ])
         }
         trial.note("node \(number) leads")
-        // Tokens are given and used by the date that the nodes agree on.
+        // Tokens are issued and checked by the date that the nodes agree on.
         try await trial.tool(["token", "create", "--for", "10m"])
         try await Task.sleep(for: .seconds(4))
     }

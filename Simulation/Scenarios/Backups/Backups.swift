@@ -33,10 +33,10 @@ final class Backups: @unchecked Sendable {
     private(set) var counts: [String: Int] = [:]
     private(set) var flaw: String?
 
-    /// One that was said to be done.
+    /// A backup that was reported as complete.
     private struct Made {
         let name: String
-        /// What each group had applied before it began, and perhaps more.
+        /// For each group, an index at least as high as it had applied when the backup began.
         let indexes: [UInt64: UInt64]
         let groups: [UInt64]
     }
@@ -51,9 +51,9 @@ final class Backups: @unchecked Sendable {
     private final class Attempt: @unchecked Sendable {
         var run: BackupRun
         var indexes: [UInt64: UInt64] = [:]
-        /// That there were when the cut was settled.
+        /// The groups that existed when the cut was chosen.
         var groups: [UInt64] = []
-        /// Where states are held.
+        /// For each group, the node that holds its state open.
         var homes: [UInt64: SimulatedCluster.Node] = [:]
         let archive: BackupArchive
         let isLogOnly: Bool
@@ -66,7 +66,7 @@ final class Backups: @unchecked Sendable {
     }
 
     private static let patience: Duration = .seconds(6)
-    /// Of the backups' machine, at each write.
+    /// The probability that the backup machine crashes at a write.
     private static let crashProbability = 0.0005
 
     private var simulator: Simulator { cluster.simulator }
@@ -92,7 +92,7 @@ final class Backups: @unchecked Sendable {
 
     // MARK: Taking
 
-    /// With states, or if the choice is odd and there is one before, with the log alone.
+    /// Takes a full backup. If `choice` is odd and an earlier backup exists, takes only the log.
     func take(_ choice: Int) {
         guard attempt == nil else { return }
         lane?.run { [self] in
@@ -147,7 +147,7 @@ final class Backups: @unchecked Sendable {
         // No node of this cluster stores chunks.
         try attempt.archive.note(
             absent: attempt.archive.chunks(of: manifest).sorted(), in: &manifest)
-        // (1) is decided here.
+        // Publishing is the critical moment for (1), so crash more often.
         vault.disk.settings.crashProbability = 0.1
         let name = try attempt.archive.publish(manifest)
         vault.disk.settings.crashProbability = Self.crashProbability
@@ -166,10 +166,11 @@ final class Backups: @unchecked Sendable {
 
     // MARK: Asking
 
-    /// Asks somebody until there is an answer; of a page only whoever holds the state.
+    /// Retries at random members until one answers. A page is requested only from the node that
+    /// holds the state.
     private func ask(_ ask: BackupRun.Ask, _ attempt: Attempt) {
         guard let group = ask.group else {
-            // Of the world, as of now: there is no control group that one could ask.
+            // Take the current groups from the simulation, which has no control group to ask.
             let groups = cluster.groupNumbers
             return simulator.schedule(after: .milliseconds(1)) { [self] in
                 guard self.attempt === attempt else { return }
@@ -276,7 +277,7 @@ final class Backups: @unchecked Sendable {
 
     // MARK: Looking back
 
-    /// Reads all that was made, restores it, and compares.
+    /// Reads and restores all backups, and checks the results.
     func lookBack(with machine: any StateMachine) {
         attempt = nil
         vault.disk.settings = DiskSettings()
@@ -302,7 +303,7 @@ final class Backups: @unchecked Sendable {
             }
         }
         do {
-            // Those too that nobody had said were done.
+            // Also check backups that were never reported as complete.
             let (backups, damaged) = try archive.list()
             for (name, _) in backups where !made.contains(where: { $0.name == name }) {
                 let findings = try archive.verify(name).findings
@@ -382,7 +383,7 @@ final class Backups: @unchecked Sendable {
         if cluster.hasDrives { try compareDrives(store, at: time) }
     }
 
-    /// (5).
+    /// Checks invariant (5).
     private func compareDrives(_ store: MemoryStore, at time: UInt64) throws {
         var counts: [UInt64: DeliveryCounts] = [:]
         for drive in cluster.record.shards.drives {

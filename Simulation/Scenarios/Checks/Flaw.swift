@@ -1,4 +1,4 @@
-/// What was wrong in a run, and who noticed.
+/// A failed check of a run, and the checker that found it.
 package struct Flaw: Equatable, Sendable, CustomStringConvertible {
     package enum Checker: String, CaseIterable, Sendable {
         /// A node found one of its own invariants broken.
@@ -7,30 +7,32 @@ package struct Flaw: Equatable, Sendable, CustomStringConvertible {
         case escape
         /// Two nodes led one term, or a leader lacks what was applied elsewhere.
         case leaders
-        /// Members applied different entries at an index, or one with different outcomes.
+        /// Members applied different entries at an index, or the same entry with different
+        /// outcomes.
         case agreement
         /// A request was executed twice.
         case onceOnly = "once-only"
-        /// A group was given to a node that had said that its disk is bad, or again and again.
+        /// Leadership went to a node that had reported a bad disk, or changed too often.
         case balance
         /// An answer that doesn't fit its question, or an error that no fault explains.
         case answers
         case linearizability
-        /// What was acknowledged is not there in the end.
+        /// An acknowledged write is missing at the end.
         case durability
-        /// Somebody waits, or waited too long, though all is well.
+        /// A caller still waits, or waited too long, although the cluster is healthy.
         case progress
-        /// Groups or members were not changed as asked, or something of removed ones is left.
+        /// Groups or members weren't changed as requested, or removed ones left data behind.
         case changes
-        /// Drives did, or show, what a naive model of them does not; or their rows don't fit.
+        /// The drives' behaviour differs from their simple model, or their rows are inconsistent.
         case drives
-        /// The control group did what a naive model of it does not; or its rows don't fit.
+        /// The control group's behaviour differs from its simple model, or its rows are
+        /// inconsistent.
         case control
-        /// Space is given back too late or never: what was due to be swept is still there.
+        /// Data that was due to be swept is still there.
         case sweeps
-        /// A backup that was made is not whole, or restored is nothing that the groups ever were.
+        /// A completed backup is damaged, or restores to a state that the groups never had.
         case backup
-        /// Replicas differ at an index or at rest, or hold something else than their digest says.
+        /// Replicas differ at an index or at rest, or their state doesn't match their digest.
         case digest
     }
 

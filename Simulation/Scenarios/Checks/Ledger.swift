@@ -26,23 +26,23 @@ package struct Ledger {
     }
 
     private var leaders: [Reign: Reigned] = [:]
-    /// The latest term that was led, by group.
+    /// The latest term that had a leader, by group.
     private var latestTerms: [UInt64: Term] = [:]
     private var applied: [Place: (term: Term, outcome: Sessions.Outcome?, by: NodeID)] = [:]
     /// The highest index that was applied anywhere, by group.
     private var tops: [UInt64: LogIndex] = [:]
     private var executed: [[UInt8]: UInt64] = [:]
     private var executedIndexes: Set<UInt64> = []
-    /// Nodes whose memory lies: their states may differ until they notice.
+    /// Nodes with silently corrupted data. Their states may differ until they notice.
     private var excused: Set<NodeID> = []
-    /// Nodes that were taken for lost for good. Should they come back, they may have gone on in the
-    /// old epoch among themselves until they hear of the new one; that binds nobody.
+    /// Nodes that were declared permanently lost. If they return, they may continue the old epoch
+    /// among themselves until they learn of the new one. That progress isn't binding.
     private var outcast: Set<NodeID> = []
     private var digests: [Place: (digest: StateDigest, by: NodeID)] = [:]
 
     package init() {}
 
-    /// A node leads from now on, with this in its log.
+    /// Records that a node has become leader, and checks its log.
     package mutating func leads(
         _ group: UInt64, _ term: Term, node: NodeID, life: Int, lastIndex: LogIndex,
         termAt: (LogIndex) -> Term?
@@ -55,14 +55,14 @@ package struct Ledger {
                 .leaders,
                 "group \(group): members \(other.node) and \(node) both lead term \(term)")
         }
-        // Only the latest leader has to have it all: one of an older term may be slow to notice
-        // that it was elected once.
+        // Only the latest leader needs all applied entries. A leader of an older term may learn of
+        // its election late.
         guard latestTerms[group].map({ $0 < term }) ?? true else { return nil }
         latestTerms[group] = term
         guard let top = tops[group], let known = applied[Place(group: group, index: top)] else {
             return nil
         }
-        // (No term: it is compacted away, so the leader has applied it.)
+        // Without a term the entry was compacted, so the leader has applied it.
         guard top <= lastIndex, termAt(top) ?? known.term == known.term else {
             return Flaw(
                 .leaders,
@@ -94,7 +94,7 @@ package struct Ledger {
         return nil
     }
 
-    /// Nobody can blame a node for the outcomes and the state that it has from now on.
+    /// Stops checking the node's outcomes and state.
     package mutating func excuse(_ node: NodeID) {
         excused.insert(node)
     }
@@ -113,7 +113,7 @@ package struct Ledger {
         executed = [:]
     }
 
-    /// A machine has executed an operation, of which each says what no other says.
+    /// Records that a state machine executed an operation. Each request's bytes are unique.
     package mutating func executed(
         _ operation: [UInt8], at index: UInt64, isDone: Bool = true
     ) -> Flaw? {
@@ -125,7 +125,7 @@ package struct Ledger {
         return Flaw(.onceOnly, "one request was executed at \(other) and at \(index)")
     }
 
-    /// False where the answer to an entry came from the session: it had been executed before.
+    /// False if the entry was a duplicate, which was answered from the session.
     func wasExecuted(at index: LogIndex) -> Bool { executedIndexes.contains(index.rawValue) }
 
     package mutating func has(
@@ -146,7 +146,7 @@ package struct Ledger {
         return nil
     }
 
-    /// As members have told it.
+    /// The digest that members reported for that index.
     func digest(at index: LogIndex, of group: UInt64) -> StateDigest? {
         digests[Place(group: group, index: index)]?.digest
     }

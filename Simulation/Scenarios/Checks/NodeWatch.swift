@@ -3,8 +3,8 @@ internal import Raft
 internal import Replication
 internal import VirtualWorld
 
-/// Watches one life of a node: tells the record what matters to the rules, and counts the landmarks
-/// that it comes to.
+/// Observes one life of a node. Reports the events that the checkers need to the record, and counts
+/// the landmarks that the node reaches.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class NodeWatch: ReplicaObserver, @unchecked Sendable {
@@ -21,7 +21,7 @@ final class NodeWatch: ReplicaObserver, @unchecked Sendable {
         var membershipIndex = LogIndex.zero
         var isJoint = false
         var learners = NodeSet()
-        /// Where the last piece of a snapshot was asked for.
+        /// The source of the last requested snapshot piece.
         var pulledFrom: (id: SnapshotID, source: NodeID)?
     }
 

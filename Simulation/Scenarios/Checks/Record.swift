@@ -13,14 +13,14 @@ final class Record: @unchecked Sendable {
     var coverage = Coverage()
     let shards: Shards
     let control = ControlRecord()
-    /// The first.
+    /// The first flaw of the run.
     private(set) var flaw: Flaw?
-    /// Who leads which group at this moment, by their own account.
+    /// The nodes that currently believe they lead each group.
     private var leading: [UInt64: Set<NodeID>] = [:]
-    /// Since when nodes say that their disks are not well.
+    /// Since when each node has been reporting a bad disk.
     private var unfitSince: [NodeID: Instant] = [:]
     var isMended = false
-    /// Of each group since then.
+    /// The leadership transfers of each group since the cluster was healed.
     private var handoverCounts: [UInt64: Int] = [:]
     private let simulator: Simulator
     private var clocks: [UInt64: GroupClock] = [:]
@@ -34,21 +34,21 @@ final class Record: @unchecked Sendable {
         if self.flaw == nil { self.flaw = flaw }
     }
 
-    /// The group goes on from what it was at that index.
+    /// The group continues from its state at that index.
     func setBack(_ group: UInt64, to index: LogIndex) {
         ledger.setBack(group, to: index)
         shards.setBack(group, to: index.rawValue)
         clocks[group] = nil
     }
 
-    /// The last entry that the group's models know; zero where it has none.
+    /// The index of the last entry that the group's models executed, or zero.
     func indexExecuted(in group: UInt64) -> LogIndex {
         LogIndex(group == GroupMachines.control ? control.index : shards.indexes[group] ?? 0)
     }
 
     // MARK: Time
 
-    /// Nanoseconds of a group's time within which what is due is swept, while all is well.
+    /// How soon a healthy group has to sweep data that is due, in nanoseconds of the group's time.
     static let sweepPatience: UInt64 = 5_000_000_000
 
     /// A replica has applied an entry with this time.
@@ -56,8 +56,8 @@ final class Record: @unchecked Sendable {
         clocks[group, default: GroupClock()].note(time, at: simulator.time)
     }
 
-    /// The group's time now, or a little less: from its last entry on, it runs at 7/8 of real time at
-    /// least.
+    /// A lower bound of the group's current time. After its last entry, that time advances at no
+    /// less than 7/8 of real time.
     func time(of group: UInt64) -> UInt64 {
         clocks[group]?.reading(date: nil, at: simulator.now) ?? 0
     }
@@ -77,10 +77,11 @@ final class Record: @unchecked Sendable {
         unfitSince[node] = state == .well ? nil : unfitSince[node] ?? simulator.time
     }
 
-    /// Within which all hear of a bad disk, or find the link to it dead.
+    /// The time within which all nodes learn of a bad disk, or find the link to its node dead.
     private static let newsDuration: Duration = .seconds(5)
 
-    /// Once all is mended, disks and members still come back: so often a group may change hands.
+    /// How often a group may change leaders after healing, while disks and members are still
+    /// returning.
     private static let handoverCountMax = 5
 
     func handoverFlaw(of group: UInt64, from node: NodeID, to target: NodeID) -> Flaw? {
@@ -107,7 +108,7 @@ final class Record: @unchecked Sendable {
     }
 }
 
-/// The ordered map, and a note of all that it executes.
+/// An ordered map that reports each executed command to the record.
 struct WatchedMap: StateMachine {
     private let map = OrderedMap()
     private let record: Record

@@ -2,14 +2,14 @@
 package enum RunCommand {
     package struct Order: Sendable {
         package var seeds: ClosedRange<UInt64>
-        /// Nil for all in turn, and the files before them.
+        /// If nil, the scenario files run first, and then all scenarios in turn.
         package var scenario: String?
         package var keepsGoing = false
-        /// Drawn plans in less time.
+        /// Shortens the generated plans.
         package var isBrief = false
-        /// A line for each run.
+        /// Prints a line for each run.
         package var printsDigests = false
-        /// Of real time; nil for no end.
+        /// The limit in real time. Nil for no limit.
         package var durationMax: Duration?
 
         package init(seeds: ClosedRange<UInt64>) {
@@ -17,7 +17,7 @@ package enum RunCommand {
         }
     }
 
-    /// Runs one seed after another, up to the first that fails, the last, or the time's end.
+    /// Runs seeds in order until one fails, none is left, or the time is up.
     package static func run(
         _ order: Order, from catalog: Catalog, print: (String) -> Void
     ) throws(CatalogError) -> Summary {

@@ -1,6 +1,7 @@
 /// `cairn-sim shrink`
 package enum ShrinkCommand {
-    /// The scenario file of the least that fails as `plan` does; nil if that is clean.
+    /// The scenario file of the smallest plan found that fails as `plan` does. Nil if `plan`
+    /// passes.
     package static func scenario(
         of plan: NamedPlan, durationMax: Duration?, say: (String) -> Void
     ) -> String? {

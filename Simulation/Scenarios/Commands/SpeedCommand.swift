@@ -2,10 +2,10 @@ internal import Glibc
 internal import VirtualWorld
 internal import World
 
-/// `cairn-sim speed`: how fast the simulator is on a core of this machine. The core's time counts,
-/// not the clock's: what else the machine does has no part in it.
+/// `cairn-sim speed`: the simulator's speed on one core of this machine. It measures CPU time, so
+/// other load on the machine doesn't count.
 package enum SpeedCommand {
-    /// Each is the middle one of three.
+    /// Each figure is the median of three runs.
     package static func run(print: (String) -> Void) {
         let events = middle {
             let (simulator, seconds) = run(load, for: .seconds(30))

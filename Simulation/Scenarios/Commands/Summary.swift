@@ -1,13 +1,13 @@
 internal import JSON
 internal import VirtualWorld
 
-/// What many runs have shown.
+/// The combined results of many runs.
 package struct Summary: Sendable {
     package struct Failure: Sendable {
         package let run: NamedPlan
         package let flaw: Flaw
 
-        /// What is wrong, and what to type next.
+        /// The flaw, and the command to run next.
         package var text: String {
             """
             seed \(run.plan.seed) of \(run.scenario): \(flaw)
@@ -23,14 +23,14 @@ package struct Summary: Sendable {
     package private(set) var seedCounts: [String: Int] = [:]
     package private(set) var failures: [Failure] = []
     package private(set) var eventCount = 0
-    /// Of virtual time.
+    /// The total virtual time.
     package private(set) var nanoseconds: UInt64 = 0
     package private(set) var operationCount = 0
     package private(set) var faults: [String: Int] = [:]
     package private(set) var coverage = Coverage()
-    /// Of a caller, after all was mended.
+    /// The longest wait of a caller after the cluster was healed.
     package private(set) var longestWait: Duration = .zero
-    /// Of real time.
+    /// The total real time.
     package var duration: Duration = .zero
 
     package init() {}
@@ -83,7 +83,7 @@ package struct Summary: Sendable {
         let failures = failures.map { failure in
             JSONValue(
                 .object([
-                    // As text: a seed may have more bits than a reader's numbers.
+                    // A string, because a seed may have more bits than a JSON reader's numbers.
                     JSONMember("seed", JSONValue(.string("\(failure.run.plan.seed)"))),
                     JSONMember("scenario", JSONValue(.string(failure.run.scenario))),
                     JSONMember("checker", JSONValue(.string(failure.flaw.checker.rawValue))),
@@ -120,7 +120,7 @@ package struct Summary: Sendable {
 }
 
 extension Double {
-    /// With so many digits behind the point.
+    /// Formats the number with `places` decimal places.
     fileprivate func text(places: Int) -> String {
         let scale = (0..<places).reduce(1) { scale, _ in scale * 10 }
         let (whole, rest) = Int((self * Double(scale)).rounded())

@@ -3,13 +3,13 @@ internal import ControlModel
 internal import KeyValue
 internal import Schema
 
-/// What the control group of a run has executed, told again by a naive model.
+/// Replays the commands that the control group executed on a simple model.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class ControlRecord: @unchecked Sendable {
     private(set) var model: ControlModel.Model?
     private(set) var flaw: String?
-    /// The last that was executed.
+    /// The index of the last executed entry.
     private(set) var index: UInt64 = 0
     let limits = ControlLimits()
     private var founding = (initial: Founding.initial, time: 0 as UInt64)

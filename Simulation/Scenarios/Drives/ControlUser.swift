@@ -23,18 +23,18 @@ final class ControlUser: Caller, @unchecked Sendable {
     private let operationCountMax: Int
     private var random: SeededGenerator
     private var workload: Workload
-    /// To be done first, the next last.
+    /// Commands to run first, in reverse order.
     private var script: [ControlCommandBody]
     private let requests: RequestCarrier
     private var calledAt: UInt64 = 0
-    /// What it waits for.
+    /// The pending command.
     private var command: ControlCommand? {
         didSet { cluster.callersWaiting += (command == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
     }
 
-    /// Of an operation: nodes take a little more.
+    /// The size limit of an operation. Nodes accept slightly more.
     private static let byteCountMax = 900
-    /// Moves that are planned or under way.
+    /// The limit on moves that are planned or under way.
     private static let moveCountMax = 3
 
     private var simulator: Simulator { cluster.simulator }
@@ -113,7 +113,7 @@ final class ControlUser: Caller, @unchecked Sendable {
         }
     }
 
-    /// All but what shards and moves are about, which would be no cluster any more.
+    /// A random command, except those about shards and moves, which would break the cluster.
     private func ordinary(_ model: Model) -> ControlCommandBody {
         while true {
             let body = workload.command(model)
@@ -121,7 +121,7 @@ final class ControlUser: Caller, @unchecked Sendable {
             case .initCluster, .addShard, .setShardState, .setShardMembers, .removeShard,
                 .planMoves, .splitShard, .advanceMove, .abortMove:
                 continue
-            // So few would keep the others waiting to the end.
+            // A low limit would keep other moves waiting until the end of the run.
             case .putSetting(let put) where put.name == "slot.moves-at-once": continue
             case .putSetting(let put) where put.name == Setting.replicaCount.name: continue
             case .resetSetting where cluster.memberships != nil: continue

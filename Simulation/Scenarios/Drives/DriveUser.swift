@@ -31,7 +31,7 @@ final class DriveUser: Caller, @unchecked Sendable {
 
     private struct Survey {
         var core: ReferenceSurvey
-        /// The next last.
+        /// The remaining questions, in reverse order.
         var questions: [Action] = []
         let step: UInt64
     }
@@ -49,15 +49,15 @@ final class DriveUser: Caller, @unchecked Sendable {
     private var random: SeededGenerator
     private var workload: Workload
     private let requests: RequestCarrier
-    /// That was asked last.
+    /// The group that was asked last.
     private var group: UInt64 = 0
     private var operationCount = 0
     private var calledAt: UInt64 = 0
-    /// What callers knew to be done when the present attempt began.
+    /// The last step that callers knew to be done when the current attempt began.
     private var knownStep: UInt64 = 0
     private let hasMoves: Bool
     private var survey: Survey?
-    /// By drive: to be asked for again when they may lead elsewhere.
+    /// Earlier paths by drive. They are requested again later, when they may resolve differently.
     private var pathsAsked: [UInt64: [String]] = [:]
     private var action: Action? {
         didSet { cluster.callersWaiting += (action == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
@@ -66,9 +66,9 @@ final class DriveUser: Caller, @unchecked Sendable {
     /// The probability that a missing drive stays missing for now.
     private static let waitProbability = 0.95
     private static let pathCountMax = 5
-    /// That it waits for another answer to a question.
+    /// The probability that a query waits for a changed answer.
     private static let patienceProbability = 0.2
-    /// Of an operation: nodes take a little more.
+    /// The size limit of an operation. Nodes accept slightly more.
     private static let byteCountMax = 900
 
     private var simulator: Simulator { cluster.simulator }
@@ -119,7 +119,8 @@ final class DriveUser: Caller, @unchecked Sendable {
     /// Some drives are created late, after others have shared items with their owners.
     private func drawDrive() -> UInt64? {
         let drive = shards.drives.randomElement(using: &random)
-        // Not before its group has slots: deliveries to the drive would wait for ever.
+        // Wait until the drive's group has slots. Otherwise deliveries to the drive would wait for
+        // ever.
         guard let drive, shards.model(of: drive) == nil,
             shards.isOpen(requests.shard(of: drive)), random.chance(Self.waitProbability)
         else { return drive }
@@ -144,7 +145,7 @@ final class DriveUser: Caller, @unchecked Sendable {
                         drive: drive, owner: shards.owner(of: drive), byteCountMax: 6_000)), drive)
         }
         switch Int.random(in: 0..<100, using: &random) {
-        // The leader does it, and this may be one that leads no more.
+        // Leaders propose sweeps, and so may a deposed leader.
         case 0..<2: return command(.sweep(SweepDrives()), nil)
         case 2..<6 where hasMoves:
             let late = shards.lateStep(
@@ -162,7 +163,7 @@ final class DriveUser: Caller, @unchecked Sendable {
             }
             workload.ownChunk = Shards.chunk(of: drive)
             var transaction = workload.transaction(model, on: drive)
-            // Each request says what no other says.
+            // Make each request's bytes unique.
             transaction.actor.device = UInt64(number) << 32 | UInt64(operationCount)
             let action = command(.transaction(transaction), drive)
             if case .command(_, _, let bytes) = action, bytes.count > Self.byteCountMax {
@@ -199,7 +200,7 @@ final class DriveUser: Caller, @unchecked Sendable {
 
     // MARK: What nobody refers to
 
-    /// As a collector of chunks does, one question after another.
+    /// Surveys references one query at a time, as the chunk collector does.
     private func beginSurvey() -> Action {
         survey = Survey(core: ReferenceSurvey(chunks: shards.chunks), step: shards.step)
         goOn(.begin)
@@ -262,7 +263,7 @@ final class DriveUser: Caller, @unchecked Sendable {
         case .done(let done): see(action, done.answer)
         case .refused(let failure) where failure.reason == .sessionExpired && mayExpire:
             return begin()
-        // The group is no more, and what it had is elsewhere.
+        // The group was removed, and its drives have moved.
         case .refused where isGone(action): return begin()
         default: flaw = "\(name): \(action): \(answer)"
         }

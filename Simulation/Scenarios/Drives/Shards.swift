@@ -13,13 +13,13 @@ internal import VirtualWorld
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class Shards: @unchecked Sendable {
-    /// A drive behind the last command that was executed on it, at a step of all shards together.
+    /// A drive's state after a command. `step` counts the commands of all shards together.
     private struct Past {
         let step: UInt64
         let model: Model
     }
 
-    /// An entry of a group's log, to be told again.
+    /// An entry of a group's log, kept for replay.
     private struct Entry {
         let command: DriveCommand
         let bytes: [UInt8]
@@ -34,43 +34,43 @@ final class Shards: @unchecked Sendable {
         let answer: [UInt8]
     }
 
-    /// States that a query may have seen: more than there are entries while one waits.
+    /// How many past states are kept. It exceeds the number of entries applied while a query waits.
     private static let pastCountMax = 400
     private static let stepCountMax = 40
     let limits: Limits
-    /// In which slot a run's drives are, and with which group their slots begin.
+    /// The slots of the run's drives, each with its initial group.
     let homes: [UInt32: UInt64]
     private(set) var step: UInt64 = 0
     /// The last index that was executed, by group.
     private(set) var indexes: [UInt64: UInt64] = [:]
     private var executed: [UInt64: [[UInt8]: Executed]] = [:]
     private var models: [UInt64: Model] = [:]
-    /// What was told to drives that nobody has made yet.
+    /// Deliveries to drives that don't exist yet.
     private var unmade: [UInt64: Model.Unmade] = [:]
-    /// When a drive said what it had to tell another, by its group's time: by source, target, and in
-    /// the order of their sequence.
+    /// The time at which a drive queued each delivery, on its group's clock. Indexed by source,
+    /// target and sequence.
     private var saidAt: [UInt64: [UInt64: [UInt64]]] = [:]
     private var past: [UInt64: [Past]] = [:]
-    /// The last step of a drive whose answer a caller has.
+    /// For each drive, the last step that was acknowledged to a caller.
     private var acknowledged: [UInt64: UInt64] = [:]
-    /// How each group has each slot.
+    /// The state of each slot in each group.
     private var slots: [UInt64: [UInt32: SlotRow]] = [:]
-    /// Of moves, that each group has taken last.
+    /// The latest steps of slot moves that each group has executed.
     private var steps: [UInt64: [DriveCommandBody]] = [:]
-    /// Of groups that may be set back.
+    /// The logs of groups that may be set back.
     private var history: [UInt64: [Entry]] = [:]
     private let maySetBack: Bool
-    /// Latest time of any group, and what it was when one was set back last.
+    /// The latest time of any group, and its value at the last setback.
     private var timeLatest: UInt64 = 0
     private var timeSetBack: UInt64 = 0
     private(set) var flaw: String?
-    /// Slots that were served by another shard from then on.
+    /// The number of slots that have moved to another shard.
     private(set) var movedCount = 0
     private(set) var givenUpCount = 0
     private(set) var deliveredCount = 0
-    /// Deliveries that did not follow the delivery before their sequence number.
+    /// The number of deliveries that resume after a gap in the sequence.
     private(set) var resumedCount = 0
-    /// Drives that were made after something was shared with them.
+    /// The number of drives that were created after something was shared with them.
     private(set) var earlyCount = 0
     private(set) var surveyCount = 0
 
@@ -78,8 +78,8 @@ final class Shards: @unchecked Sendable {
         var limits = Self.lowLimits
         // Long copies see more changes, short ones leave time for more moves.
         limits.exportedRowCount = plan.seed % 2 == 0 ? 3 : 12
-        // Elsewhere something expires every second, and that sweep takes along what was deleted. Here a
-        // deletion has to ask for its own.
+        // With the other seeds something expires every second, and that sweep also collects deleted
+        // data. Here a deletion has to trigger its own sweep.
         if plan.seed % 3 == 0 {
             limits.uploadTime = Self.hour
             limits.trashTime = Self.hour
@@ -103,7 +103,7 @@ final class Shards: @unchecked Sendable {
         }
     }
 
-    /// Slots that have a drive, where they move.
+    /// The number of slots with a drive, in runs that move slots.
     static let slotCount: UInt32 = 5
     let drives: [UInt64]
 
@@ -135,7 +135,7 @@ final class Shards: @unchecked Sendable {
         limits.deliveryCountMax = 8
         limits.commentCountMax = 3
         limits.auditCountMax = 30
-        // What was done before any date was known is a year old as soon as one is.
+        // Records from before the date was known would look a year old as soon as it is known.
         limits.auditTime = .max
         limits.noticeCountMax = 8
         limits.clearedRowCount = 20
@@ -145,7 +145,7 @@ final class Shards: @unchecked Sendable {
     private static let second: UInt64 = 1_000_000_000
     private static let hour = 3_600 * second
 
-    /// As it is now; nil if nobody has made it.
+    /// The drive's current model. Nil if the drive wasn't created yet.
     func model(of drive: UInt64) -> Model? { models[drive] }
 
     // MARK: Commands
@@ -177,7 +177,7 @@ final class Shards: @unchecked Sendable {
             drive = delivery.drive
             let saidAt = saidAt[delivery.source]?[drive] ?? []
             let place = Int(delivery.sequence) - 1
-            // Who was set back says other things under the same numbers.
+            // After a setback, a drive reuses sequence numbers for other deliveries.
             if timeSetBack == 0, saidAt.indices ~= place, time < saidAt[place] {
                 note(
                     "at \(time), drive \(drive) hears what drive \(delivery.source) says at "
@@ -213,7 +213,7 @@ final class Shards: @unchecked Sendable {
         guard isServed else {
             return note("group \(group) works on drive \(drive), and does not serve its slot")
         }
-        // Of a refusal the model knows no more than this.
+        // The model doesn't predict the details of a refusal.
         var plain = answer
         if let refused = answer.refused {
             plain.refused = DriveError(code: refused.code, operation: refused.operation)
@@ -283,7 +283,7 @@ final class Shards: @unchecked Sendable {
         if serving.count > 1 { note("slot \(slot) is served by groups \(serving)") }
     }
 
-    /// What the model says; and does.
+    /// Applies the command to the model, and returns the model's answer.
     private func expected(
         _ command: DriveCommand, _ drive: UInt64, _ answer: DriveAnswer, time: UInt64
     ) -> DriveAnswer {
@@ -304,7 +304,7 @@ final class Shards: @unchecked Sendable {
         }
         guard model != nil else { return DriveAnswer(refused: DriveError(code: .noDrive)) }
         switch command.body {
-        // Nobody here deletes a drive.
+        // No caller in the simulation deletes a drive.
         case .createDrive, .deleteDrive, .openSlots, .stepSlot, .importRows: break
         case .setQuota(let set): model?.byteCountMax = set.byteCountMax
         case .sweep: model?.sweep(time: time)
@@ -330,7 +330,7 @@ final class Shards: @unchecked Sendable {
         return DriveAnswer()
     }
 
-    /// A caller has an answer to what it has asked for.
+    /// Records that a caller received the answer to a command.
     func acknowledged(
         _ command: [UInt8], on drive: UInt64, of group: UInt64, _ answer: [UInt8]
     ) {
@@ -343,11 +343,11 @@ final class Shards: @unchecked Sendable {
 
     // MARK: Queries
 
-    /// How much of what was done to a drive callers know of.
+    /// The drive's last step that was acknowledged to a caller.
     func acknowledgedStep(of drive: UInt64) -> UInt64 { acknowledged[drive] ?? 0 }
 
-    /// An answer has to fit a state since the latest one that callers knew of when they asked. So
-    /// access that was revoked by then is gone in every shard.
+    /// Checks that the answer matches a state at or after `step`, the latest that callers knew of
+    /// when they asked. So access that was revoked by then is gone in every shard.
     func answered(_ query: DriveQuery, _ answer: DriveQueryAnswerAnswer, since step: UInt64) {
         guard flaw == nil else { return }
         if case .refused(let error) = answer,
@@ -378,15 +378,15 @@ final class Shards: @unchecked Sendable {
         models.values.reduce(into: []) { $0.formUnion($1.chunks) }
     }
 
-    /// Each drive has one that no other refers to.
+    /// A chunk that only this drive refers to.
     static func chunk(of drive: UInt64) -> [UInt8] {
         [UInt8](repeating: UInt8(100 + Slots.slot(of: drive)), count: 32)
     }
 
     var chunks: [[UInt8]] { drives.map { Self.chunk(of: $0) } + Workload.chunkIDs }
 
-    /// A collector would delete the unreferenced chunks. No drive may have referred to these chunks
-    /// since then.
+    /// Checks a survey, whose unreferenced chunks a collector would delete. No drive may have
+    /// referred to such a chunk for the whole time since `step`.
     func surveyed(_ areReferenced: [Bool], since step: UInt64) {
         surveyCount += 1
         for (chunk, isReferenced) in zip(chunks, areReferenced) where !isReferenced {
@@ -429,8 +429,8 @@ final class Shards: @unchecked Sendable {
         return nil
     }
 
-    /// What a group should have swept and has not, at its `time`: files, uploads and versions by the
-    /// models, and then chunks that are referenced for nothing.
+    /// Finds data that the group should have swept by `time`. It checks files, uploads and versions
+    /// against the models, and then looks for stale references to chunks.
     func sweepFlaw(
         of rows: some StoreReader, _ group: UInt64, at time: UInt64
     ) throws(StoreError) -> String? {
@@ -443,7 +443,7 @@ final class Shards: @unchecked Sendable {
         let machine = Drive(limits: limits)
         let next = try machine.answer(ShardQuery(question: .due(DueQuery())), from: rows)
         if case .due(let next) = next, let due = next.due, due <= time {
-            // Until this sweep is done, it may be what keeps a reference.
+            // A pending sweep may be the reason why a reference remains.
             guard due + Record.sweepPatience < time else { return nil }
             return "at \(time), a sweep of drive \(next.drive ?? 0) is due since \(due)"
         }
@@ -458,11 +458,11 @@ final class Shards: @unchecked Sendable {
         return nil
     }
 
-    /// A drive has something to tell another.
+    /// Whether any drive has a pending delivery for another.
     var isTelling: Bool { models.values.contains { $0.waitingCount > 0 } }
 
-    /// Everything that was shared has been told, and every slot is somewhere, and whole. Where groups
-    /// were set back, that holds for what was shared since.
+    /// Checks that all shares were delivered, and that every slot is complete in some shard. After
+    /// a setback, only later shares are checked.
     var endFlaw: String? {
         for drive in drives {
             guard let model = models[drive] else { continue }
@@ -473,7 +473,7 @@ final class Shards: @unchecked Sendable {
             for source in drives {
                 guard let nodes = models[source].map({ [$0.nodes, $0.deleted] }) else { continue }
                 for (number, node) in nodes.joined() {
-                    // Each account tells one drive of its own.
+                    // A grant is delivered to one drive of its account.
                     let grant = node.grants.first { $0.told == drive && $0.role != .denied }
                     guard let grant, grant.granted > timeSetBack else { continue }
                     granted[Model.Place(drive: source, node: number)] = grant.role

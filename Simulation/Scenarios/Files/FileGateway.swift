@@ -10,7 +10,7 @@ internal import StorageMachines
 internal import VirtualWorld
 internal import World
 
-/// What a node does for people's files, for as long as its process lives.
+/// A node's file service, which lives as long as its process.
 actor FileGateway: StorageFollower {
     nonisolated let files: Files
     nonisolated let groups: LocalClient
@@ -62,7 +62,7 @@ final class FileStorage: @unchecked Sendable {
     let record = FileRecord()
     private let faults: StorageFaults?
     private var random: SeededGenerator
-    /// Nil where the control group says which shard has a slot.
+    /// The fixed slot table. Nil if the control group assigns slots.
     private let table: SlotsAnswer?
 
     init(_ plan: Plan, _ simulator: Simulator, _ network: VirtualNetwork) {
@@ -93,7 +93,8 @@ final class FileStorage: @unchecked Sendable {
     func heal() { faults?.heal() }
 }
 
-/// Storage nodes ask the shards through whatever gateway is up. One that has died gives no answer.
+/// Storage nodes ask the shards through any running gateway. A gateway that has died gives no
+/// answer.
 extension FileStorage: ChunkReferences {
     func areReferenced(
         _ chunks: [Digest], isOfFiles: Bool, _ answer: @escaping @Sendable ([Bool]?) -> Void
@@ -162,7 +163,7 @@ final class FileRecord {
         }
     }
 
-    /// Each once.
+    /// The contents sent so far, without duplicates.
     var sent: [Content] = []
     private(set) var acknowledged: [Version: Content] = [:]
     /// In the order of their acknowledgement.

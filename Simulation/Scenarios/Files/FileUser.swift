@@ -10,12 +10,12 @@ internal import Storage
 internal import VirtualWorld
 internal import World
 
-/// Somebody with files: uploads, replaces, reads and deletes them through whatever gateway is up.
+/// A user who uploads, replaces, reads and deletes files through any running gateway.
 ///
-/// 1. A request that got no answer is sent again with the same id, as clients do. So each upload is done
-///    once.
-/// 2. A version that was acknowledged has the bytes that were sent, until it is deleted.
-/// 3. In the end, all versions are read once more that the drives have by the record of the shards.
+/// 1. A request without an answer is retried with the same id, as real clients do. So each upload
+///    happens once.
+/// 2. An acknowledged version has the bytes that were sent, until it is deleted.
+/// 3. At the end, every version that the drives' models still have is read once more.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class FileUser: Caller, @unchecked Sendable {
@@ -45,7 +45,7 @@ final class FileUser: Caller, @unchecked Sendable {
         case read([UInt8])
         case done
         case refused(DriveError)
-        /// Nobody knows whether it was done.
+        /// The outcome is unknown.
         case failed(any Error)
     }
 
@@ -61,7 +61,7 @@ final class FileUser: Caller, @unchecked Sendable {
     private var random: SeededGenerator
     private var action: Action?
     private var calledAt = Instant(nanoseconds: 0)
-    /// Of the present attempt.
+    /// The number of the current attempt.
     private var attempt = 0
     private var gateway: FileGateway?
     private var unread: [FileRecord.Version]?
@@ -97,7 +97,7 @@ final class FileUser: Caller, @unchecked Sendable {
         }
     }
 
-    /// (3). Only one does it.
+    /// Reads all versions (3). Only one user does this.
     func readAll() {
         unread = storage.record.versions.filter(isThere)
         next()

@@ -1,13 +1,13 @@
 internal import World
 
-/// Which nodes were there all the time, or missing only for moments.
+/// Tracks which nodes were present all the time, or absent only briefly.
 struct Absences {
     private var awaySince: [UInt64: Instant] = [:]
     private var steadySince: [UInt64: Instant] = [:]
 
-    /// Less than until a node is lost, and than links last that bring nothing.
+    /// Shorter than the time until a node counts as lost, and than the timeout of a silent link.
     private static let shortDuration: Duration = .seconds(2)
-    /// Longer than anything goes on that an earlier absence has begun.
+    /// Longer than any change takes that an earlier absence may have started.
     private static let memory: Duration = .seconds(10)
 
     mutating func note(_ node: UInt64, isHere: Bool, isFit: Bool, at now: Instant) {

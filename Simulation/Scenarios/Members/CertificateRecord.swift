@@ -3,15 +3,15 @@ internal import Raft
 internal import VirtualWorld
 internal import World
 
-/// The certificates of a cluster's nodes, which last for seconds. Nodes with the key of the authority sign
-/// certificates, for themselves and for the other nodes.
+/// The certificates of a cluster's nodes, which last only seconds. Nodes with the authority's key
+/// sign certificates for themselves and for the other nodes.
 ///
-/// A certificate expires only while its node can't reach anybody who signs.
+/// A certificate may expire only while its node can't reach any signer.
 final class CertificateRecord {
     private struct Holder {
         var renewal: CertificateRenewal
         var life: Int
-        /// Since when it runs and reaches a signer.
+        /// Since when the node has been running and able to reach a signer.
         var reachedSince: Instant?
     }
 
@@ -22,7 +22,7 @@ final class CertificateRecord {
 
     private static let life = Duration.seconds(9)
     private static let leeway = Duration.seconds(1)
-    /// Between two attempts there is a second, and between two looks a tenth.
+    /// Allows for one second between attempts, and a tenth of a second between checks.
     private static let patience = Duration.milliseconds(1_500)
 
     init(_ cluster: SimulatedCluster) { self.cluster = cluster }
@@ -35,7 +35,7 @@ final class CertificateRecord {
             ?? Holder(renewal: CertificateRenewal(Self.sign(by: node)), life: node.life)
         defer { holders[node.id] = holder }
         if holder.life != node.life {
-            // It has started again, and knows only its certificate.
+            // The node has restarted, and knows only its certificate.
             holder = Holder(renewal: CertificateRenewal(holder.renewal.age), life: node.life)
         }
         let signer = cluster.nodes.first { canSign($0, for: node) }

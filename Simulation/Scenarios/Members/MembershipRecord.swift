@@ -8,20 +8,20 @@ internal import Schema
 internal import VirtualWorld
 internal import World
 
-/// The expected members of each group in a cluster that manages its memberships itself, from the
-/// reports of leaders. Also operators' changes to nodes, and checks of their results.
+/// Tracks each group's members, from the leaders' reports, in a cluster that manages its own
+/// memberships. Also makes an operator's changes to nodes, and checks their results.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class MembershipRecord: @unchecked Sendable {
     private unowned let cluster: SimulatedCluster
     private var random: SeededGenerator
-    /// The latest words, by group and node.
+    /// The latest statuses, by group and node.
     private var statuses: [UInt64: [NodeID: GroupStatus]] = [:]
     private var nextCasualty: Duration = .seconds(4)
-    /// Nodes that never came back, and are in the cluster still.
+    /// Nodes that never came back but are still registered in the cluster.
     private var dead: Set<UInt64> = []
     private var ownCounts: [String: Int] = [:]
-    /// Since when there are nodes enough for every group.
+    /// Since when there have been enough nodes for every group.
     private var plentySince: Instant?
     /// Groups that have had all their voters since the last change.
     private var full: Set<UInt64> = []
@@ -36,7 +36,7 @@ final class MembershipRecord: @unchecked Sendable {
     static let voterCountMax = 3
     static let versions: ClosedRange<UInt32> = 1...2
     private static let shardCountMax = 4
-    /// Within which all have heard of a change of the node table.
+    /// The time within which all nodes learn of a change to the node table.
     private static let newsDuration: Duration = .seconds(5)
     private static let token: UInt8 = 77
 
@@ -49,7 +49,7 @@ final class MembershipRecord: @unchecked Sendable {
         certificates = CertificateRecord(cluster)
     }
 
-    /// What a node of such a cluster is started with.
+    /// The reconciler settings of the nodes in such a cluster.
     static var settings: GroupReconciler.Settings {
         var settings = GroupReconciler.Settings(versions: versions)
         settings.unlisted = [GroupMachines.map]
@@ -81,7 +81,7 @@ final class MembershipRecord: @unchecked Sendable {
         }
     }
 
-    /// As a node's caretaker does: it keeps links to those that the tables name.
+    /// Keeps links to the nodes in the cluster's tables, as `NodeMaintenance` does.
     private func meetPeers(of node: SimulatedCluster.Node, _ host: isolated ReplicaHost) {
         let reconciler = node.tasks?.assumeIsolated { $0.reconciler }
         guard let map = reconciler?.map, map.node(node.id) != nil else { return }
@@ -117,7 +117,7 @@ final class MembershipRecord: @unchecked Sendable {
             }
     }
 
-    /// Callers ask who is there, and what the cluster has let go is switched off.
+    /// Points callers at the current members, and switches off nodes that the cluster has removed.
     private func look() {
         for group in groups {
             guard let configuration = latest(group)?.membership.configuration else { continue }
@@ -138,7 +138,7 @@ final class MembershipRecord: @unchecked Sendable {
         }
     }
 
-    /// It runs, and no link to it is cut.
+    /// Whether the node runs and none of its links is cut.
     private func isHeard(_ number: UInt64) -> Bool {
         guard let node = cluster.node(NodeID(number)), node.host != nil else { return false }
         let network = cluster.network
@@ -148,7 +148,7 @@ final class MembershipRecord: @unchecked Sendable {
         }
     }
 
-    /// While there are nodes enough, no group gives up a voter before it has another.
+    /// Checks that, with enough nodes, no group drops a voter before it has a replacement.
     private func lookForGaps(_ model: Model) {
         let fitCount = model.nodes.count { number, row in
             (row.state == .joining || row.state == .active)
@@ -166,7 +166,7 @@ final class MembershipRecord: @unchecked Sendable {
             guard let membership = latest(group)?.membership else { continue }
             let present = membership.configuration.incoming.voters
             if present.count >= Self.voterCountMax { full.insert(group) }
-            // One that has lost its disk is made a learner, and is to vote again.
+            // A voter that has lost its disk becomes a learner, and will be promoted again.
             let voters = membership.target?.voters ?? present
             if voters.count < Self.voterCountMax, full.contains(group), flaw == nil {
                 flaw =
@@ -176,8 +176,8 @@ final class MembershipRecord: @unchecked Sendable {
         full.formIntersection(groups)
     }
 
-    /// Nobody takes the seat of a node that is away for a moment: where seats are not evened out
-    /// besides, there is no other reason to give one away.
+    /// Checks that a briefly absent voter isn't replaced. These groups aren't rebalanced, so they
+    /// have no other reason to replace a voter.
     private func lookForHaste(_ model: Model) {
         let now = simulator.now
         for (number, row) in model.nodes {
@@ -196,7 +196,7 @@ final class MembershipRecord: @unchecked Sendable {
 
     // MARK: What an operator does
 
-    /// Next, if anything.
+    /// The operator's next command, if any.
     func draw(_ model: Model) -> ControlCommandBody? {
         let gone = dead.filter { model.nodes[$0]?.state == .active }.sorted()
         guard cluster.healedAt == nil else {
@@ -249,7 +249,7 @@ final class MembershipRecord: @unchecked Sendable {
         return body
     }
 
-    /// The machine with the next number.
+    /// Registers the machine with the next number.
     private func join(_ model: Model) -> ControlCommandBody? {
         let number = Int(model.last.node) + 1
         guard number <= cluster.nodes.count else { return nil }
@@ -276,8 +276,8 @@ final class MembershipRecord: @unchecked Sendable {
 
     // MARK: What befalls nodes
 
-    /// A disk is lost, or a node for good, where that takes no more than the groups can bear: of each
-    /// there are three voters, all of which have everything.
+    /// Destroys a disk or a whole node, but only if the groups can survive it. Each group needs
+    /// three voters that are fully caught up.
     private func strike(_ model: Model) {
         guard simulator.now - Instant(nanoseconds: 0) >= nextCasualty else { return }
         let ready = model.nodes.filter { $0.value.state == .active }.keys.sorted()
@@ -317,7 +317,8 @@ final class MembershipRecord: @unchecked Sendable {
 
     func finalFlaw() -> String? {
         if let flaw = flaw ?? certificates.flaw { return flaw }
-        // Without one the run has ended before the cluster was founded. `Run` knows if that is a flaw.
+        // Without a model, the run ended before the cluster was founded. `Run` decides if that is a
+        // flaw.
         guard let model else { return nil }
         let active = model.nodes.filter { $0.value.state == .active }.keys
         let alive = NodeSet(
@@ -383,7 +384,8 @@ final class MembershipRecord: @unchecked Sendable {
         return nil
     }
 
-    /// Whoever was to begin the shard has lost its disk before; somebody has to remove it.
+    /// Whether the shard's founder lost its disk before starting it. An operator has to remove such
+    /// a shard.
     private func isOrphan(_ shard: UInt64, _ model: Model) -> Bool {
         guard let row = model.shards[shard], row.state == .starting else { return false }
         return !cluster.nodes.contains { $0.incarnation.rawValue == row.founder && !$0.isLost }

@@ -1,9 +1,9 @@
 package import Scripts
 
-/// A plan and the name under which it is found again.
+/// A plan and the name that reproduces it.
 package struct NamedPlan: Sendable {
     package let scenario: String
-    /// Of the file that it stands in; nil if a seed drew it.
+    /// The path of the plan's file. Nil if the plan was generated from a seed.
     package let path: String?
     package var plan: Plan
     private var isBrief = false
@@ -29,7 +29,7 @@ package struct NamedPlan: Sendable {
         path ?? "\(plan.seed) --scenario \(scenario)\(isBrief ? " --brief" : "")"
     }
 
-    /// What the seed draws, in less time.
+    /// The same plan, shortened.
     package var brief: NamedPlan {
         var brief = self
         brief.plan = plan.brief
@@ -38,13 +38,13 @@ package struct NamedPlan: Sendable {
     }
 }
 
-/// All scenarios by their names: sorts of trouble within which each seed draws a plan, and plans
-/// that once failed, each in a file.
+/// All scenarios by name: kinds of faults for which each seed generates a plan, and files with
+/// plans that once failed.
 package struct Catalog: Sendable {
     package struct File: Sendable {
         package let name: String
         package let path: String
-        /// What it once found: the file's first comment.
+        /// The bug that the plan once found, from the file's first comment.
         package let summary: String
         package let plan: Plan
     }
@@ -52,7 +52,7 @@ package struct Catalog: Sendable {
     package static let ending = ".scenario"
     package let files: [File]
 
-    /// With the files of a folder, or none.
+    /// Also loads the scenario files in `folder`, if it is given.
     package init(folder: String? = nil) throws(CatalogError) {
         var paths: [String] = []
         do throws(TextFileError) {
@@ -81,7 +81,7 @@ package struct Catalog: Sendable {
         }
     }
 
-    /// What a seed does in a scenario; without one, the seed decides which.
+    /// The plan for a seed in a scenario. If `scenario` is nil, the seed chooses it.
     package func plan(_ seed: UInt64, of scenario: String?) throws(CatalogError) -> NamedPlan {
         guard let scenario else {
             let all = Scenario.allCases

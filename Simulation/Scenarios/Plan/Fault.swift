@@ -9,13 +9,13 @@ package struct Fault: Equatable, Sendable {
     package enum Kind: String, CaseIterable, Sendable {
         /// The power fails; it comes back after a while.
         case crash
-        /// The power fails, and so many microseconds after it is back again: in the middle of the
-        /// start.
+        /// The power fails, and fails again `amount` microseconds after it is back, while the node
+        /// starts.
         case relapse
         /// The process is killed, and started again after a while.
         case kill
-        /// The process is killed in the middle of its next sync, and started again after a while; the
-        /// power fails in the middle of a sync of that one, after so many others.
+        /// The process is killed during its next sync, and restarted after a while. After `amount`
+        /// syncs of the new process, the power fails during the next one.
         case killThenCrash = "kill-then-crash"
         /// The power of all machines fails at once.
         case blackout
@@ -29,70 +29,70 @@ package struct Fault: Equatable, Sendable {
         case isolate
         /// A node reaches nobody for a while, though all reach it.
         case mute
-        /// The monotonic clock runs fast by so many parts per million from now on.
+        /// From now on the monotonic clock runs fast by `amount` parts per million.
         case drift
-        /// The wall clock jumps by so many milliseconds.
+        /// The wall clock jumps by `amount` milliseconds.
         case jump
-        /// The wall clock goes ahead by so many minutes, and every session expires.
+        /// The wall clock jumps ahead by `amount` minutes, and every session expires.
         case leap
-        /// Everything takes so many times as long for a while.
+        /// Everything takes `amount` times as long for a while.
         case slow
-        /// The process stands still for a while, and does not know it.
+        /// The process is paused for a while, without noticing it.
         case freeze
-        /// Each sync takes so many milliseconds for a while.
+        /// Each sync takes `amount` milliseconds for a while.
         case stall
-        /// Bits flip in the journal: so many.
+        /// `amount` bits flip in the journal.
         case rotLog = "rot-log"
-        /// Bits flip in snapshots that lie there: so many.
+        /// `amount` bits flip in stored snapshots.
         case rotSnapshots = "rot-snapshots"
         /// The process is killed, and a file from the middle of the journal is gone.
         case loseSegment = "lose-segment"
-        /// Rows of the store can't be read any more: so many.
+        /// `amount` rows of the store become unreadable.
         case rotState = "rot-state"
         /// A bit of a row that nobody reads flips, and no checksum shows it.
         case rotSilently = "rot-silently"
-        /// The store is damaged as a whole: it does not open any more, or if the amount is odd, it
-        /// opens and takes nothing in.
+        /// The whole store is damaged. It fails to open or, if `amount` is odd, opens and fails all
+        /// writes.
         case breakStore = "break-store"
-        /// The disk says that the next write to the journal is done, and it is not.
+        /// The disk acknowledges the next write to the journal, but drops it.
         case loseWrite = "lose-write"
         /// The next write to the journal goes elsewhere in the file.
         case misdirect
-        /// The power fails, and all that the disk said was durable in the last so many milliseconds
-        /// may be lost with it.
+        /// The power fails, and data that the disk reported durable in the last `amount`
+        /// milliseconds may be lost.
         case lie
         /// Neither files nor store have any room left for a while.
         case fill
-        /// The same, and so many milliseconds after that began the power fails, for as long.
+        /// As `fill`, but after `amount` milliseconds the power fails for the same duration.
         case fillThenCrash = "fill-then-crash"
         /// The machine's disks are replaced by empty ones.
         case wipe
-        /// The machine's disks are replaced by copies of before.
+        /// The machine's disks are replaced by older copies.
         case rollback
-        /// The same, while all other machines are down too.
+        /// As `rollback`, while all other machines are down too.
         case rollbackInBlackout = "rollback-in-blackout"
-        /// Callers begin nothing new for a while: groups go quiet.
+        /// Callers send no new requests for a while, so groups go quiet.
         case pause
         /// Three nodes found a group together.
         case found
         /// A group is removed. The amount chooses it.
         case remove
-        /// These nodes become the voters of a group, in place of those that are.
+        /// These nodes replace the current voters of a group.
         case reshape
-        /// The node is to lead a group.
+        /// The leadership of a group is transferred to the node.
         case transfer
-        /// Most founders are lost, once all that was acknowledged is with the others too, and the
-        /// groups go on without them; if the amount is odd, the lost ones come back.
+        /// A majority of the founders is lost, once the survivors have all acknowledged entries.
+        /// The groups are recovered without them. If `amount` is odd, the lost nodes come back.
         case lose
         /// A member of a group is isolated for a while. This member is then the only one left, and the
         /// group continues from its data. If the amount is odd, another group follows.
         case setBack = "set-back"
-        /// A backup is taken, with states; if the amount is odd, of the log alone.
+        /// A full backup is taken or, if `amount` is odd, a backup of the log only.
         case backup
         /// The node is stopped, and started again with this program, if it ran an older one.
         case upgrade
 
-        /// What was confirmed may be missing, or something else, after it.
+        /// Whether acknowledged data may be missing or changed after this fault.
         var damagesDisks: Bool {
             switch self {
             case .rotLog, .rotSnapshots, .rotState, .rotSilently, .breakStore, .loseSegment,
@@ -141,7 +141,7 @@ package struct Fault: Equatable, Sendable {
         }
     }
 
-    /// What a kind needs to be told.
+    /// The parameters that a kind of fault takes.
     struct Shape {
         let nodeCount: Int
         let durations: ClosedRange<Duration>?
@@ -159,7 +159,7 @@ package struct Fault: Equatable, Sendable {
 
     package var at: Duration
     package var kind: Kind
-    /// Their numbers, from 1.
+    /// The numbers of the affected nodes, from 1.
     package var nodes: [Int] = []
     /// For how long; zero where the kind has no duration.
     package var duration: Duration = .zero
@@ -171,7 +171,7 @@ package struct Fault: Equatable, Sendable {
         self.kind = kind
     }
 
-    /// One of a kind, at that moment, in a cluster of so many nodes.
+    /// Draws a random fault of this kind and time, for a cluster of `nodeCount` nodes.
     static func draw(
         _ kind: Kind, at: Duration, nodeCount: Int, _ random: inout SeededGenerator
     ) -> Fault {
@@ -192,7 +192,7 @@ package struct Fault: Equatable, Sendable {
     func carryOut(on cluster: SimulatedCluster) {
         let network = cluster.network
         let named = nodes.filter { $0 <= cluster.nodes.count }.map { cluster.nodes[$0 - 1] }
-        guard named.count == nodes.count else { return }  // of a plan that has lost nodes
+        guard named.count == nodes.count else { return }  // the plan no longer has these nodes
         switch kind {
         case .crash: cluster.crash(named[0], for: duration)
         case .relapse:

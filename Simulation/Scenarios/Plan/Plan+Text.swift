@@ -1,6 +1,6 @@
 internal import World
 
-/// A plan as text, a line for each thing, of which only what differs from a calm run is written:
+/// A plan as text, with one setting per line. Only differences from a calm run are written:
 ///
 ///     seed 17
 ///     nodes 5
@@ -179,7 +179,7 @@ extension Fault {
 }
 
 package struct PlanError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// From 1; nil where it is not about one line.
+    /// The line number, from 1. Nil if the error isn't about a single line.
     package let line: Int?
     package let reason: String
 

@@ -4,64 +4,66 @@ internal import World
 /// The cluster, callers, probabilities and scheduled faults of one run. The same plan always gives
 /// the same run.
 package struct Plan: Equatable, Sendable {
-    /// Of all that is drawn during the run: delays, dice, what callers ask.
+    /// Seeds all random choices during the run: delays, faults, and callers' requests.
     package var seed: UInt64
     package var nodeCount = 3
     /// How many of these nodes, from the last one, are witnesses of all groups.
     package var witnessCount = 0
-    /// Nodes beyond these that belong to no group at first.
+    /// Additional nodes that belong to no group at first.
     package var spareCount = 0
-    /// So many of all nodes, the first ones, begin with a release that speaks the first format
-    /// version only.
+    /// How many nodes, from the first one, start with a release that supports only the first format
+    /// version.
     package var oldCount = 0
     package var groupCount = 1
     /// The groups are shards with drives, in place of ordered maps, and callers work on these.
     package var hasDrives = false
-    /// Beside the shards there is the control group, the last caller works on that, and slots move.
+    /// Adds a control group beside the shards. The last caller works on it, and slots move.
     package var hasMoves = false
-    /// Then, too: the first node founds the cluster alone, and the nodes look after their groups.
+    /// In addition to `hasMoves`: the first node founds the cluster alone, and the nodes manage
+    /// their groups themselves.
     package var hasStewards = false
-    /// Then callers upload and read files, and there are storage nodes, with faults of their own.
+    /// Callers upload and read files, and there are storage nodes with their own faults.
     package var hasFiles = false
-    /// In each group.
+    /// The number of keys in each group.
     package var keyCount = 3
-    /// Of a value at least: large ones make logs that are cut soon, and snapshots of many pieces.
+    /// The minimum size of a value. Large values cause early log compaction, and snapshots of many
+    /// pieces.
     package var valueByteCount = 0
-    /// Leaders serve reads by their leases. Then clocks may drift no further than leases allow for.
+    /// Leaders serve reads under leases. Clocks then drift no further than leases allow.
     package var usesLeases = false
-    /// One caller for each: how many operations it does at most.
+    /// One element per caller: its maximum number of operations.
     package var clients: [Int] = []
     package var network = NetworkSettings()
     package var disk = DiskSettings()
     /// In the order of their times.
     package var faults: [Fault] = []
-    /// When everything is mended: cuts, dice, what is slow or full.
+    /// When all faults end: cuts, random faults, slowness and full disks.
     package var healAt: Duration = .seconds(12)
-    /// When callers begin nothing new.
+    /// When callers stop sending new requests.
     package var stopAt: Duration = .seconds(22)
-    /// When all has to be at rest.
+    /// When the cluster has to be at rest.
     package var endAt: Duration = .seconds(34)
 
     package init(seed: UInt64) {
         self.seed = seed
     }
 
-    /// Of groups that hold maps or drives.
+    /// The numbers of the groups that hold maps or drives.
     package var groupNumbers: [UInt64] {
         (0..<groupCount).map { UInt64($0) + (hasMoves ? 1 : 7) }
     }
 
-    /// Then each group has three nodes of its own.
+    /// With setbacks, each group has three nodes of its own.
     package var hasSetbacks: Bool { faults.contains { $0.kind == .setBack } }
 
-    /// How long callers begin something new while all is well.
+    /// How long callers send requests while the cluster is healthy.
     package var workingTime: Duration {
         let pauses = faults.filter { $0.kind == .pause }.map { $0.at + $0.duration }
         return stopAt - max(healAt, pauses.max() ?? .zero)
     }
 
-    /// The same in less time, for a look at many seeds: what goes wrong does so four times as fast,
-    /// but for nodes that come and go.
+    /// A shorter version of the plan, for trying many seeds. Faults come four times as fast. Plans
+    /// with setbacks or self-managed memberships keep more time.
     package var brief: Plan {
         var plan = self
         for place in faults.indices {
@@ -118,25 +120,25 @@ package struct Plan: Equatable, Sendable {
         sortFaults()
     }
 
-    /// Leaves out the leaps of all nodes but one.
+    /// Keeps the clock leaps of only one node.
     mutating func keepFirstLeaper() {
         let leaper = faults.first { $0.kind == .leap }?.nodes
         faults.removeAll { $0.kind == .leap && $0.nodes != leaper }
     }
 
-    /// Whether the clocks of several nodes go ahead by hours: then the date that all agree on may. Or a
-    /// group forgets who has come to it lately.
+    /// Whether sessions may expire. If several nodes' clocks leap ahead by hours, the agreed date
+    /// may leap too. A group that is set back also forgets its recent sessions.
     var mayExpireSessions: Bool {
         hasSetbacks
             || Set(faults.filter { $0.kind == .leap }.flatMap(\.nodes)).count > 1
     }
 
-    /// As many as may be lost for good while the others still have everything.
+    /// A random minority: nodes that may be lost for good without losing data.
     func minority(_ random: inout SeededGenerator) -> [Int] {
         Array((1...nodeCount).shuffled(using: &random).prefix((nodeCount - 1) / 2))
     }
 
-    /// By time, and as they came where that is equal.
+    /// A stable sort by time.
     mutating func sortFaults() {
         faults = faults.enumerated()
             .sorted { ($0.element.at, $0.offset) < ($1.element.at, $1.offset) }
@@ -145,6 +147,6 @@ package struct Plan: Equatable, Sendable {
 }
 
 extension Duration {
-    /// So that what is drawn is short when written.
+    /// Keeps random durations short in a plan's text.
     var roundedToMicroseconds: Duration { .microseconds(nanoseconds / 1000) }
 }

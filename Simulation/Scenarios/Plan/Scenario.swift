@@ -1,7 +1,7 @@
 internal import VirtualWorld
 internal import World
 
-/// A named sort of trouble. Within it, each seed draws its own plan.
+/// A named family of faults. Each seed generates its own plan within it.
 package enum Scenario: String, CaseIterable, Sendable {
     case calm
     case crashes
@@ -68,7 +68,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         }
     }
 
-    /// All other troubles come along, each with one seed in two.
+    /// Whether all other kinds of faults are mixed in, each for half of the seeds.
     private var isMixed: Bool {
         self == .swarm || self == .groups || self == .members || self == .quorum
             || self == .drives || self == .moves || self == .stewards || self == .backups
@@ -85,7 +85,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         }
     }
 
-    /// What a seed does.
+    /// The plan for a seed.
     package func plan(seed: UInt64) -> Plan {
         var random = SeededGenerator(seed: seed, for: "plan")
         var plan = Plan(seed: seed)
@@ -93,7 +93,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         func draws(_ scenario: Scenario) -> Bool {
             self == scenario || isMixed && random.chance(0.5)
         }
-        /// Probability or zero, one as often as the other.
+        /// Returns `probability` half of the time, and zero otherwise.
         func die(_ probability: Double) -> Double { random.chance(0.5) ? probability : 0 }
         if self == .swarm {
             if random.chance(0.25) { plan.nodeCount = 5 }
@@ -146,14 +146,14 @@ package enum Scenario: String, CaseIterable, Sendable {
             plan.stopAt = .seconds(34)
             plan.endAt = .seconds(60)
         }
-        // A group is founded with a map in it.
+        // A newly founded group holds a map.
         if self != .quorum, !plan.hasDrives, draws(.groups) {
             plan.spareCount = 2
             let interval = random.duration(in: .milliseconds(300)...(.seconds(3)))
             plan.add([.found, .found, .remove], every: interval, &random)
         }
         if self == .quorum {
-            // Nothing else is changed by hand meanwhile.
+            // No other operator changes happen meanwhile.
             plan.spareCount = 2
             plan.groupCount = Int.random(in: 1...3, using: &random)
             if random.chance(0.3) { plan.nodeCount = 5 }
@@ -208,7 +208,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             if random.chance(0.25) { plan.add([.slow, .freeze], every: .seconds(3), &random) }
             if random.chance(0.2) {
                 plan.add([.leap], every: .seconds(2), &random)
-                // One clock alone may do nothing.
+                // A single leaping clock must have no effect.
                 if random.chance(0.5) { plan.keepFirstLeaper() }
             }
         }
@@ -229,7 +229,7 @@ package enum Scenario: String, CaseIterable, Sendable {
 }
 
 extension Plan {
-    /// Two faults of one node soon after each other: independent ones seldom come together.
+    /// Adds two faults of one node in quick succession, which independent draws seldom produce.
     fileprivate mutating func addRareWindows(_ random: inout SeededGenerator) {
         for kind in [Fault.Kind.killThenCrash, .fillThenCrash] where random.chance(0.3) {
             add([kind], every: .seconds(3), &random)
@@ -278,8 +278,8 @@ extension Plan {
         sortFaults()
     }
 
-    /// Leaders are replaced without knowing it, again and again: while they stand still, while their
-    /// answers are late, or as soon as they have told another to take over.
+    /// Repeatedly replaces leaders without their knowledge: while they are paused, while their
+    /// answers are late, or right after they have started a leadership transfer.
     fileprivate mutating func addDepositions(_ random: inout SeededGenerator) {
         keyCount = 1
         network.lateProbability = random.chance(0.5) ? 0.1 : 0
@@ -310,8 +310,7 @@ extension Plan {
         sortFaults()
     }
 
-    /// What goes bad in a minority that is chosen for good: of each item a good copy has to be left
-    /// on a quorum.
+    /// Damages the data of a fixed minority only, so that a quorum keeps a good copy of each item.
     fileprivate mutating func addDamage(_ scenario: Scenario, _ random: inout SeededGenerator) {
         let interval = random.duration(in: .milliseconds(300)...(.seconds(3)))
         switch scenario {
@@ -334,7 +333,7 @@ extension Plan {
         case .full:
             if random.chance(0.5) { groupCount = 2 }
             if random.chance(0.3) {
-                // All of them at once, for a while.
+                // All disks fill up at once, for a while.
                 for node in 1...nodeCount {
                     var fault = Fault(at: .seconds(3), .fill)
                     fault.nodes = [node]
@@ -364,12 +363,12 @@ extension Plan {
         }
     }
 
-    /// Once callers are silent there is nothing but the clock to tell a quiet group what happens to
-    /// its disks. They come back in the midst of it, or not before the end: then all has to be mended
-    /// without them.
+    /// Adds disk faults while callers are silent, so that only timers can make a quiet group notice
+    /// them. Callers return during the faults, or not at all. In that case the cluster has to
+    /// repair itself without requests.
     private mutating func addSilence(_ random: inout SeededGenerator) {
         groupCount = Int.random(in: 1...4, using: &random)
-        // A member alone has nobody who could wake it.
+        // A single member has no peer that could wake it.
         if random.chance(0.3) { nodeCount = 1 }
         var pause = Fault(at: .seconds(5), .pause)
         pause.duration =

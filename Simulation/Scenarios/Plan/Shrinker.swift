@@ -1,17 +1,17 @@
 internal import VirtualWorld
 internal import World
 
-/// Makes a plan smaller as long as a run of it still fails in the same way (Zeller and Hildebrandt's
-/// delta debugging, 2002, over each part of the plan in turn, until no part gives way any more).
+/// Makes a plan smaller for as long as it still fails in the same way. This is delta debugging
+/// (Zeller and Hildebrandt, 2002), applied to each part of the plan until no part shrinks any more.
 package struct Shrinker {
-    /// The least found so far.
+    /// The smallest failing plan so far.
     package private(set) var plan: Plan
     package private(set) var runCount = 0
 
-    /// Runs a plan; the report if it still fails in the same way.
+    /// Runs a plan. Returns the report if it still fails in the same way.
     private let failure: (Plan) -> Run.Report?
     private let mayGoOn: () -> Bool
-    /// Of the present plan's run.
+    /// The report of the current plan's run.
     private var report: Run.Report
 
     /// Each shrunk plan keeps this much time without faults. A shorter one would fail just because
@@ -66,7 +66,7 @@ package struct Shrinker {
         return false
     }
 
-    /// What the disks' dice did becomes part of the plan, so that each crash can be left out alone.
+    /// Turns the disks' random crashes into planned faults, so that each can be removed separately.
     private mutating func fixCrashes() {
         guard plan.disk.crashProbability > 0 else { return }
         let crashes = report.crashes
@@ -111,7 +111,7 @@ package struct Shrinker {
         if plan.nodeCount > 3 { attempt { $0.nodeCount = 3 } }
     }
 
-    /// The least number that will do, looked for as if all above it did too.
+    /// Finds the smallest value that still fails, assuming that all larger values fail too.
     private mutating func least(_ path: WritableKeyPath<Plan, Int>, from bound: Int) {
         var lower = bound
         while lower < plan[keyPath: path] {
@@ -133,7 +133,7 @@ package struct Shrinker {
         }
     }
 
-    /// Round numbers say that nothing hangs on the others.
+    /// Rounds numbers, to show that their exact values don't matter.
     private mutating func round() {
         for place in plan.faults.indices {
             for unit in [1_000_000_000, 100_000_000, 10_000_000, 1_000_000] {
