@@ -84,8 +84,8 @@ package struct Fault: Equatable, Sendable {
         /// A majority of the founders is lost, once the survivors have all acknowledged entries.
         /// The groups are recovered without them. If `amount` is odd, the lost nodes come back.
         case lose
-        /// A member of a group is isolated for a while. This member is then the only one left, and the
-        /// group continues from its data. If the amount is odd, another group follows.
+        /// A member of a group is isolated for a while. This member is then the only one left, and
+        /// the group continues from its data. If `amount` is odd, another group follows.
         case setBack = "set-back"
         /// A full backup is taken or, if `amount` is odd, a backup of the log only.
         case backup

@@ -1,8 +1,8 @@
 internal import Synchronization
 
-/// Memory for bulk input and output. It is aligned to pages, so that it can go to the disk past the
-/// page cache, and has a fixed capacity, so that a pool can keep it. Touching fresh memory costs
-/// six times as much as touching used memory; therefore buffers are reused.
+/// Memory for bulk input and output. Page alignment allows direct disk access, and the fixed
+/// capacity allows pooling. Buffers are reused, because touching fresh memory costs six times as
+/// much as touching used memory.
 ///
 /// `@unchecked Sendable`: a buffer has one user at a time, who may pass it on to another lane.
 @safe package final class AlignedBuffer: @unchecked Sendable {
@@ -125,8 +125,8 @@ internal import Synchronization
     /// The total size of the buffers in use.
     package var byteCountUsed: Int { state.withLock { $0.byteCountUsed } }
 
-    /// An empty buffer with at least this capacity. Nil if that would pass the bound. `spared` bytes
-    /// of the bound stay free for more important buffers.
+    /// An empty buffer with at least this capacity, or nil if that would exceed the limit. `spared`
+    /// bytes of the limit stay free for more important buffers.
     package func buffer(capacity: Int, sparing spared: Int = 0) -> AlignedBuffer? {
         let capacity = Self.size(for: capacity)
         let address: UInt? = state.withLock { state in
@@ -154,8 +154,7 @@ internal import Synchronization
         return unsafe AlignedBuffer(base, capacity: capacity, of: self)
     }
 
-    /// The next power of two with an additional page, so that a chunk of such a size has room for its
-    /// header.
+    /// The next power of two plus one page, so that a chunk of such a size has room for its header.
     private static func size(for capacity: Int) -> Int {
         var size = AlignedBuffer.alignment
         while size + AlignedBuffer.alignment < capacity { size *= 2 }

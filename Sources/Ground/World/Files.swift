@@ -41,8 +41,8 @@ package struct OpenMode: Sendable, Hashable {
 
 /// One open file; closed when released. Has one user at a time.
 package protocol File: AnyObject, Sendable {
-    /// Reserves room from the file's end up to `byteCount`, so that writes there can't fail for lack of
-    /// room. The file's size becomes at least `byteCount`. Unwritten bytes read as zero.
+    /// Reserves space from the file's end up to `byteCount`, so that writes there can't fail for
+    /// lack of space. The file's size becomes at least `byteCount`. Unwritten bytes read as zero.
     func preallocate(byteCount: Int) throws(FileError)
     /// Writes the filled parts of all `buffers` consecutively, or throws. After an error any part
     /// may have been written.

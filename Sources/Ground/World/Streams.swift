@@ -15,7 +15,7 @@ package struct Endpoint: Hashable, Sendable, CustomStringConvertible {
     }
 }
 
-/// Who is at the other end, as proven by its certificate. Empty without TLS.
+/// The peer's name, as proven by its certificate. Empty without TLS.
 package struct PeerName: Hashable, Sendable, CustomStringConvertible {
     package let text: String
 

@@ -24,7 +24,7 @@ extension WallTime {
         )
     }
 
-    /// Nil unless it is a date from 1970 on, with `Z` or an offset from UTC. Fractions of seconds are
+    /// Parses a date from 1970 on, with `Z` or an offset from UTC. Fractions of seconds are
     /// dropped.
     package init?(text: String) {
         let bytes = Array(text.utf8)

@@ -1,6 +1,6 @@
 package import CommandLine
 
-/// A command of the command line. `Replication` has a `Command` of its own, an entry of a group's log.
+/// A command of the command line. Not `Replication.Command`, which is an entry of a group's log.
 typealias JobCommand = Command<AdminJob>
 
 /// The action that an administrator's command performs.

@@ -43,8 +43,8 @@ internal import CRocksDB
         }
     }
 
-    /// Deletes the keys from `lower` (included) to `upper` (excluded). Cheap to write; a few of them
-    /// are cheap to read past, thousands in one place are not.
+    /// Deletes the keys from `lower` (included) to `upper` (excluded). A range deletion is cheap to
+    /// write, but thousands of them in one place slow reads down.
     package mutating func delete(from lower: RawSpan, to upper: RawSpan, in family: Family) {
         Batch.check(lower)
         Batch.check(upper)

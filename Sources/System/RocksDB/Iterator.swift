@@ -17,8 +17,8 @@ package struct ScanOptions: Sendable {
 
 /// A position among the keys of a family, as they were when it was made.
 ///
-/// Each move says whether there is an entry at the new position, and throws if that cannot be known;
-/// so a loop that ends has seen everything:
+/// Each move returns whether there is an entry at the new position, and throws on a read error. So
+/// a loop that ends has seen every entry:
 ///
 ///     var iterator = database.iterator(in: family)
 ///     var isAtEntry = try iterator.seekToFirst()

@@ -9,8 +9,9 @@ internal import CRocksDB
 
     package init(byteCountPerSecond: Int) {
         precondition(byteCountPerSecond > 0, "a limit of nothing would stop every flush")
-        // Refilled every 100 ms: shorter costs wake-ups, longer makes bursts. Fairness 10: compaction,
-        // which waits behind flushes, goes first once in ten times and is never starved.
+        // Refilled every 100 ms: shorter costs wake-ups, longer makes bursts. Fairness 10:
+        // compaction, which waits behind flushes, goes first once in ten times and is never
+        // starved.
         guard
             let handle = unsafe rocksdb_ratelimiter_create(Int64(byteCountPerSecond), 100_000, 10)
         else { preconditionFailure("RocksDB makes no rate limiter") }

@@ -49,7 +49,7 @@ internal import COpenSSL
         }
     }
 
-    /// Decrypts `ciphertext` into `plaintext` (as many bytes) if both it and `header` are authentic.
+    /// Decrypts `ciphertext` into `plaintext` (of equal size) if it and `header` are authentic.
     package mutating func open(
         _ ciphertext: RawSpan, into plaintext: inout MutableRawSpan, tag: Tag, nonce: Nonce,
         header: RawSpan

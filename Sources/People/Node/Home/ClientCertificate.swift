@@ -4,8 +4,9 @@ internal import Replication
 internal import World
 
 extension DataFolder {
-    /// A certificate for HTTPS, signed by the cluster's own authority, and its key; both in PEM. Clients
-    /// that know the authority trust every gateway. Nil at nodes without the authority's key.
+    /// A certificate for HTTPS and its key, both in PEM. The cluster's authority signs it, so
+    /// clients that know the authority trust every gateway. Nil on nodes without the authority's
+    /// key.
     package func makeClientCertificate(
         for hosts: [String]
     ) throws -> (chain: String, key: String)? {

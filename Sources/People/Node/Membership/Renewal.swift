@@ -3,7 +3,7 @@ internal import Platform
 internal import Raft
 internal import World
 
-/// Keeps a node's certificate valid. `CertificateRenewal` says when to ask for a new one. The key stays.
+/// Keeps a node's certificate valid, with the same key. `CertificateRenewal` says when to renew it.
 ///
 /// 1. A node with the authority's key signs its own certificate, even if no other node can be
 ///    reached. After a year without power, no two nodes could connect otherwise. These nodes have

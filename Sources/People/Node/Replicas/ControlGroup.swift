@@ -46,8 +46,8 @@ package struct ControlGroup: ControlAsking {
         try await ask(question) { try await replicas.queryHere(GroupMachines.control, $0) }
     }
 
-    /// Whether this node is drained and no longer in the control group. Nobody tells it so: the
-    /// last state in its own copy is *draining*.
+    /// Whether this node is drained and no longer in the control group. The node isn't notified:
+    /// the last state in its own replica is *draining*.
     func hasLetGo(of own: UInt64) async -> Bool {
         let isHeard = await replicas.look { host in
             host.status(of: GroupMachines.control).map { $0.isVoter || $0.leader != nil } ?? true

@@ -9,8 +9,8 @@ package protocol WebSocketSessionDelegate: AnyObject {
 /// The WebSocket protocol without a socket, as a server speaks it: bytes in, messages out, and the
 /// other way round. wslay does the frames.
 ///
-/// To use it: `receive` what came, then `fillOutput`, send some of `output` and `drop` it, until
-/// `output` stays empty. `isOver` says when nothing more is to be sent or received.
+/// To use it, pass input to `receive`. Then repeat `fillOutput`, sending from `output`, and `drop`
+/// until `output` stays empty. `isOver` says when nothing more is to be sent or received.
 ///
 /// Invariants:
 /// 1. wslay's context takes 9 KB, so it exists only during activity: an unfinished frame or

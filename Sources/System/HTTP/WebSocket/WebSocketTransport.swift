@@ -4,10 +4,10 @@ internal import Platform
 
 /// The descriptor below a WebSocket, and how to release it.
 ///
-/// Without TLS it is a duplicate of the connection's socket. libmicrohttpd is told at once that the
-/// upgrade is over and frees everything that it held for the connection; ours stays open when it
-/// closes the original. With TLS it is one end of a pair of sockets, and libmicrohttpd translates
-/// between the other end and the connection.
+/// Without TLS it is a duplicate of the connection's socket. The upgrade is ended at once, so that
+/// libmicrohttpd frees the connection and closes the original. The duplicate stays open. With TLS
+/// it is one end of a socket pair, and libmicrohttpd translates between the other end and the
+/// connection.
 @safe final class WebSocketTransport {
     /// Negative if no descriptor was available.
     let descriptor: Int32
