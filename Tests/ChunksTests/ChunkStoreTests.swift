@@ -96,25 +96,51 @@ import World
         #expect(try open().reader().content(of: id(of: contents[0])) == contents[0])
     }
 
-    @Test func `a flipped bit is reported, and never served`() throws {
-        let contents = contents(3)
-        let index = MemoryStore(on: MemoryDevice())
-        let store = try open(index)
-        try store.write(contents.map(chunk), at: 0)
-        let path = folder(try #require(try files.list(".").first))
-        let file = try #require(FileHandle(forUpdatingAtPath: path))
-        try file.seek(toOffset: 100)
-        let byte = try #require(try file.read(upToCount: 1)?.first)
-        try file.seek(toOffset: 100)
-        try file.write(contentsOf: Data([byte ^ 4]))
-        try file.synchronize()
+    /// The first record is 72 bytes of header and 5,000 bytes of content, in two blocks.
+    @Test(arguments: [0, 12, 40, 64, 71, 72, 100, 2_572, 5_071])
+    func `a flipped bit is reported, and never served`(offset: Int) throws {
+        let store = try open()
+        try store.write([chunk(Self.first), chunk(Self.second)], at: 0)
+        try damageVolume { $0[offset] ^= 4 }
         let reader = store.reader()
-        #expect(throws: ChunkError.damaged(id(of: contents[0]))) {
-            try reader.content(of: id(of: contents[0]))
+        #expect(throws: ChunkError.damaged(id(of: Self.first))) {
+            try reader.content(of: id(of: Self.first))
         }
-        #expect(try reader.content(of: id(of: contents[1])) == contents[1])
+        #expect(try reader.content(of: id(of: Self.second)) == Self.second)
         // Without the index it is simply not there.
-        #expect(try open().reader().content(of: id(of: contents[0])) == nil)
+        #expect(try open().reader().content(of: id(of: Self.first)) == nil)
+    }
+
+    @Test(arguments: [false, true], [false, true])
+    func `a truncated or zeroed volume is noticed, and its chunks can be replaced`(
+        isTruncated: Bool, isRestarted: Bool
+    ) throws {
+        let index = MemoryStore(on: MemoryDevice())
+        var store = try open(index)
+        try store.write([chunk(Self.first), chunk(Self.second)], at: 0)
+        try damageVolume { $0 = isTruncated ? $0.prefix(4_096) : Data(count: $0.count) }
+        if isRestarted { store = try open(index) }
+        for content in [Self.first, Self.second] {
+            if isTruncated, isRestarted {
+                #expect(try store.reader().content(of: id(of: content)) == nil)
+            } else {
+                #expect(throws: ChunkError.damaged(id(of: content))) {
+                    try store.reader().content(of: id(of: content))
+                }
+            }
+            try store.write([chunk(content)], at: 0, areReplaced: true)
+            #expect(try store.reader().content(of: id(of: content)) == content)
+        }
+    }
+
+    private func damageVolume(_ change: (inout Data) -> Void) throws {
+        let url = URL(filePath: folder(try #require(try files.list(".").first)))
+        var bytes = try Data(contentsOf: url)
+        change(&bytes)
+        let file = try FileHandle(forUpdating: url)
+        try file.write(contentsOf: bytes)
+        try file.truncate(atOffset: UInt64(bytes.count))
+        try file.synchronize()
     }
 
     @Test func `a full disk refuses chunks, and still reads and removes`() throws {
@@ -197,14 +223,46 @@ extension ChunkStoreTests {
         #expect(try empty.reader().content(of: id(of: Self.first)) == Self.first)
     }
 
+    /// A store whose first chunk is deleted and kept, and whose second chunk is stored.
+    private func storeWithDeletedChunk(_ index: any Store) throws -> ChunkStore {
+        let store = try open(index)
+        try store.write([chunk(Self.first), chunk(Self.second)], at: 0)
+        let id = id(of: Self.first)
+        try store.delete([(id, store.condemn([id], at: 1, until: 9)[0])], at: 2)
+        return store
+    }
+
+    @Test func `chunks of a volume that was away come back, and deleted ones stay deleted`() throws
+    {
+        let index = MemoryStore(on: MemoryDevice())
+        _ = try storeWithDeletedChunk(index)
+        let name = try #require(try files.list(".").first)
+        try files.rename(name, to: "away")
+        try open(index).write([chunk([3])], at: 3)
+        try files.rename("away", to: name)
+        let store = try open(index)
+        #expect(try store.reader().content(of: id(of: Self.first)) == nil)
+        try store.write([chunk(Self.first)], at: 4)
+        try store.purge([id(of: Self.first)])
+        for content in [Self.first, Self.second, [3]] {
+            #expect(try store.reader().content(of: id(of: content)) == content)
+        }
+    }
+
+    @Test func `purging a chunk of a lost volume damages no new chunk`() throws {
+        let index = MemoryStore(on: MemoryDevice())
+        _ = try storeWithDeletedChunk(index)
+        try files.remove(try #require(try files.list(".").first))
+        let store = try open(index)
+        try store.write([chunk([3])], at: 3)
+        try store.purge([id(of: Self.first)])
+        #expect(try store.reader().content(of: id(of: [3])) == [3])
+    }
+
     @Test func `a damaged copy is replaced when the chunk comes once more`() throws {
         let store = try open()
         try store.write([chunk(Self.first)], at: 0)
-        let path = folder(try #require(try files.list(".").first))
-        let file = try #require(FileHandle(forUpdatingAtPath: path))
-        try file.seek(toOffset: 200)
-        try file.write(contentsOf: Data([77]))
-        try file.synchronize()
+        try damageVolume { $0[200] = 77 }
         #expect(throws: ChunkError.self) { try store.reader().content(of: id(of: Self.first)) }
         try store.write([chunk(Self.first)], at: 0)
         #expect(try store.reader().content(of: id(of: Self.first)) == Self.first)

@@ -7,6 +7,7 @@ internal import KeyValue
 ///     02                    how far the volumes are in the index: volume u32, blocks u32
 ///     04 chunk              place, time u64; of a chunk that was deleted, whose bytes are still kept
 ///     05                    the last chunk that was verified, and when that began: 32 bytes, time u64
+///     06                    for each volume that was found missing or short: volume u32, its bytes u64
 ///
 /// A place is: volume u32, block u32, byte count u32. All numbers are little-endian, and times are
 /// nanoseconds since 1970. Every group of changes says how far it goes, so that after a crash the volumes
@@ -61,6 +62,7 @@ struct ChunkIndex: Sendable {
 
     private static let position: [UInt8] = [2]
     private static let verification: [UInt8] = [5]
+    private static let incompleteVolumes: [UInt8] = [6]
     private let store: any Store
 
     init(_ store: any Store) {
@@ -168,6 +170,25 @@ struct ChunkIndex: Sendable {
         try read(Self.position) {
             Position(volume: $0.uint32(at: 0), blockCount: $0.uint32(at: 4))
         }
+    }
+
+    /// The length that each had when its chunks were dropped.
+    func incompleteVolumes() throws(ChunkError) -> [UInt32: Int] {
+        try read(Self.incompleteVolumes) { value in
+            stride(from: 0, through: value.byteCount - 12, by: 12).reduce(into: [:]) {
+                $0[value.uint32(at: $1)] = Int(value.uint64(at: $1 + 4))
+            }
+        } ?? [:]
+    }
+
+    func drop(_ chunks: [Digest], incompleteVolumes: [UInt32: Int]) throws(ChunkError) {
+        var batch = WriteBatch()
+        for id in chunks { batch.remove(Self.key(id)) }
+        let volumes = incompleteVolumes.sorted { $0.key < $1.key }
+        batch.put(
+            Self.incompleteVolumes,
+            volumes.flatMap { $0.key.littleEndianBytes + UInt64($0.value).littleEndianBytes })
+        try write(batch)
     }
 
     func verification() throws(ChunkError) -> VerificationProgress? {

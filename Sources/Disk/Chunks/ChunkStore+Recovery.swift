@@ -3,44 +3,51 @@ internal import KeyValue
 internal import World
 
 extension ChunkStore {
-    /// Adds the records behind the index's position to the index, or all records if there is no
-    /// index. Writing continues in a new volume.
+    /// Brings the index up to date with the volumes. Writing continues in a new volume.
     func recover() throws(ChunkError) {
-        let known = try index.position()
-        let names: [String]
-        do { names = try files.list(".") } catch { throw .disk(error) }
-        for number in names.compactMap(Volume.number) {
-            volumeNext = max(volumeNext, number + 1)
-            if let known, number < known.volume { continue }
-            let isPartlyKnown = number == known?.volume
-            try recover(number, from: isPartlyKnown ? Int(known?.blockCount ?? 0) : 0)
+        let byteCounts = try volumeByteCounts()
+        let missing = try index.incompleteVolumes()
+        var start = try index.position() ?? ChunkIndex.Position(volume: 0, blockCount: 0)
+        // (3): the index may name places in volumes that are missing now.
+        volumeNext = ([start.volume] + byteCounts.keys + missing.keys).max()! + 1
+        // A volume that was missing is back, for example because its disk is mounted again.
+        let returned = missing.keys.filter { byteCounts[$0, default: 0] > missing[$0, default: 0] }
+        if let first = returned.min(), first <= start.volume {
+            start = ChunkIndex.Position(volume: first, blockCount: 0)
         }
+        for number in byteCounts.keys.sorted() where number >= start.volume {
+            try recover(number, from: number == start.volume ? Int(start.blockCount) : 0)
+        }
+        try dropUnreadable(missing.filter { !returned.contains($0.key) })
     }
 
-    /// The digests of what is stored. A chunk isn't stored if its volume is missing, or too short: so the
-    /// comparison with other owners finds at once what a disk has lost.
-    func dropUnreadable() throws(ChunkError) -> PartitionDigests {
+    private func volumeByteCounts() throws(ChunkError) -> [UInt32: Int] {
         var byteCounts: [UInt32: Int] = [:]
         do throws(FileError) {
             for number in try files.list(".").compactMap(Volume.number) {
                 byteCounts[number] = try open(number).byteCount()
             }
         } catch { throw .disk(error) }
-        var digests = PartitionDigests()
-        var changes = ChunkIndex.Changes()
+        return byteCounts
+    }
+
+    /// Forgets the chunks of volumes that are missing or too short, and counts the others. The
+    /// comparison with other owners then finds at once what the disk has lost.
+    private func dropUnreadable(_ incomplete: [UInt32: Int]) throws(ChunkError) {
+        let byteCounts = try volumeByteCounts()
+        var incomplete = incomplete
+        var dropped: [Digest] = []
         try index.forEach { id, place in
-            if place.range.upperBound <= byteCounts[place.volume] ?? 0 {
+            let byteCount = byteCounts[place.volume, default: 0]
+            if place.range.upperBound <= byteCount {
                 digests.add(id, byteCount: Int(place.byteCount))
             } else {
-                changes.remove(id)
+                dropped.append(id)
+                incomplete[place.volume] = byteCount
             }
             return true
         }
-        if !changes.ids.isEmpty {
-            // The disk may just not be mounted: the next start reads all volumes again.
-            try index.write(changes, through: ChunkIndex.Position(volume: 0, blockCount: 0))
-        }
-        return digests
+        try index.drop(dropped, incompleteVolumes: incomplete)
     }
 
     /// Each record is read whole and compared with its checksum. A block where none begins is passed
@@ -54,7 +61,9 @@ extension ChunkStore {
             while let record = try scan.next() {
                 end = scan.block
                 switch record {
-                case .chunk(let id, let place): changes.put(id, at: place)
+                case .chunk(let id, let place):
+                    // A deleted record stays deleted: `purge` is going to punch its place.
+                    if try index.deletedChunk(id)?.place != place { changes.put(id, at: place) }
                 case .removals(let removals):
                     for removal in removals {
                         let place = try changes.place(of: removal.id) ?? index.place(of: removal.id)
@@ -67,7 +76,8 @@ extension ChunkStore {
                 }
             }
             // Gives back what was reserved for records that never came.
-            try scan.file.truncate(byteCount: end * RecordHeader.blockByteCount)
+            let byteCount = min(end * RecordHeader.blockByteCount, try scan.file.byteCount())
+            try scan.file.truncate(byteCount: byteCount)
         } catch let error as ChunkError {
             throw error
         } catch let error as FileError {

@@ -50,7 +50,7 @@ package final class ChunkStore {
     var punched: Set<UInt32> = []
     package private(set) var failureCount = 0
     /// Of all chunks that are stored, condemned ones included.
-    package private(set) var digests = PartitionDigests()
+    package internal(set) var digests = PartitionDigests()
     private var condemnationLast: UInt64 = 0
     private lazy var ownReader = reader()
 
@@ -63,7 +63,6 @@ package final class ChunkStore {
         self.settings = settings
         self.index = ChunkIndex(index)
         try recover()
-        digests = try dropUnreadable()
         // So a machine that crashes again and again doesn't read more each time.
         try checkpoint()
     }
@@ -190,14 +189,17 @@ package final class ChunkStore {
         for (id, place) in deleted { digests.remove(id, byteCount: Int(place.byteCount)) }
     }
 
-    /// Some of the chunks that were deleted before `time`, and the totals of all deleted chunks.
+    /// Chunks that were deleted before `time`, in the order of their names and a page at a time.
+    /// The totals are those of all deleted chunks.
     package func deleted(
-        before time: UInt64
+        before time: UInt64, after last: Digest? = nil
     ) throws(ChunkError) -> (due: [Digest], count: Int, byteCount: Int) {
         var due: [Digest] = []
         var (count, byteCount) = (0, 0)
         try index.forEachDeleted { chunk in
-            if chunk.time < time, due.count < 1_000 { due.append(chunk.id) }
+            if chunk.time < time, due.count < 1_000, last.map({ $0 < chunk.id }) ?? true {
+                due.append(chunk.id)
+            }
             count += 1
             byteCount += Int(chunk.place.byteCount)
         }
