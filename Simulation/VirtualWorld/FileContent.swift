@@ -33,8 +33,16 @@ final class FileContent {
     /// The file's sizes since it was last durable, starting with the durable size.
     private var sizes = [Size(setAt: Instant(nanoseconds: 0), byteCount: 0)]
     private var syncs: [Sync] = []
+    /// Nothing writes into a hole again, and holes don't overlap.
+    private var holes: Set<Range<Int>> = []
+    private var holeByteCount = 0
 
     var isDirty: Bool { !dirty.isEmpty }
+    var byteCountUsed: Int { max(0, bytes.count - holeByteCount) }
+
+    func noteHole(_ range: Range<Int>) {
+        if holes.insert(range).inserted { holeByteCount += range.count }
+    }
 
     init() {}
 

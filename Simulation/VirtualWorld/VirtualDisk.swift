@@ -143,7 +143,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
     }
 
     package var byteCountUsed: Int {
-        tree.files.reduce(0) { $0 + $1.content.bytes.count }
+        tree.files.reduce(0) { $0 + $1.content.byteCountUsed }
     }
 
     // MARK: FileSystem
@@ -357,6 +357,11 @@ private final class VirtualFile: File, @unchecked Sendable {
     func preallocate(byteCount: Int) throws(FileError) {
         guard byteCount > content.bytes.count else { return }
         try disk.setByteCount(byteCount, of: content, path: path, operation: "preallocate")
+    }
+
+    func punchHole(_ range: Range<Int>) throws(FileError) {
+        try writeZeros(range)
+        content.noteHole(range)
     }
 
     func write(_ buffers: [AlignedBuffer], at offset: Int) throws(FileError) {

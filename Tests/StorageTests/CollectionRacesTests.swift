@@ -84,4 +84,18 @@ import World
         #expect(seen.readCount == 5 && seen.failures == [])
         #expect(cluster.inventory() == [1: all, 2: all, 3: all])
     }
+
+    @Test func `a full disk keeps the deleted chunks of files that have come back`() {
+        let files = StorageTests.Files([], cluster.simulator)
+        cluster.references = files
+        cluster.store([[UInt8](repeating: 1, count: 3 << 20)], through: 1, seen)
+        cluster.run { $0.allSatisfy { $0.chunkCount == 0 && $0.deletedCount == 1 } }
+        files.referenced = Set(ids)
+        // There is room for the record of a removal, and not for the chunk.
+        for node in cluster.numbers { cluster.leaveRoom(2 << 20, at: node) }
+        cluster.simulator.run(for: .seconds(40))
+        for node in cluster.numbers { cluster.leaveRoom(1 << 30, at: node) }
+        cluster.simulator.run(for: .seconds(10))
+        #expect(copyCount == 3)
+    }
 }

@@ -32,6 +32,11 @@ extension StorageMachines {
         }
     }
 
+    func leaveRoom(_ byteCount: Int, at node: UInt64) {
+        guard let disk = machine(node)?.disk else { return }
+        disk.settings.byteCountMax = disk.byteCountUsed + byteCount
+    }
+
     /// Runs until a report shows it; for a minute at most.
     func run(until condition: ([StorageReport]) -> Bool) {
         let end = simulator.now + .seconds(60)

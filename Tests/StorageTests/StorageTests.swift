@@ -132,6 +132,45 @@ import World
         withExtendedLifetime(files) {}
     }
 
+    @Test func `deleting files lets a full cluster make up for a dead node`() {
+        let cluster = Self.machines(1...4)
+        let seen = StorageMachines.Seen()
+        cluster.store((0..<40).map { [UInt8](repeating: $0, count: 300_000) }, through: 1, seen)
+        cluster.simulator.run(for: .seconds(5))
+        let files = Files(Set(seen.stored.keys), cluster.simulator)
+        cluster.references = files
+        for node in cluster.numbers { cluster.leaveRoom(1_200_000, at: node) }
+        cluster.stop(2)
+        cluster.place(on: [1, 3, 4])
+        cluster.simulator.run(for: .seconds(20))
+        #expect(!cluster.isPlaced && cluster.reports().values.flatMap(\.lost) == [])
+        files.referenced = Set(files.referenced.sorted().prefix(10))
+        cluster.simulator.run(for: .seconds(60))
+        #expect(cluster.flaw(files.referenced) == nil)
+    }
+
+    @Test func `a chunk that is damaged everywhere doesn't hold up a new placement`() throws {
+        let cluster = Self.machines(1...1)
+        let seen = StorageMachines.Seen()
+        cluster.store(Self.contents(5), through: 1, seen)
+        cluster.simulator.run(for: .seconds(5))
+        cluster.machine(1)?.disk.flipBit(8 * 72, of: "00000001.volume")
+        cluster.place(on: [1, 2, 3])
+        cluster.simulator.run(for: .seconds(30))
+        #expect(cluster.isPlaced && cluster.inventory()[2]?.count == 4)
+        #expect(Set(cluster.reports().values.flatMap(\.lost)).count == 1)
+    }
+
+    @Test func `a full disk that can't take its copies reports no loss`() {
+        let cluster = Self.machines(1...3)
+        cluster.leaveRoom(0, at: 3)
+        cluster.store(Self.contents(5), through: 1, StorageMachines.Seen())
+        cluster.simulator.run(for: .seconds(20))
+        let reports = cluster.reports().values
+        #expect(reports.map(\.belowTargetCount).reduce(0, +) == 5)
+        #expect(reports.flatMap(\.lost) == [])
+    }
+
     @Test func `chunks that all owners have lost are named, until they are back`() {
         let cluster = Self.machines(1...3)
         let seen = StorageMachines.Seen()

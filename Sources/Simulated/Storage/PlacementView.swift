@@ -31,6 +31,17 @@ package struct PlacementView: Sendable {
         [current, next].compactMap { $0?.owners(of: partition) }
     }
 
+    /// Nodes that have no partition in the next table.
+    var leavingNodes: Set<UInt64> {
+        Set(current.members.map(\.node)).subtracting((next ?? current).members.map(\.node))
+    }
+
+    /// The owner that collects the partition's garbage: the first one that keeps the partition, if any does.
+    func collector(of partition: Int) -> UInt64? {
+        let owners = current.owners(of: partition)
+        return owners.first(where: (next ?? current).owners(of: partition).contains) ?? owners.first
+    }
+
     /// How many of these owners need a copy before it counts.
     static func copyCountNeeded(of owners: [UInt64]) -> Int { min(2, owners.count) }
 }

@@ -25,6 +25,9 @@ package struct StorageError: Error, Equatable, Sendable, CustomStringConvertible
         self.init(.refused(failure.code), failure.message)
     }
 
+    /// Whether every node that was asked has answered that it has no good copy.
+    var isLoss: Bool { kind == .refused(.missing) || kind == .refused(.damaged) }
+
     var failure: StorageFailure {
         guard case .refused(let code) = kind else {
             return StorageFailure(code: .disk, message: String(description.prefix(300)))

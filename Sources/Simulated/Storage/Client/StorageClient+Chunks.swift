@@ -119,9 +119,12 @@ extension StorageClient {
         fromOthers: Bool = false
     ) async throws(StorageError) -> ChunkBytes {
         guard let view else { throw Self.noPlacement }
-        let nodes = view.owners(of: id.partition).joined().filter { $0 != own || !fromOthers }
+        // A node without an address was removed from the cluster.
+        let nodes = view.owners(of: id.partition).joined().filter {
+            $0 == own ? !fromOthers : view.addresses[$0] != nil
+        }
         guard !nodes.isEmpty else {
-            throw StorageError(.tooFewCopies, "no other node has a copy of chunk \(id)")
+            throw StorageError(.refused(.missing), "no other node has a copy of chunk \(id)")
         }
         var order = nodes.filter { $0 == own }
         for node in nodes.shuffled(by: id) where !order.contains(node) { order.append(node) }
@@ -187,7 +190,7 @@ extension StorageClient {
         guard case .piece(let piece) = reply.body, let bytes = reply.bytes else { throw .malformed }
         if let checksum = piece.checksum {
             guard bytes.withBytes({ CRC32C.checksum(of: $0) }) == checksum else {
-                throw StorageError(.refused(.damaged), "chunk \(id) was damaged on its way")
+                throw StorageError(.noAnswer, "chunk \(id) was damaged on its way")
             }
         }
         return ChunkBytes(buffer: bytes, range: 0..<bytes.byteCount)
@@ -321,12 +324,12 @@ private final class ReadAttempt: @unchecked Sendable {
         failures.append(error)
         guard failures.count == nodes.count else { return }
         let reasons = failures.map(\.description).joined(separator: "; ")
-        let isMissing = failures.allSatisfy { $0.kind == .refused(.missing) }
-        whenDecided?(
-            .failure(
-                StorageError(
-                    isMissing ? .refused(.missing) : .tooFewCopies,
-                    "no storage node has a good copy: \(reasons)")))
+        var kind = StorageError.Kind.tooFewCopies
+        if failures.allSatisfy(\.isLoss) {
+            let isMissing = failures.allSatisfy { $0.kind == .refused(.missing) }
+            kind = .refused(isMissing ? .missing : .damaged)
+        }
+        whenDecided?(.failure(StorageError(kind, "no storage node has a good copy: \(reasons)")))
         whenDecided = nil
     }
 }

@@ -62,10 +62,11 @@ actor ChunkDisk {
     }
 
     func deleted(
-        olderThan age: Duration
+        olderThan age: Duration, after last: Digest?
     ) throws(ChunkError) -> (due: [Digest], count: Int, byteCount: Int) {
         let time = time
-        return try store?.deleted(before: time - min(time, UInt64(age.nanoseconds))) ?? ([], 0, 0)
+        let end = time - min(time, UInt64(age.nanoseconds))
+        return try store?.deleted(before: end, after: last) ?? ([], 0, 0)
     }
 
     func purge(_ chunks: [Digest]) throws(ChunkError) { try store?.purge(chunks) }

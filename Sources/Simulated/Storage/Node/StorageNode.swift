@@ -294,9 +294,9 @@ package actor StorageNode {
 
     /// Deleted chunks, some at a time; and how many there are in all.
     func deleted(
-        olderThan age: Duration
+        olderThan age: Duration, after last: Digest?
     ) async throws(StorageError) -> (due: [Digest], count: Int, byteCount: Int) {
-        do throws(ChunkError) { return try await disk.deleted(olderThan: age) } catch {
+        do throws(ChunkError) { return try await disk.deleted(olderThan: age, after: last) } catch {
             throw StorageError(error)
         }
     }

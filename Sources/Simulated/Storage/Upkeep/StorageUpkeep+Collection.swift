@@ -7,12 +7,14 @@ internal import World
 // Deleting chunks that no file refers to. Deleting a chunk that is still needed would lose data,
 // and each of these rules prevents a way to that.
 //
-// 1. The first owner of a partition collects its garbage, and only while the placement doesn't change.
+// 1. One owner of a partition collects its garbage (`PlacementView.collector`).
 // 2. All owners condemn a chunk, and each answers with a number. From then on they say "missing" to whoever
 //    asks if the chunk is stored. So a new file that names it sends the bytes again.
 // 3. The collector waits, by the clocks of all shards, until no save relies on an older check.
 // 4. Then it asks all shards whether a file refers to the chunk. Without an answer of each it deletes nothing.
 // 5. The deletion quotes the numbers. An owner that has got the bytes again leaves them alone.
+// 6. Collection goes on while the placement changes, because full disks can't finish the change otherwise.
+//    It doesn't wait for a silent node that leaves the placement. That node's copy is not deleted.
 extension StorageUpkeep {
     struct Garbage {
         /// Condemned chunks, and the numbers by which owners know that.
@@ -34,6 +36,8 @@ extension StorageUpkeep {
         var found: Set<Digest> = []
         /// Only another owner has them: they missed a deletion.
         var strays: Set<Digest> = []
+        /// Nodes that leave the placement, and didn't answer when this search began.
+        var silent: Set<UInt64> = []
     }
 
     /// Chunks that shards are asked about at a time. Each answer takes a shard some milliseconds.
@@ -44,7 +48,9 @@ extension StorageUpkeep {
     func keepCollecting() async {
         while !isOver {
             await restFromCollecting()
-            guard !isOver, let view = await client.view, view.next == nil else { continue }
+            guard !isOver, let view = await client.view else { continue }
+            let leaving = view.leavingNodes
+            garbage.silent = await leaving.subtracting(client.digests(of: leaving).keys)  // (6)
             garbage.found = []
             await condemnGarbage(view)
             garbage.suspected = garbage.found
@@ -87,8 +93,7 @@ extension StorageUpkeep {
     private func condemnGarbage(among chunks: [Digest], _ view: PlacementView) async {
         guard garbage.waiting.count < Self.suspectedCountMax else { return }
         let own = chunks.filter {
-            view.current.owners(of: $0.partition).first == client.own
-                && !garbage.waiting.contains($0)
+            view.collector(of: $0.partition) == client.own && !garbage.waiting.contains($0)
         }
         for start in stride(from: 0, to: own.count, by: Self.askedCount) {
             let part = Array(own[start..<min(start + Self.askedCount, own.count)])
@@ -98,7 +103,9 @@ extension StorageUpkeep {
                 garbage.found.formUnion(unreferenced)
             }
             let found = unreferenced.filter(garbage.suspected.contains)
-            let byOwners = Dictionary(grouping: found) { view.current.owners(of: $0.partition) }
+            let byOwners = Dictionary(grouping: found) {
+                Set(view.owners(of: $0)).subtracting(garbage.silent).sorted()
+            }
             for (owners, chunks) in byOwners.sorted(by: { $0.value[0] < $1.value[0] }) {
                 await condemn(chunks, at: owners, view)
             }
@@ -127,7 +134,7 @@ extension StorageUpkeep {
         garbage.condemned.removeAll { $0.due <= times.lowerBound }
         for condemned in due {
             defer { garbage.waiting.subtract(condemned.chunks) }
-            guard !isOver, view.next == nil, view.epoch == condemned.epoch,
+            guard !isOver, view.epoch == condemned.epoch,
                 let areReferenced = await groups.areReferenced(condemned.chunks)
             else { continue }
             for (owner, numbers) in condemned.numbers.sorted(by: { $0.key < $1.key }) {
@@ -148,26 +155,38 @@ extension StorageUpkeep {
         while !isOver {
             await pause(settings.purgeInterval)
             for age in [settings.deletedTime, .seconds(86_400), .seconds(3_600), .zero] {
-                while !isOver, await purge(olderThan: age) {}
+                await purge(olderThan: age)
                 guard await report().isNearlyFull, figures.deletedCount > 0 else { break }
             }
         }
     }
 
-    /// Whether there may be more. After a recovery that went back in time, files may refer to them again.
-    private func purge(olderThan age: Duration) async -> Bool {
-        guard let deleted = try? await node.deleted(olderThan: age) else { return false }
-        figures.deletedCount = UInt64(deleted.count)
-        figures.deletedByteCount = UInt64(deleted.byteCount)
-        for start in stride(from: 0, to: deleted.due.count, by: Self.askedCount) {
-            let part = Array(
-                deleted.due[start..<min(start + Self.askedCount, deleted.due.count)])
-            guard let areReferenced = await groups.areReferenced(part) else { return false }
-            for (id, isReferenced) in zip(part, areReferenced) where isReferenced {
-                _ = try? await node.read(id, isForUpkeep: true)
+    private func purge(olderThan age: Duration) async {
+        var last: Digest?
+        while !isOver, let deleted = try? await node.deleted(olderThan: age, after: last) {
+            figures.deletedCount = UInt64(deleted.count)
+            figures.deletedByteCount = UInt64(deleted.byteCount)
+            guard !deleted.due.isEmpty else { return }
+            last = deleted.due.last
+            for start in stride(from: 0, to: deleted.due.count, by: Self.askedCount) {
+                let part = Array(deleted.due[start...].prefix(Self.askedCount))
+                guard let areReferenced = await groups.areReferenced(part) else { return }
+                var purged: [Digest] = []
+                for (id, isReferenced) in zip(part, areReferenced) {
+                    if isReferenced, await !revive(id) { continue }
+                    purged.append(id)
+                }
+                guard (try? await node.purge(purged)) != nil else { return }
             }
-            guard (try? await node.purge(part)) != nil else { return false }
         }
-        return !deleted.due.isEmpty
+    }
+
+    /// Stores a deleted chunk again, which a recovery has given back to a file. Returns false if the
+    /// deleted bytes are still needed, for example because the disk is full.
+    private func revive(_ id: Digest) async -> Bool {
+        do throws(StorageError) { _ = try await node.read(id, isForUpkeep: true) } catch {
+            return error.kind == .refused(.missing)
+        }
+        return true
     }
 }

@@ -103,9 +103,9 @@ extension StorageUpkeep {
                     missing.append(Missing(id: id, byteCount: byteCount, copyCount: copyCount))
                 }
             }
-            let failed = await fetch(missing, view)
+            let left = await fetch(missing, view)
             guard await isCurrent(view) else { break }
-            unreadable.formUnion(failed)
+            unreadable.formUnion(left.filter { $0.value == .lost }.keys)
         }
         return belowTargetCount
     }
@@ -118,15 +118,16 @@ extension StorageUpkeep {
 
     /// Those that were found by reading them.
     func repairDamaged(_ view: PlacementView) async {
-        for id in await node.takeDamaged() + lost.sorted() { await repair(id, view) }
+        for id in await node.takeDamaged() + unrepaired.keys.sorted() { await repair(id, view) }
     }
 
     private func repair(_ id: Digest, _ view: PlacementView) async {
         guard let byteCount = (try? await node.state(of: id))?.byteCount else {
             // Deleted meanwhile, or another owner's.
-            lost.remove(id)
+            unrepaired[id] = nil
             return
         }
-        if await !fetch(id, byteCount, view, replacing: true) { lost.insert(id) }
+        let outcome = await fetch(id, byteCount, view, replacing: true)
+        if outcome != .copied { unrepaired[id] = outcome }
     }
 }

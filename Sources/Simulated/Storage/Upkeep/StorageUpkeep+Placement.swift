@@ -10,7 +10,8 @@ internal import World
 //    counts has `copyCountNeeded` copies in the current table, so the lists of enough owners name all of them,
 //    even if one owner doesn't answer. The owners refuse writers of older placements before they answer, and
 //    newer writers send their chunks to this node as well.
-// 2. A node that the cluster has removed is not waited for.
+// 2. A node that the cluster has removed is not waited for. Nor is a chunk that is damaged at all of its
+//    owners: they keep it, and report it as lost.
 // 3. Chunks that this node doesn't own go to the owners that lack them. Then they are dropped, once the new
 //    placement counts alone.
 extension StorageUpkeep {
@@ -77,7 +78,7 @@ extension StorageUpkeep {
         let wanted = missing.map { id in
             Missing(id: id, byteCount: chunks[id] ?? 0, copyCount: lists.count { $0[id] != nil })
         }
-        return await fetch(wanted, view).isEmpty
+        return await fetch(wanted, view).values.allSatisfy { $0 == .lost }
     }
 
     // MARK: Owed copies
@@ -86,19 +87,18 @@ extension StorageUpkeep {
         guard let owed = try? await node.owedCopies(countMax: 100) else { return }
         for (other, chunk) in owed where !isOver {
             let isOwner = view.owners(of: chunk.partition).joined().contains(other)
-            if isOwner {
-                guard
-                    let copy = try? await node.read(chunk, revives: false, isForUpkeep: true)
-                else { continue }
-                let deadline = await client.now + Self.answerTime
-                do throws(StorageError) {
+            do throws(StorageError) {
+                if isOwner {
+                    let copy = try await node.read(chunk, revives: false, isForUpkeep: true)
+                    let deadline = await client.now + Self.answerTime
                     try await client.store(copy, at: other, view.epoch, until: deadline)
-                } catch {
-                    // Others of the same node would only wait as long.
-                    if error.kind == .noAnswer { return }
-                    continue
+                    await pace(copy.byteCount, givesWay: client.isBusy)
                 }
-                await pace(copy.byteCount, givesWay: client.isBusy)
+            } catch {
+                // Others of the same node would only wait as long.
+                if error.kind == .noAnswer { return }
+                // A chunk that was deleted meanwhile isn't owed any more.
+                guard error.kind == .refused(.missing) else { continue }
             }
             try? await node.paid(chunk, to: other)
         }

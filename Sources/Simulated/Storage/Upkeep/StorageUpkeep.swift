@@ -82,9 +82,9 @@ package actor StorageUpkeep {
     var epoch: UInt64 = 0
     /// Without what the disk itself knows.
     var figures = StorageReport()
-    /// Chunks that no owner could read when they were last needed.
-    var lost: Set<Digest> = []
-    /// Chunks that the last comparison found at other owners, and could not get.
+    /// Damaged copies on this node that could not be replaced yet, and why.
+    var unrepaired: [Digest: Outcome] = [:]
+    /// Chunks that the last comparison found at other owners, where no copy could be read.
     var unreadable: Set<Digest> = []
     /// Chunks of files that no node has, by the last search.
     var missing: Set<Digest> = []
@@ -190,7 +190,9 @@ package actor StorageUpkeep {
         report.byteCount = UInt64(digests.byteCount)
         report.byteCountFree = UInt64(clamping: await node.byteCountFree)
         report.condemnedCount = UInt64(garbage.waiting.count)
-        report.lost = lost.union(unreadable).union(missing).sorted().prefix(100).map { "\($0)" }
+        report.belowTargetCount += UInt64(unrepaired.count)
+        let lost = unrepaired.filter { $0.value == .lost }.keys
+        report.lost = missing.union(lost).union(unreadable).sorted().prefix(100).map { "\($0)" }
         let now = await client.now
         for backlog in [backlogs.comparison, backlogs.placement].compactMap(\.self) {
             let doneCount = figures.repairedCount - backlog.repairedCountBefore
@@ -248,11 +250,20 @@ package actor StorageUpkeep {
         let copyCount: Int
     }
 
+    /// How an attempt to get a chunk has ended.
+    enum Outcome {
+        case copied
+        /// All owners have answered, and none has a good copy.
+        case lost
+        /// Another attempt may work: an owner didn't answer, or this disk is full.
+        case failed
+    }
+
     /// Gets some chunks at a time, beginning with those that have the fewest copies. Returns the chunks
     /// that it didn't get.
-    func fetch(_ chunks: [Missing], _ view: PlacementView) async -> [Digest] {
+    func fetch(_ chunks: [Missing], _ view: PlacementView) async -> [Digest: Outcome] {
         var rest = chunks.sorted { ($0.copyCount, $0.id) < ($1.copyCount, $1.id) }[...]
-        var failed: [Digest] = []
+        var left: [Digest: Outcome] = [:]
         while await isCurrent(view), let first = rest.popFirst() {
             // The last copy of a chunk is worth more than people's time.
             let givesWay = await client.isBusy && first.copyCount > 1
@@ -269,14 +280,16 @@ package actor StorageUpkeep {
                 }
             }
             for (chunk, task) in zip(part, tasks) {
-                if await task.value {
+                let outcome = await task.value
+                if outcome == .copied {
                     await pace(chunk.byteCount, givesWay: givesWay)
                 } else {
-                    failed.append(chunk.id)
+                    left[chunk.id] = outcome
                 }
             }
         }
-        return failed + rest.map(\.id)
+        for chunk in rest { left[chunk.id] = .failed }
+        return left
     }
 
     /// Charges a chunk to a budget that all tasks share, and waits until the budget allows more.
@@ -292,16 +305,16 @@ package actor StorageUpkeep {
         await pause(wait)
     }
 
-    /// Gets a good copy from another node. False if there is none now.
+    /// Gets a good copy from another node.
     func fetch(
         _ id: Digest, _ byteCount: Int, _ view: PlacementView, replacing: Bool = false
-    ) async -> Bool {
-        do {
+    ) async -> Outcome {
+        do throws(StorageError) {
             let deadline = await client.now + Self.answerTime
             let bytes = try await client.read(
                 id, 0..<byteCount, of: byteCount, until: deadline, fromOthers: replacing)
             let copy = copy(of: bytes, id)
-            guard copy.isGenuine else { return false }
+            guard copy.isGenuine else { return .failed }
             _ = copy.checksum  // computed here, and not on the disk's lane
             if replacing {
                 try await node.replace(copy)
@@ -310,9 +323,9 @@ package actor StorageUpkeep {
             }
             figures.repairedCount += 1
             figures.repairedByteCount += UInt64(byteCount)
-            lost.remove(id)
-            return true
-        } catch { return false }
+            unrepaired[id] = nil
+            return .copied
+        } catch { return error.isLoss ? .lost : .failed }
     }
 
     private func copy(of bytes: ChunkBytes, _ id: Digest) -> ChunkBuffer {
