@@ -87,7 +87,18 @@ struct StorageCommands {
         var summary = look.storage
         if job == .storageRepair {
             if admin.isDryRun {
-                return admin.plan([summary.progressText ?? "no copies are being made"])
+                let silent = Set(nodes.filter { $0.report == nil }.map(\.number))
+                let moves =
+                    silent.isEmpty
+                    ? nil
+                    : try await ChunkMoves.forecast(admin.cluster) { members in
+                        members.removeAll { silent.contains($0.node) }
+                    }
+                return admin.plan(
+                    [
+                        summary.progressText ?? "no copies are being made now",
+                        moves.map { "if nodes \(silent.sorted()) stay away, \($0)" },
+                    ].compactMap(\.self))
             }
             summary = try await followRepair()
         }
@@ -216,17 +227,7 @@ struct StorageCommands {
         var damagedCount: UInt64 = 0
         var lines: [String] = []
         for node in chosen {
-            guard let before = node.report?.storage, let address = node.node.row.addressForClients
-            else {
-                throw AdminCommands.Refused(
-                    description: "node \(node.number) doesn't answer, or stores no chunks")
-            }
-            _ = try await admin.cluster.ask(address, .verifyChunks(ClientVerifyChunks()))
-            var now = before
-            while now.verified == before.verified {
-                try await Task.sleep(for: .milliseconds(500))
-                now = await ClusterLook.look(at: node.node, admin.cluster).report?.storage ?? now
-            }
+            let (before, now) = try await verify(node.node)
             let found = now.damagedCount - min(now.damagedCount, before.damagedCount)
             damagedCount += found
             lines.append(
@@ -238,6 +239,38 @@ struct StorageCommands {
             lines.joined(separator: "\n"),
             object([("nodes", number(chosen.count)), ("damaged", number(damagedCount))]))
         if damagedCount > 0 { Terminal.exit(.failed) }
+    }
+
+    /// Returns the node's reports from before and after it has read all chunks.
+    private func verify(
+        _ node: ClusterNodeItem
+    ) async throws -> (before: StorageReport, after: StorageReport) {
+        func report() async throws -> StorageReport {
+            for _ in 0..<5 {
+                if let found = await ClusterLook.look(at: node, admin.cluster).report?.storage {
+                    return found
+                }
+                try await Task.sleep(for: .seconds(1))
+            }
+            throw AdminCommands.Refused(
+                description: "node \(node.node) doesn't answer; start it, and verify again")
+        }
+        let before = try await report()
+        if let address = node.row.addressForClients {
+            _ = try await admin.cluster.ask(address, .verifyChunks(ClientVerifyChunks()))
+        }
+        var last = before
+        while last.verified == before.verified {
+            try await Task.sleep(for: .milliseconds(500))
+            let now = try await report()
+            // The counters of a node begin at zero.
+            guard now.verifiedCount >= last.verifiedCount, now.verified >= last.verified else {
+                throw AdminCommands.Refused(
+                    description: "node \(node.node) has restarted meanwhile; verify again")
+            }
+            last = now
+        }
+        return (before, last)
     }
 
     private func locate() async throws {

@@ -46,10 +46,17 @@ struct StorageSummary {
     var isSettled: Bool { isWell && checked != 0 && awaitedCount == 0 && missingCount == 0 }
 
     /// Repair can't finish without the operator.
-    var needsOperator: Bool { !lost.isEmpty || !silentNodes.isEmpty }
+    var needsOperator: Bool { !lost.isEmpty || !silentNodes.isEmpty || isOutOfRoom }
+
+    /// Copies are missing, and a disk has no room for a large chunk.
+    private var isOutOfRoom: Bool {
+        let full = reports.filter { $0.byteCountFree < 16 << 20 }
+        return full.contains { $0.awaitedCount > 0 || belowTargetCount > 0 }
+    }
 
     var isWell: Bool {
         belowTargetCount == 0 && uncountedCount == 0 && lost.isEmpty && silentNodes.isEmpty
+            && !isOutOfRoom
     }
 
     /// Nil if nothing is lost.
@@ -105,6 +112,11 @@ struct StorageSummary {
         }
         if awaitedCount > 0 {
             lines.append("\(awaitedCount) partitions are being copied to their new owners")
+        }
+        if isOutOfRoom {
+            lines.append(
+                "a full disk can't take its copies; add a node, or delete files and empty the trash"
+            )
         }
         if let progressText { lines.append(progressText) }
         if let lossText { lines.append(lossText) }
