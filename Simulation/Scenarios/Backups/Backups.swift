@@ -144,7 +144,7 @@ final class Backups: @unchecked Sendable {
 
     private func finish(_ manifest: BackupManifest, _ attempt: Attempt) throws {
         var manifest = manifest
-        // No node of this cluster stores chunks.
+        // These backups have metadata only.
         try attempt.archive.note(
             absent: attempt.archive.chunks(of: manifest).sorted(), in: &manifest)
         // Publishing is the critical moment for (1), so crash more often.
@@ -356,7 +356,8 @@ final class Backups: @unchecked Sendable {
             return
         }
         let named = try archive.chunks(of: manifest)
-        for group in manifest.groups.map(\.group) where cluster.hasDrives {
+        for group in manifest.groups.map(\.group)
+        where cluster.hasDrives && GroupMachines.hasDrives(group) {
             let range = GroupKeys(group: group).machineRows(from: GroupMachines.referencePrefix)
             try store.scan(range) { key, _ in
                 let start = range.lower.count

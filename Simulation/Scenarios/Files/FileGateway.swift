@@ -1,5 +1,6 @@
 internal import Cluster
 internal import Crypto
+internal import DriveModel
 internal import Files
 internal import Raft
 internal import Replication
@@ -177,5 +178,20 @@ final class FileRecord {
         acknowledged[version] = content
         versions.append(version)
         return nil
+    }
+
+    /// After a recovery that went back in time. The numbers of lost versions are given again.
+    func keepVersions(of shards: Shards) {
+        versions.removeAll { !shards.has($0) }
+        acknowledged = acknowledged.filter { shards.has($0.key) }
+    }
+}
+
+extension Shards {
+    func has(_ version: FileRecord.Version) -> Bool {
+        guard let model = model(of: version.drive), let node = model.nodes[version.node],
+            model.path(of: version.node) != nil
+        else { return false }
+        return node.versions.contains { $0.number == version.number }
     }
 }

@@ -59,7 +59,9 @@ final class FileUser: Caller, @unchecked Sendable {
     private let storage: FileStorage
     private let person: Person
     private var random: SeededGenerator
-    private var action: Action?
+    private var action: Action? {
+        didSet { cluster.callersWaiting += (action == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
+    }
     private var calledAt = Instant(nanoseconds: 0)
     /// The number of the current attempt.
     private var attempt = 0
@@ -99,15 +101,8 @@ final class FileUser: Caller, @unchecked Sendable {
 
     /// Reads all versions (3). Only one user does this.
     func readAll() {
-        unread = storage.record.versions.filter(isThere)
+        unread = storage.record.versions.filter(cluster.record.shards.has)
         next()
-    }
-
-    private func isThere(_ version: FileRecord.Version) -> Bool {
-        guard let model = cluster.record.shards.model(of: version.drive),
-            let node = model.nodes[version.node], model.path(of: version.node) != nil
-        else { return false }
-        return node.versions.contains { $0.number == version.number }
     }
 
     private func next() {
@@ -117,6 +112,7 @@ final class FileUser: Caller, @unchecked Sendable {
             action = .read(version, 0..<byteCount)
         } else {
             guard !isStopping, unread == nil else { return }
+            guard !cluster.isPaused else { return begin() }
             action = draw()
         }
         calledAt = simulator.now
@@ -286,7 +282,7 @@ final class FileUser: Caller, @unchecked Sendable {
                 flaw = "\(name): \(action): \(bytes.count) bytes, and not those that were saved"
             }
         case (.read(let version, _), .refused(let error))
-        where unread != nil && isThere(version):
+        where unread != nil && cluster.record.shards.has(version):
             flaw = "\(version) was acknowledged, and is gone: \(error)"
         case (_, .failed(let error)):
             simulator.note("\(name): \(action): \(error)")

@@ -48,7 +48,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .members: "Members join, leave and hand over, with a share of all other troubles."
         case .quorum: "Most members of all groups are lost for good, or for long."
         case .setbacks:
-            "Shards lose most members, and what only these had, while drives share with each other."
+            "Shards lose most members, and what only these had, while people share or save files."
         case .witnesses: "One member has no data; machines lose power, and nodes are cut off."
         case .idle:
             "Callers fall silent, and then states go bad, and disks have no room for a while."
@@ -109,6 +109,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             plan.hasMoves = random.chance(0.5)
             plan.groupCount = plan.hasMoves ? 3 : Int.random(in: 1...2, using: &random)
             plan.add([.kill], every: .seconds(4), &random)
+            if seed % 3 == 0 { plan.add([.backup], every: .seconds(4), &random) }
             // Gateways without replicas, which forward all requests.
             if !plan.hasMoves, seed % 2 == 0 { plan.spareCount = 2 }
         }
@@ -125,6 +126,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         }
         if self == .setbacks {
             plan.hasDrives = true
+            plan.hasFiles = seed % 3 == 0
             plan.groupCount = 2
             plan.nodeCount = 6
             plan.faults.append(.draw(.setBack, at: .seconds(4), nodeCount: 6, &random))

@@ -42,7 +42,7 @@ extension ReplicaHost {
         _ body: ClientRequestBody, to group: UInt64,
         whenAnswered: @escaping (ClientAnswerBody) -> Void
     ) {
-        if let reason = refusalToForward(body.byteCount) {
+        if let reason = refusalToForward(body) {
             return whenAnswered(.refused(reason.failure))
         }
         forward(
@@ -50,10 +50,14 @@ extension ReplicaHost {
                 group: group, body: body, whenAnswered: whenAnswered, peerCountLeft: peers.count))
     }
 
-    private func refusalToForward(_ byteCount: Int) -> NotDone? {
+    private func refusalToForward(_ body: ClientRequestBody) -> NotDone? {
         if isStopping { return .stopping }
-        guard byteCount <= settings.raft.commandByteCountMax else {
-            return .tooLarge(byteCount: byteCount, max: settings.raft.commandByteCountMax)
+        let byteCount = body.byteCount
+        // A query doesn't go into the log, so only the link limits it.
+        var byteCountMax = settings.link.byteCountMessageMax / 2
+        if case .command = body { byteCountMax = settings.raft.commandByteCountMax }
+        guard byteCount <= byteCountMax else {
+            return .tooLarge(byteCount: byteCount, max: byteCountMax)
         }
         guard forwarding.byteCount + byteCount <= Forwarding.byteCountMax else {
             return .overloaded(
