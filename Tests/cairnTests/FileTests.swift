@@ -371,6 +371,11 @@ import World
             #expect(refusal("PUT", "\(file)/a", text, ["If-None-Match: *"]) == "409 name_taken")
             let part = try client.send("GET", "files/\(id)/download", .none, ["Range: bytes=1-2"])
             #expect(part.status == 206 && part.body == Array("ex".utf8))
+            let rest = ["Range: bytes=1-\(UInt64.max)"]
+            #expect(try client.send("GET", "files/\(id)/download", .none, rest).body.count == 3)
+            let hashes = self.hashes(2, 0)
+            let negative = #"{"name":"b","size":\#(Int.min),"chunk_hashes":\#(hashes)}"#
+            #expect(try client.status("POST", "files/upload/init", negative) == 400)
 
             let stranger = try CloudClient(
                 Login(gateway: anna.url, token: "cairn_nobody", name: nil, authority: nil))

@@ -34,12 +34,17 @@ import Testing
                 OneTimeCode.code(
                     at: UInt64(Date().timeIntervalSince1970) / 30 + steps, secret: secret)
             }
-            func set(_ code: String) throws -> JSONValue {
-                let body = object([("secret", .string(text)), ("code", .string(code))])
+            func set(_ code: String, _ password: String = "correct horse anna") throws -> JSONValue
+            {
+                let body = object([
+                    ("secret", .string(text)), ("code", .string(code)),
+                    ("password", .string(password)),
+                ])
                 return try client.ask("PUT", "me/second-factor", body)
             }
             #expect(throws: CloudClient.Refused.self) { try set("000 000") }
             let first = code(0)
+            #expect(throws: CloudClient.Refused.self) { try set(first, "a stolen token") }
             let recoveryCodes = try set(first)["recovery_codes"]?.items.compactMap(\.string) ?? []
             #expect(Set(recoveryCodes).count == 10)
             #expect(try client.ask("GET", "me")["has_second_factor"]?.boolean == true)
@@ -65,6 +70,29 @@ import Testing
             #expect(try server.cairn(all).code == 0)
             #expect(try anna.cairn("ls").talk.contains("set up yours first"))
             #expect(try client.ask("GET", "me")["name"]?.string == "anna")
+            #expect(server.stop() == 0)
+        }
+    }
+
+    @Test func `a locked account answers the right password like a wrong one`() throws {
+        try withFolder { folder in
+            let server = try RunningServer(folder: folder)
+            let client = try Person("anna", of: server).client()
+            let made = try server.cairn("admin", "user", "add", "bob", "--json")
+            let temporary = try value(of: "password", in: made.output)
+            #expect(
+                try server.cairn("admin", "settings", "set", "account.login-failures", "3").code
+                    == 0)
+            func logIn(_ name: String, _ password: String) throws -> Int {
+                try client.status(
+                    "POST", "login", #"{"name":"\#(name)","password":"\#(password)"}"#)
+            }
+            #expect(try logIn("bob", temporary) == 403, "it has to be changed")
+            for _ in 0..<3 { #expect(try logIn("bob", "wrong") == 401) }
+            #expect(try logIn("bob", temporary) == 401)
+            let began = ContinuousClock.now
+            #expect(try logIn("nobody", "wrong") == 401)
+            #expect(ContinuousClock.now - began >= .milliseconds(200), "as long as a known name")
             #expect(server.stop() == 0)
         }
     }

@@ -44,6 +44,66 @@ import Testing
         }
     }
 
+    @Test func `an upload-only link shows no names, and ends with its maker's rights`() throws {
+        try withFolder { folder in
+            let server = try RunningServer(folder: folder)
+            let (owner, editor) = (
+                try Person("owner", of: server).client(), try Person("editor", of: server).client()
+            )
+            let id = try #require(
+                try owner.ask("POST", "folders", Self.body(#"{"name":"In"}"#))["file_id"]?.string)
+            _ = try Self.save("salary.pdf", in: id, owner)
+            let share = try owner.ask(
+                "POST", "shares",
+                Self.body(#"{"resource_id":"\#(id)","share_with":["editor"],"permission":"write"}"#)
+            )
+            let link = try editor.ask(
+                "POST", "shares/public",
+                Self.body(#"{"resource_id":"\#(id)","permission":"upload"}"#))
+            let code = try #require(link["short_code"]?.string)
+            let visitor = try Person("visitor", of: server).client()
+            let answers = try ["salary.pdf", "new.pdf"].map {
+                try visitor.send("PUT", "folders/\(id)/files/\($0)?link=\(code)", .bytes([1])).body
+            }
+            #expect(answers[0] == answers[1])
+            #expect(try visitor.ask("GET", "links/\(code)")["name"]?.string == "In")
+            _ = try owner.ask("DELETE", "shares/\(try #require(share["share_id"]?.string))")
+            #expect(try visitor.status("GET", "links/\(code)") == 404)
+            #expect(server.stop() == 0)
+        }
+    }
+
+    @Test func `a forged cursor doesn't tell where a closed child's name is`() throws {
+        try withFolder { folder in
+            let server = try RunningServer(folder: folder)
+            let (owner, viewer) = (
+                try Person("owner", of: server).client(), try Person("viewer", of: server).client()
+            )
+            let id = try #require(
+                try owner.ask("POST", "folders", Self.body(#"{"name":"In"}"#))["file_id"]?.string)
+            let closed = try Self.save("m", in: id, owner)
+            for name in ["a", "l", "n", "z"] { _ = try Self.save(name, in: id, owner) }
+            // The cursors behind "l" and "n" are as good as forged ones, once these files are gone.
+            var cursors: [String] = []
+            for limit in [2, 4] {
+                let page = try owner.ask("GET", "folders/\(id)/contents?limit=\(limit)")
+                cursors.append(try #require(page["cursor"]?.string))
+            }
+            for name in ["l", "n"] {
+                _ = try owner.ask("DELETE", "files/\(owner.item(at: "/In/\(name)").id)")
+            }
+            for (node, permission) in [(id, "read"), (closed, "none")] {
+                let body =
+                    #"{"resource_id":"\#(node)","share_with":["viewer"],"permission":"\#(permission)"}"#
+                _ = try owner.ask("POST", "shares", Self.body(body))
+            }
+            let paths = cursors.map { "folders/\(id)/contents?limit=1&cursor=\($0)" }
+            #expect(try viewer.send("GET", paths[0]).body == viewer.send("GET", paths[1]).body)
+            #expect(try viewer.status("GET", paths[0] + "&page=2") == 400)
+            #expect(server.stop() == 0)
+        }
+    }
+
     @Test func `one list has everything that the own drive shares, to change or end it`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)

@@ -88,9 +88,7 @@ extension API {
     func upload(_ call: Call) async throws -> Response {
         let folder = try call.node(call.names[1])
         let isNew = call.request.header("If-None-Match") == "*"
-        let target = UploadOrder.Target.name(
-            call.names[3], in: folder.number, replaces: !isNew && !call.session.isUploadOnly,
-            call.session.isUploadOnly ? .rename : .refuse)
+        let target = call.target(call.names[3], in: folder, replaces: !isNew)
         return try await upload(UploadOrder(drive: folder.drive, target: target), call)
     }
 
@@ -142,6 +140,15 @@ extension API {
     }
 }
 
+extension Call {
+    /// Visitors of an upload-only link replace no file, and don't learn which names are taken.
+    func target(_ name: String, in folder: NodeID, replaces: Bool = true) -> UploadOrder.Target {
+        session.isUploadOnly
+            ? .name(name, in: folder.number, replaces: false, .rename)
+            : .name(name, in: folder.number, replaces: replaces, .refuse)
+    }
+}
+
 /// What a `Range` header asks for. Several ranges count as none, which the standard allows.
 enum ByteRange {
     case whole
@@ -166,7 +173,7 @@ enum ByteRange {
             } else {
                 self =
                     first < byteCount
-                    ? .part(first..<min(byteCount, (last ?? .max - 1) + 1)) : .none
+                    ? .part(first..<min(last ?? .max, byteCount - 1) + 1) : .none
             }
         case (nil, let count?) where ends[0].isEmpty:
             self =

@@ -80,7 +80,8 @@ extension API {
             folder: folder.number, order: order, isDescending: try call.query("order") == "desc",
             countMax: countMax)
         if let cursor = try call.query("cursor") {
-            guard let bytes = Base64URL.decode(cursor) else {
+            // With both, a viewer could find out the names of closed children by bisection.
+            guard let bytes = Base64URL.decode(cursor), try page(call) == 1 else {
                 throw DriveError(code: .cursorInvalid)
             }
             query.cursor = bytes
@@ -203,8 +204,8 @@ extension API {
 
     func created(_ made: DriveResult, _ drive: UInt64, _ call: Call) async throws -> Response {
         if call.session.isUploadOnly {
-            // They may not see what is there.
-            return .json(object([("name", .string(made.name ?? ""))]), status: 201)
+            // Even the name would tell whether a file of that name was there before.
+            return .json(object([]), status: 201)
         }
         let stat = try await files.stat(made.node ?? 0, in: drive, call.person)
         var headers: [HeaderField] = []

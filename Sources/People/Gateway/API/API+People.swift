@@ -91,8 +91,9 @@ extension API {
     func setSecondFactor(_ call: Call) async throws -> Response {
         let fields = try await call.body()
         let codes = try await logins.setSecondFactor(
-            fields.required("secret"), code: fields.required("code"), for: call.session,
-            from: call.request.remote.host)
+            fields.required("secret"), code: fields.required("code"),
+            password: fields.required("password"), for: call.session, from: call.request.remote.host
+        )
         let items = array(codes.map { JSONValue(.string($0)) })
         return .json(object([("recovery_codes", items)]))
     }

@@ -65,6 +65,7 @@ extension API {
                 ("kind", .string(grant.principal.kind.name)),
                 ("name", .string(await directory.name(of: grant.principal))),
                 ("permission", .string(grant.role.permission)),
+                ("permission_here", .string((item.role ?? .denied).permission)),
             ]
             if grant.principal.kind == .user, let number = grant.principal.number {
                 members.append(("user_id", .string("\(number)")))
@@ -264,13 +265,7 @@ extension API {
         // Names are for those who know the password.
         let link = try await logins.link(code, row, for: call.request)
         if let link {
-            var reader = Person(visitorFrom: call.request.remote.host)
-            reader.actor.link = link.actor
-            if row.isUploadOnly == true {
-                // Sees nothing but what the folder is called.
-                reader = Person(ownerOf: code.drive)
-            }
-            let item = try await files.stat(row.node, in: code.drive, reader).item
+            let item = try await linkedItem(link, from: call.request.remote.host)
             members += [
                 ("file_id", .string(NodeID(drive: code.drive, number: row.node).text)),
                 ("type", .string(item.entry.kind == .folder ? "folder" : "file")),
@@ -279,6 +274,22 @@ extension API {
             ]
         }
         return .json(object(members))
+    }
+
+    private func linkedItem(_ link: Logins.Link, from address: String) async throws -> Item {
+        let (node, drive) = (link.row.node, link.code.drive)
+        var reader = Person(visitorFrom: address)
+        guard link.row.isUploadOnly == true else {
+            reader.actor.link = link.actor
+            return try await files.stat(node, in: drive, reader).item
+        }
+        // Such a link can't read, so its folder is looked up with the rights that back the link.
+        reader.actor = Schema.Actor(
+            user: link.row.isFirm == true ? OwnDrives.account(ofDrive: drive) : link.row.grantedBy,
+            groups: link.actor.groups, domain: link.actor.domain)
+        let stat = try await files.stat(node, in: drive, reader)
+        guard stat.role == .editor || stat.role == .owner else { throw Logins.noLink }
+        return stat.item
     }
 
     func openLink(_ call: Call) async throws -> Response {

@@ -30,9 +30,7 @@ extension API {
                     throw HTTPError(
                         status: 400, code: "bad_form", message: "the file in the form has no name")
                 }
-                var order = UploadOrder(
-                    drive: folder.drive,
-                    target: .name(name, in: folder.number, replaces: true, .refuse))
+                var order = UploadOrder(drive: folder.drive, target: call.target(name, in: folder))
                 order.type = part.type
                 order.request = call.requestID
                 var made = try await files.upload(order, from: FormSource(form: form), call.person)
@@ -63,9 +61,7 @@ extension API {
         let fields = try await call.body()
         let folder = try call.node(fields.text("parent_folder_id") ?? "root")
         var order = UploadOrder(
-            drive: folder.drive,
-            target: .name(
-                try fields.required("name"), in: folder.number, replaces: true, .refuse))
+            drive: folder.drive, target: call.target(try fields.required("name"), in: folder))
         order.modified = try fields.time("modified_at")
         order.type = try fields.text("mime_type")
         let upload = try await files.begin(order, try chunks(fields), call.person)
@@ -81,7 +77,7 @@ extension API {
         let byteCount = try fields.integer("size") ?? 0
         let ids = try (fields.texts("chunk_hashes") ?? []).map(digest)
         let fullCount = max(0, ids.count - 1)
-        let last = byteCount - fullCount * Self.chunkByteCount
+        let last = max(0, byteCount) - fullCount * Self.chunkByteCount
         let sizes =
             try fields.integers("chunk_sizes")
             ?? [Int](repeating: Self.chunkByteCount, count: fullCount) + (ids.isEmpty ? [] : [last])
@@ -135,6 +131,10 @@ extension API {
     // MARK: Many files
 
     func uploadBatch(_ call: Call) async throws -> Response {
+        guard !call.session.isUploadOnly else {
+            throw HTTPError(
+                status: 403, code: "forbidden", message: "this link takes files one at a time")
+        }
         let body = try await call.request.readAll(byteCountMax: 8 << 20)
         let batch = try files(in: body, call)
         var results = [JSONValue](repeating: JSONValue(.null), count: batch.count)

@@ -66,7 +66,11 @@ extension API {
                 ])), API.drawSecondFactor),
         Route(
             "PUT", "me/second-factor", "From now on, log-ins ask for the app's code.",
-            takes: .json(.fields([.required("secret", .text), .required("code", .text)])),
+            takes: .json(
+                .fields([
+                    .required("secret", .text), .required("code", .text),
+                    .required("password", .text),
+                ])),
             gives: .json(
                 .fields([
                     .required("recovery_codes", .list(.text), "Each replaces the app once.")
@@ -234,7 +238,10 @@ extension API {
             "POST", "shares", "Share with people, `group:NAME` or `domain:NAME`.",
             takes: .json(
                 .fields([
-                    .required("resource_id", .text), .required("share_with", .list(.text)),
+                    .required("resource_id", .text),
+                    .required(
+                        "share_with", .list(.text),
+                        "Names, addresses, `user:ID`, `group:NAME` or `domain:NAME`."),
                     Field("permission", permission), Field("expiry", .optional(.date)),
                 ])), gives: .json(.named("Share")), statuses: [201], API.makeShare),
         Route(
@@ -407,6 +414,8 @@ extension API {
                 .required("kind", .oneOf(["user", "group", "domain", "link"])),
                 .required("name", .text), Field("user_id", .text),
                 .required("permission", permission),
+                Field(
+                    "permission_here", permission, "The result of all shares for the same people."),
                 .required("expires_at", .optional(.date)), .required("granted_by", .text),
                 .required("granted_at", .date), Field("has_password", .flag),
                 Field("download_limit", .optional(.count)), Field("download_count", .count),

@@ -86,8 +86,8 @@ final class Directory: ControlAsking {
         return (found, last)
     }
 
-    /// Whom a share names: an account by its name or address, `group:NAME` or `domain:NAME`; and the drive
-    /// that lists what is shared with them.
+    /// Whom a share names: an account by its name, address or `user:ID`, `group:NAME` or
+    /// `domain:NAME`; and the drive that lists what is shared with them.
     func principal(_ text: String) async throws -> (Principal, drive: UInt64) {
         let parts = text.split(separator: ":", maxSplits: 1)
         if parts.count == 2, parts[0] == "domain" {
@@ -110,7 +110,10 @@ final class Directory: ControlAsking {
             throw Self.unknown("there is no group \(parts[1])")
         }
         let name = text.lowercased()
-        let query = name.contains("@") ? AccountQuery(email: name) : AccountQuery(name: name)
+        var query = name.contains("@") ? AccountQuery(email: name) : AccountQuery(name: name)
+        if parts.count == 2, parts[0] == "user", let number = UInt64(parts[1]) {
+            query = AccountQuery(account: number)
+        }
         guard case .account(let found) = try await ask(.account(query)),
             found.account.row.status == .active
         else { throw Self.unknown("there is nobody named \(text) here") }

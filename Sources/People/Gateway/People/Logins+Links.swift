@@ -95,7 +95,7 @@ extension Logins {
         try await checker.make(password).verifier
     }
 
-    private static let noLink = HTTPError(
+    static let noLink = HTTPError(
         status: 404, code: "no_link",
         message: "this link doesn't work any more; ask whoever sent it for another one")
 }

@@ -8,6 +8,7 @@ internal import Schema
 //
 // 1. Each code counts once. An observed code is useless.
 // 2. A wrong code is a failed log-in, like a wrong password.
+// 3. Setting and removing need the password, so that a stolen token can't lock the owner out.
 extension Logins {
     static let recoveryCodeCount = 10
 
@@ -19,7 +20,7 @@ extension Logins {
 
     /// Returns the recovery codes, each of which replaces the app once.
     func setSecondFactor(
-        _ text: String, code: String, for session: Session, from address: String
+        _ text: String, code: String, password: String, for session: Session, from address: String
     ) async throws -> [String] {
         guard let secret = OneTimeCode.secret(text),
             let step = OneTimeCode.step(of: Self.plain(code), secret: secret, at: seconds)
@@ -32,7 +33,9 @@ extension Logins {
         }
         let codes = try (0..<Self.recoveryCodeCount).map { _ in try PasswordHash.draw(groupCount: 3)
         }
-        let account = session.person.account
+        let account = try await check(
+            session.person.name, password, asksForCode: false, isReplaced: true, from: address
+        ).account
         let factor = SecondFactor(
             secret: secret,
             recoveryCodes: codes.flatMap { Secrets.hash(Array(Self.plain($0).utf8)) })

@@ -13,7 +13,7 @@ package import World
 ///
 /// 1. A token is looked up for each request. So a revoked token, a disabled account and a changed group
 ///    count at once, on every gateway.
-/// 2. A wrong password and an unknown name get the same answer, after the same work.
+/// 2. A wrong password and an unknown name get the same answer, after the same time.
 /// 3. An address with many failures has to wait before its passwords are checked again. After
 ///    `account.login-failures` in a row the account is locked for everybody.
 package final class Logins: Sendable {
@@ -31,6 +31,8 @@ package final class Logins: Sendable {
     /// Failures of an address after which each further one costs a wait.
     private static let failureCountFree = 10
     private static let forgetTime = Duration.seconds(60)
+    /// Longer than the control group takes to count a failure, which it does only for known names.
+    private static let failureTime = Duration.milliseconds(200)
     private static let addressCountMax = 10_000
 
     /// `lane` may block: a password takes some 20 ms.
@@ -187,9 +189,16 @@ package final class Logins: Sendable {
     ) async throws -> AccountItem {
         try checkThrottle(of: address)
         var (found, isRight) = try await compare(password, of: AccountQuery(name: name))
+        let compared = clock.now()
+        func refusal() async -> HTTPError {
+            let error = failed(from: address)
+            try? await Task.sleep(for: compared + Self.failureTime - clock.now())  // (2)
+            return error
+        }
+        // The lock comes first, or the other errors would tell whether the password is right.
         guard let found, let verifier = found.credentials.password,
-            found.account.row.status == .active
-        else { throw failed(from: address) }
+            found.account.row.status == .active, found.login?.lockedUntil ?? 0 <= now
+        else { throw await refusal() }
         if isRight, verifier.isTemporary == true, !isReplaced {
             throw HTTPError(
                 status: 403, code: "password_expired",
@@ -201,9 +210,9 @@ package final class Logins: Sendable {
         }
         let record = RecordLogin(account: found.account.account, hasSucceeded: isRight)
         do { _ = try await command(.recordLogin(record), address) } catch is ControlError {
-            throw failed(from: address)  // locked
+            throw await refusal()  // locked meanwhile
         }
-        guard isRight else { throw failed(from: address) }
+        guard isRight else { throw await refusal() }
         return found.account
     }
 

@@ -109,13 +109,25 @@ extension Transaction {
         let shape = try folderShape(query.folder, entry(of: walk))
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
         let isOrdered = query.order == .name || shape.isOrdered
-        let start = try query.cursor.map { (cursor) throws(Failure) in
+        var start = try query.cursor.map { (cursor) throws(Failure) in
             try place(of: PageCursor(cursor), in: query)
         }
-        let page =
+        func read(countMax: Int) throws(Failure) -> Page {
             try isOrdered
-            ? storedPage(query, after: start, countMax: countMax)
-            : sortedPage(query, after: start, countMax: countMax)
+                ? storedPage(query, after: start, countMax: countMax)
+                : sortedPage(query, after: start, countMax: countMax)
+        }
+        // A cursor may be forged. The page begins behind the closed children that follow it, or
+        // the answers to different cursors would give their names away.
+        if !isOwner, start != nil, query.offset == 0 {
+            for _ in 0..<limits.pageCountMax {
+                guard let (name, entry) = try read(countMax: 1).children.first,
+                    try !isVisible(entry.node, in: walk)
+                else { break }
+                start = query.order.place(name, entry)[...]
+            }
+        }
+        let page = try read(countMax: countMax)
         var answer = ListAnswer(childCount: shape.childCount)
         var isLastShown = false
         for (name, entry) in page.children {
