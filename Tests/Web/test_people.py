@@ -46,6 +46,7 @@ def test_a_second_factor_is_scanned_and_asked_for_at_the_next_log_in(open_page):
     assert address[:3] == ("otpauth", "totp", "/cora")
     secret = urllib.parse.parse_qs(address.query)["secret"][0]
     page.get_by_label("The code that it shows now").fill(code(secret))
+    page.get_by_label("Your password").fill(cora.password)
     page.get_by_role("button", name="Turn it on").click()
     codes = page.locator(".codes")
     expect(codes).to_be_visible()
@@ -109,3 +110,11 @@ def test_an_invitation_lets_somebody_choose_a_name_and_a_password_once(open_page
     guest.reload()
     expect(guest.get_by_label("Password")).to_be_visible()
     choose("the other one 8")
+
+
+def test_a_device_is_listed_and_forgotten(open_page, anna):
+    anna.ask("POST", "devices/register", {"device_name": "Old laptop"})
+    page = open_page("/drive/settings")
+    page.get_by_role("button", name="Forget Old laptop").click()
+    expect(page.get_by_text("Old laptop")).to_have_count(0)
+    assert anna.ask("GET", "devices")["items"] == []

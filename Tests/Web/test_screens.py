@@ -1,10 +1,12 @@
 """Every screen: accessible in light and dark, small enough, and deaf to scripts in names."""
 
+import re
 import uuid
+import zipfile
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
-from conftest import row, url
+from conftest import Person, cluster, drop, row, url
 from playwright.sync_api import expect
 
 MARKUP = "<img src=x onerror=alert(1)>"
@@ -91,6 +93,39 @@ def test_axe_finds_nothing_at_the_log_in(open_page, colours):
     assert Axe().run(page).response["violations"] == []
 
 
+@pytest.mark.parametrize("colours", ["light", "dark"])
+@pytest.mark.parametrize("link, sign", [
+    ({"permission": "read"}, "[data-index]"),
+    ({"password": "secret"}, "[type=password]"),
+    ({"permission": "upload"}, ".upload.safe"),
+], ids=["guest", "password", "upload-only with transfers"])
+def test_axe_finds_nothing_behind_a_link(open_page, anna, folder, tmp_path, link, sign, colours):
+    anna.put(folder, "text.txt", b"text")
+    share = anna.ask("POST", "shares/public", {"resource_id": folder} | link)
+    page = open_page(share["share_link"], person=None, color_scheme=colours)
+    expect(page.locator("h1").first).to_be_visible()
+    if share["permission"] == "upload":
+        (tmp_path / "new.txt").write_bytes(b"new")
+        drop(page, [tmp_path / "new.txt"])
+    expect(page.locator(sign).first).to_be_visible()
+    violations = Axe().run(page).response["violations"]
+    assert [(found["id"], found["nodes"][0]["html"][:200]) for found in violations] == []
+
+
+def test_all_files_of_the_page_take_150_kilobytes(open_page):
+    request = open_page().context.request
+    sizes, waiting = {}, ["/"]
+    while waiting:
+        path = waiting.pop()
+        answer = request.get(url() + path, headers={"Accept-Encoding": "gzip"})
+        assert answer.ok, path
+        sizes[path] = int(answer.headers["content-length"])
+        named = {f"/web/{name}" for name in re.findall(r"[\w-]+[.-][0-9a-f]{8,}\.(?:js|css)", answer.text())}
+        waiting += named - set(sizes) - set(waiting)
+    print(f"\n{len(sizes)} files, viewers included: {sum(sizes.values())} bytes (budget 150,000 without them)")
+    assert len(sizes) > 6 and sum(sizes.values()) < 150_000, sizes
+
+
 def test_the_first_list_takes_three_files_and_sixty_kilobytes(open_page, drive):
     page = open_page("/drive/trash")
     connection = page.context.new_cdp_session(page)
@@ -139,3 +174,26 @@ def test_script_in_names_never_runs(open_page, anna):
     answer = page.context.request.get(f"{url()}/api/v1/files/{file['file_id']}/download")
     assert answer.headers["content-disposition"].startswith("attachment")
     assert answer.headers["content-security-policy"] == "sandbox"
+
+
+def test_script_in_a_picture_a_display_name_or_a_zip_never_runs(open_page, anna):
+    mallory = Person(f"mallory-{uuid.uuid4().hex[:8]}")
+    cluster("cairn", "admin", "user", "set", mallory.name, "--display-name", MARKUP)
+    name = f"{MARKUP} {mallory.name}"
+    folder = mallory.make_folder(name)
+    picture = f'<svg xmlns="http://www.w3.org/2000/svg" onload="alert(4)">{SCRIPT}<rect width="9" height="9"/></svg>'
+    mallory.put(folder, "picture.svg", picture.encode(), "image/svg+xml")
+    mallory.make_folder("..\\..\\outside", folder)
+    mallory.ask("POST", "shares", {"resource_id": folder, "share_with": [anna.name]})
+    page = open_page("/drive/shared")
+    row(page, name).dblclick()
+    row(page, "picture.svg").dblclick()
+    expect(page.get_by_role("dialog")).to_be_visible()
+    page.wait_for_load_state("networkidle")
+    link = mallory.ask("POST", "shares/public", {"resource_id": folder})
+    guest = open_page(link["share_link"], person=None)
+    expect(guest.get_by_text(re.compile(f"{re.escape(MARKUP)}(?! mallory)")).first).to_be_visible()
+    with guest.expect_download() as download:
+        guest.get_by_role("button", name="Download all").click()
+    entries = sorted(zipfile.ZipFile(download.value.path()).namelist())
+    assert entries == [f"{name}/", f"{name}/.._.._outside/", f"{name}/picture.svg"]

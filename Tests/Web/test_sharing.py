@@ -107,6 +107,28 @@ def test_who_is_let_in_finds_the_folder_and_changes_it_until_access_is_taken_awa
     expect(other.get_by_text("This can't be shown")).to_be_visible()
 
 
+def test_a_share_gets_an_end_and_an_exception_below_its_folder(open_page, anna, bob, folder):
+    anna.make_folder("Private", folder)
+    anna.ask("POST", "shares", {"resource_id": folder, "share_with": [bob.name], "permission": "write"})
+    page = open_page(f"/drive/folder/{folder}")
+    row(page, "Private").click()
+    page.keyboard.press("Alt+a")
+
+    def choose(now, title):
+        page.get_by_role("button", name=f"bob {now}: change").click()
+        page.get_by_role("menu").get_by_text(title).click()
+
+    choose("can edit", "has no access here")
+    expect(page.get_by_text("Only you can see this.")).to_be_visible()
+    assert bob.names(folder) == []
+    choose("has no access here", "As in the folder above")
+    choose("can edit", "can look")
+    expect(page.get_by_text("bob can look.")).to_be_visible()
+    choose("can look", "End in one week")
+    expect(page.locator(".shares")).to_contain_text("until")
+    assert bob.names(folder) == ["Private"]
+
+
 def test_what_i_share_is_in_one_list_where_it_can_end(open_page, anna, bob, folder):
     name = f"plan for {folder}.txt"
     file = anna.put(folder, name, b"plan")

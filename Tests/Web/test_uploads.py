@@ -83,6 +83,19 @@ def test_an_upload_outlives_any_server(open_page, anna, folder, tmp_path):
     assert anna.hashes(folder) == tree
 
 
+def test_an_upload_goes_on_when_the_network_is_back(open_page, anna, folder, tmp_path):
+    tree = make_tree(tmp_path / "Big", 12, 12_000_000)
+    page = open_page(f"/drive/folder/{folder}")
+    expect(page.get_by_text("Nothing here yet")).to_be_visible()
+    drop(page, [tmp_path / "Big"])
+    expect(page.locator(".upload-state")).to_have_text(re.compile(r"· [1-9]\d* MB of"), timeout=30_000)
+    page.context.set_offline(True)
+    expect(page.locator(".upload-state")).to_contain_text("It goes on by itself.")
+    page.context.set_offline(False)
+    expect_safe(page, 12)
+    assert anna.hashes(folder) == tree
+
+
 def test_after_a_closed_tab_only_what_is_missing_is_sent(open_page, anna, folder, tmp_path):
     content = os.urandom(160_000_000)  # 39 chunks
     (tmp_path / "film.bin").write_bytes(content)

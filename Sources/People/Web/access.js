@@ -7,6 +7,7 @@ export const permissionNames = {
     write: "can edit",
     owner: "can do everything",
     upload: "can add files, and see none",
+    none: "has no access here",
 };
 const strength = ["owner", "write", "comment", "read", "upload"];
 
@@ -21,9 +22,23 @@ export function nameOfShare(share) {
     return share.kind === "group" ? `everybody in ${share.name}` : share.name;
 }
 
+// How `share_with` names the people of a share.
+export function addressOfShare({ kind, name, user_id }) {
+    return `${kind}:${user_id ?? (kind === "domain" ? name.split(" ").at(-1) : name)}`;
+}
+
+// All links, and for each person or group the share that counts here. The server lists the nearest first.
+export function sharesInForce(items) {
+    return items.filter((share) => {
+        const rivals = items.filter((other) => addressOfShare(other) === addressOfShare(share));
+        const best = rivals.find((other) => other.permission === other.permission_here);
+        return share.kind === "link" || share === (best ?? rivals[0]);
+    });
+}
+
 // "Bob can edit, Carla and Dan can look; anyone with the link can look until 3 May."
 export function accessText({ items }, ownName) {
-    const people = items.filter((share) => share.kind !== "link" && share.permission !== "none");
+    const people = sharesInForce(items).filter((share) => share.kind !== "link");
     const links = items.filter((share) => share.kind === "link" && !share.is_disabled);
     const parts = strength.map((permission) => {
         const names = people.filter((share) => share.permission === permission).map(nameOfShare);

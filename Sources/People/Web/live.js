@@ -31,9 +31,9 @@ function connect(drive) {
     socket.addEventListener("open", () => {
         if (retrySeconds > 1) checkVersion(); // the server may have been upgraded meanwhile
         retrySeconds = 1;
-        catchUp(drive);
+        catchUp();
     });
-    socket.addEventListener("message", () => catchUp(drive));
+    socket.addEventListener("message", catchUp);
     socket.addEventListener("close", () => {
         if (liveSocket !== socket) return;
         liveSocket = null;
@@ -49,7 +49,7 @@ let isCatchingUp = false;
 let isBehind = false;
 
 // One question at a time. News that arrive meanwhile lead to one more.
-async function catchUp(drive) {
+async function catchUp() {
     // Many changes lead to one question for the used space and for notifications.
     personTimer ||= setTimeout(() => {
         personTimer = 0;
@@ -61,18 +61,27 @@ async function catchUp(drive) {
     try {
         while (isBehind) {
             isBehind = false;
-            await takeChanges(drive);
+            await takeChanges();
         }
     } catch {} // the next message tries again
     isCatchingUp = false;
 }
 
-async function takeChanges(drive) {
+async function takeChanges() {
+    const socket = liveSocket;
     const query = new URLSearchParams({
         ...(changesCursor && { cursor: changesCursor }),
-        ...(drive && { drive }),
+        ...(liveDrive && { drive: liveDrive }),
     });
-    const answer = await ask("GET", `sync/changes?${query}`);
+    const answer = await ask("GET", `sync/changes?${query}`).catch((problem) => {
+        if (problem.status !== 410) throw problem;
+    });
+    if (socket !== liveSocket) return; // the cursor may belong to another drive
+    if (!answer) { // the cursor is too old
+        changesCursor = null;
+        isBehind = true;
+        return;
+    }
     const isFirst = changesCursor === null;
     changesCursor = answer.cursor;
     if (isFirst) return state.listing?.refresh();

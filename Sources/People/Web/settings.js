@@ -7,6 +7,14 @@ import { drawCode } from "./qr.js";
 
 const themeNames = { system: "As the system", light: "Light", dark: "Dark" };
 
+function ownPasswordField() {
+    return field("Your password", {
+        name: "password",
+        type: "password",
+        autocomplete: "current-password",
+    });
+}
+
 customElements.define(
     "cairn-settings",
     class extends HTMLElement {
@@ -14,12 +22,14 @@ customElements.define(
             this.className = "panel";
             this.sessions = h("ul.panel-list", {});
             this.tokens = h("ul.panel-list", {});
+            this.devices = h("ul.panel-list", {});
             this.secondFactor = h("div", {});
             this.replaceChildren(
                 this.#themePart(),
                 this.#passwordPart(),
                 h("section", {}, h("h2", {}, "Second factor"), this.secondFactor),
                 h("section", {}, h("h2", {}, "Where you are logged in"), this.sessions),
+                h("section", {}, h("h2", {}, "Devices that keep a copy"), this.devices),
                 h(
                     "section",
                     {},
@@ -120,14 +130,20 @@ customElements.define(
                     drawCode(address, "QR code for the app"),
                     h("p.details-hint", {}, "Or type into it: ", h("code", {}, secret)),
                     form(
-                        [field("The code that it shows now", {
-                            name: "code",
-                            inputmode: "numeric",
-                            autocomplete: "one-time-code",
-                        })],
+                        [
+                            field("The code that it shows now", {
+                                name: "code",
+                                inputmode: "numeric",
+                                autocomplete: "one-time-code",
+                            }),
+                            ownPasswordField(),
+                        ],
                         "Turn it on",
-                        async ({ code }) => {
-                            const answer = await ask("PUT", "me/second-factor", { secret, code });
+                        async (values) => {
+                            const answer = await ask("PUT", "me/second-factor", {
+                                secret,
+                                ...values,
+                            });
                             close();
                             this.#showSecondFactor();
                             openDialog("Your recovery codes", [
@@ -149,11 +165,7 @@ customElements.define(
         #removeSecondFactor() {
             openDialog("Turn off the second factor", (close) =>
                 form(
-                    [field("Your password", {
-                        name: "password",
-                        type: "password",
-                        autocomplete: "current-password",
-                    })],
+                    [ownPasswordField()],
                     "Turn it off",
                     async (values) => {
                         await this.host.ask("POST", "me/second-factor/remove", values);
@@ -163,9 +175,38 @@ customElements.define(
                 ));
         }
 
+        async #showDevices() {
+            const { ask, notifyProblem } = this.host;
+            const forget = (device) =>
+                ask("DELETE", `devices/${device.device_id}`).then(
+                    () => this.#showDevices(),
+                    (problem) => notifyProblem("Nothing has changed.", problem),
+                );
+            const rows = (await ask("GET", "devices")).items.map((device) =>
+                h(
+                    "li",
+                    {},
+                    h(
+                        "div",
+                        {},
+                        h("p", {}, device.device_name),
+                        h("p.details-hint", {}, `last seen ${timeText(device.last_seen_at)}`),
+                    ),
+                    h("button.command", {
+                        type: "button",
+                        "aria-label": `Forget ${device.device_name}`,
+                        onclick: () => forget(device),
+                    }, "Forget"),
+                )
+            );
+            const none = h("li.details-hint", {}, "None yet.");
+            refill(this.devices, rows.length > 0 ? rows : [none], this.parentElement);
+        }
+
         async #load() {
             try {
                 this.#showSecondFactor();
+                await this.#showDevices();
                 const { items } = await this.host.ask("GET", "me/tokens");
                 const rows = (isSession) =>
                     items.filter((item) => (item.kind === "session") === isSession)

@@ -1,5 +1,11 @@
 // The dialog in which people and links are let in.
-import { accessText, nameOfShare, permissionNames } from "./access.js";
+import {
+    accessText,
+    addressOfShare,
+    nameOfShare,
+    permissionNames,
+    sharesInForce,
+} from "./access.js";
 import { h, icon, refill } from "./dom.js";
 import { problemText } from "./api.js";
 import { defineCommands } from "./commands.js";
@@ -12,7 +18,11 @@ import { ask } from "./session.js";
 import { remember, remembered, state } from "./state.js";
 
 const givenPermissions = ["write", "comment", "read"];
-const daysOfLinks = { "No end": 0, "One day": 1, "One week": 7, "One month": 30 };
+const daysOfShares = { "No end": 0, "One day": 1, "One week": 7, "One month": 30 };
+
+function endAfter(days) {
+    return Number(days) ? new Date(Date.now() + days * 86_400_000).toISOString() : null;
+}
 
 export function setUpSharing() {
     const isPossible = (items) =>
@@ -141,7 +151,7 @@ function openLinkForm(item, onmade) {
                     h(
                         "select",
                         { name: "days" },
-                        Object.entries(daysOfLinks).map(([title, days]) =>
+                        Object.entries(daysOfShares).map(([title, days]) =>
                             h("option", { value: days }, title)
                         ),
                     ),
@@ -161,11 +171,9 @@ function openLinkForm(item, onmade) {
             "Make and copy the link",
             async ({ permission, days, password, limit }) => {
                 close();
-                const expiry = Number(days) &&
-                    new Date(Date.now() + days * 86_400_000).toISOString();
                 await copyLink(item, {
                     permission,
-                    ...(expiry && { expiry }),
+                    expiry: endAfter(days),
                     ...(password && { password }),
                     ...(limit && { download_limit: Number(limit) }),
                 });
@@ -200,7 +208,7 @@ export function openSharing(item) {
                 icon(access.items.length > 0 ? "people" : "lock"),
                 accessText(access, state.person?.display_name),
             );
-            refill(list, access.items.map((share) => shareRow(share, item, show)));
+            refill(list, sharesInForce(access.items).map((share) => shareRow(share, item, show)));
         } catch (problem) {
             summary.textContent = problemText(problem);
         }
@@ -276,9 +284,9 @@ function peopleForm(item, onshared) {
 function shareRow(share, item, onchanged) {
     const isInherited = share.resource_id !== item.file_id;
     const isLink = share.kind === "link";
-    const change = async (method, body) => {
+    const change = async (method, body, path = `shares/${share.share_id}`) => {
         try {
-            await ask(method, `shares/${share.share_id}`, body);
+            await ask(method, path, body);
         } catch (problem) {
             notifyProblem("Nothing has changed.", problem);
         }
@@ -291,32 +299,53 @@ function shareRow(share, item, onchanged) {
         share.is_disabled && "switched off",
         share.download_limit && `${share.download_count} of ${share.download_limit} downloads`,
     ].filter(Boolean).join(", ");
+    // A share from above stays as it is, and gets an exception here.
+    const exceptions = [...givenPermissions, "none"].map((permission) => ({
+        title: permissionNames[permission],
+        isChecked: share.permission === permission,
+        run: () =>
+            change("POST", {
+                resource_id: item.file_id,
+                share_with: [addressOfShare(share)],
+                permission,
+                expiry: permission === "none" ? null : share.expires_at,
+            }, "shares"),
+    }));
+    const changes = [
+        ...givenPermissions.map((permission) => ({
+            title: permissionNames[permission],
+            isChecked: share.permission === permission,
+            run: () => change("PATCH", { permission }),
+        })),
+        null,
+        ...Object.entries(daysOfShares).map(([title, days]) =>
+            Boolean(days || share.expires_at) && {
+                title: days ? `End in ${title.toLowerCase()}` : title,
+                run: () => change("PATCH", { expiry: endAfter(days) }),
+            }
+        ),
+        null,
+        isLink && share.share_id in remembered("links", {}) &&
+        { title: "Copy", icon: "link", run: () => copyKnownLink(share) },
+        isLink &&
+        {
+            title: share.is_disabled ? "Switch on" : "Switch off",
+            icon: "pause",
+            run: () => change("PATCH", { is_disabled: !share.is_disabled }),
+        },
+        {
+            title: isLink
+                ? "Delete the link"
+                : share.permission === "none"
+                ? "As in the folder above"
+                : "Take access away",
+            icon: "close",
+            isDanger: share.permission !== "none",
+            run: () => change("DELETE"),
+        },
+    ].filter((entry) => entry !== false);
     const openPermissions = (event) =>
-        openMenu(
-            [
-                ...givenPermissions.map((permission) => ({
-                    title: permissionNames[permission],
-                    isChecked: share.permission === permission,
-                    run: () => change("PATCH", { permission }),
-                })),
-                null,
-                isLink && share.share_id in remembered("links", {}) &&
-                { title: "Copy", icon: "link", run: () => copyKnownLink(share) },
-                isLink &&
-                {
-                    title: share.is_disabled ? "Switch on" : "Switch off",
-                    icon: "pause",
-                    run: () => change("PATCH", { is_disabled: !share.is_disabled }),
-                },
-                {
-                    title: isLink ? "Delete the link" : "Take access away",
-                    icon: "close",
-                    isDanger: true,
-                    run: () => change("DELETE"),
-                },
-            ].filter((entry) => entry !== false),
-            event.currentTarget,
-        );
+        openMenu(isInherited ? exceptions : changes, event.currentTarget);
     const name = isLink ? "Anyone with the link" : nameOfShare(share);
     return h(
         "li",
@@ -325,7 +354,7 @@ function shareRow(share, item, onchanged) {
             ? h("span.initial", {}, icon("link"))
             : h("span.initial", { "aria-hidden": "true" }, [...share.name][0].toUpperCase()),
         h("div", {}, h("p", {}, name), notes && h("p.details-hint", {}, notes)),
-        isInherited ? h("span.details-hint", {}, permissionNames[share.permission]) : h(
+        isInherited && isLink ? h("span.details-hint", {}, permissionNames[share.permission]) : h(
             "button.command",
             {
                 type: "button",
