@@ -16,7 +16,7 @@ TESTED_FLAGS = $(SWIFT_FLAGS) --traits Tests -c release --scratch-path .build/te
 	-Xswiftc -assert-config -Xswiftc Debug -Xswiftc -gline-tables-only \
 	-Xswiftc -no-emit-module-separately-wmo
 
-.PHONY: help deps build cairn test sim-check fuzz kill sim mutants chaos trial bench up down deb \
+.PHONY: help deps build cairn test test-module sim-check fuzz kill sim mutants chaos trial bench up down deb \
 	web-test deployment-check schema schema-check format lint
 
 help: ## List the commands
@@ -35,6 +35,12 @@ test: deps ## Build everything, run all tests, check the generated code
 	swift build $(TESTED_FLAGS) --build-tests
 	@$(MAKE) --no-print-directory schema-check SCHEMA_GENERATOR=$(TESTED)/schema-generator
 	@Tests/run $(TESTED)
+
+# Not optimised, so that only changed files are compiled again. Slow suites are left to `make test`.
+test-module: deps ## Run the quick tests of one module within seconds (MODULE=Raft)
+	@test -d Tests/$(MODULE)Tests || { echo 'Name a module, as in `make test-module MODULE=Raft`.' >&2; exit 64; }
+	CAIRN_TESTED_MODULE=$(MODULE) swift test $(SWIFT_FLAGS) --scratch-path .build/module \
+	    --disable-xctest --disable-index-store --skip Slow
 
 web-test: cairn ## Test the web page in Chromium against three nodes (WORDS="-k keyboard" picks some)
 	@Tests/Web/run $(WORDS)

@@ -335,3 +335,17 @@ if Context.environment["CAIRN_FUZZ"] != nil {
         fuzz("WebSocket", uses: ["HTTP"]),
     ]
 }
+
+// `make test-module`: one test target and its dependencies, so that nothing else is compiled.
+if let name = Context.environment["CAIRN_TESTED_MODULE"] {
+    var needed = ["\(name)Tests"]
+    var place = 0
+    while place < needed.count {
+        let uses = package.targets.first { $0.name == needed[place] }?.dependencies ?? []
+        for case .byNameItem(let name, _) in uses where !needed.contains(name) {
+            needed.append(name)
+        }
+        place += 1
+    }
+    package.targets.removeAll { !needed.contains($0.name) }
+}
