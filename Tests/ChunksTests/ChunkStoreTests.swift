@@ -253,6 +253,7 @@ extension ChunkStoreTests {
         let index = MemoryStore(on: MemoryDevice())
         _ = try storeWithDeletedChunk(index)
         try files.remove(try #require(try files.list(".").first))
+        _ = try open(index)
         let store = try open(index)
         try store.write([chunk([3])], at: 3)
         try store.purge([id(of: Self.first)])

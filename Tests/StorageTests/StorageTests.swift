@@ -159,6 +159,14 @@ import World
         cluster.simulator.run(for: .seconds(30))
         #expect(cluster.isPlaced && cluster.inventory()[2]?.count == 4)
         #expect(Set(cluster.reports().values.flatMap(\.lost)).count == 1)
+        // The alarm ends when the file is deleted, although its node owns the chunk no longer.
+        cluster.place(on: [2, 3, 4])
+        cluster.simulator.run(for: .seconds(20))
+        let files = Files(cluster.inventory()[2] ?? [], cluster.simulator)
+        cluster.references = files
+        cluster.simulator.run(for: .seconds(20))
+        #expect(cluster.flaw(files.referenced) == nil)
+        #expect(cluster.reports().values.flatMap(\.lost) == [])
     }
 
     @Test func `a full disk that can't take its copies reports no loss`() {

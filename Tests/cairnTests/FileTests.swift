@@ -314,6 +314,14 @@ import World
             let file = try end(first.id, client)
             #expect(file["size"]?.integer == content.count)
             #expect(try begin("same film", client).missing == [])
+            let cut = object([
+                ("name", .string("cut")), ("size", number(1)),
+                ("chunk_hashes", array([JSONValue(.string(hashes[0]))])),
+            ])
+            let upload = try #require(
+                client.ask("POST", "files/upload/init", cut)["upload_id"]?.string)
+            let refused = #expect(throws: CloudClient.Refused.self) { try end(upload, client) }
+            #expect(refused?.status == 400, "the stored chunk has another length")
             // Who knows the hashes of another person's file can't have its bytes.
             #expect(try begin("film", try bert.client()).missing == hashes)
             #expect(server.stop() == 0)

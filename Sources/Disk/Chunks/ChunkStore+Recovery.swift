@@ -6,10 +6,15 @@ extension ChunkStore {
     /// Brings the index up to date with the volumes. Writing continues in a new volume.
     func recover() throws(ChunkError) {
         let byteCounts = try volumeByteCounts()
-        let missing = try index.incompleteVolumes()
+        var missing = try index.incompleteVolumes()
         var start = try index.position() ?? ChunkIndex.Position(volume: 0, blockCount: 0)
-        // (3): the index may name places in volumes that are missing now.
-        volumeNext = ([start.volume] + byteCounts.keys + missing.keys).max()! + 1
+        // (3): the index may name places in lost volumes, so their numbers are not used again. The
+        // newest one is noted, because the scan below may move the position back.
+        if start.volume > 0, byteCounts[start.volume] == nil {
+            missing[start.volume] = 0
+            try index.drop([], incompleteVolumes: missing)
+        }
+        volumeNext = (byteCounts.keys + Array(missing.keys)).reduce(0, max) + 1
         // A volume that was missing is back, for example because its disk is mounted again.
         let returned = missing.keys.filter { byteCounts[$0, default: 0] > missing[$0, default: 0] }
         if let first = returned.min(), first <= start.volume {

@@ -1,11 +1,6 @@
 // The dialog in which people and links are let in.
-import {
-    accessText,
-    addressOfShare,
-    nameOfShare,
-    permissionNames,
-    sharesInForce,
-} from "./access.js";
+import { accessText, permissionNames, sharesInForce } from "./access.js";
+import { addressOfShare, nameOfShare } from "./access.js";
 import { h, icon, refill } from "./dom.js";
 import { problemText } from "./api.js";
 import { defineCommands } from "./commands.js";

@@ -282,7 +282,12 @@ extension Files {
     func checkStored(_ chunks: [(id: Digest, byteCount: Int)]) async throws {
         for start in stride(from: 0, to: chunks.count, by: Self.pageCount) {
             let page = chunks[start..<min(start + Self.pageCount, chunks.count)]
-            try await storage.keepStored(Array(page), within: settings.chunkTime)
+            do throws(StorageError) {
+                try await storage.keepStored(Array(page), within: settings.chunkTime)
+            } catch {
+                guard error.kind == .refused(.malformed) else { throw error }
+                throw FilesError(.otherContent, "a chunk has another length than the upload says")
+            }
         }
     }
 }

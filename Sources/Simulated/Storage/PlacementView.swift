@@ -36,6 +36,12 @@ package struct PlacementView: Sendable {
         Set(current.members.map(\.node)).subtracting((next ?? current).members.map(\.node))
     }
 
+    /// Whether the node owns the partition in the next table only.
+    func isGaining(_ node: UInt64, _ partition: Int) -> Bool {
+        next?.owners(of: partition).contains(node) == true
+            && !current.owners(of: partition).contains(node)
+    }
+
     /// The owner that collects the partition's garbage: the first one that keeps the partition, if any does.
     func collector(of partition: Int) -> UInt64? {
         let owners = current.owners(of: partition)

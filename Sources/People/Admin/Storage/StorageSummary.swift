@@ -48,10 +48,11 @@ struct StorageSummary {
     /// Repair can't finish without the operator.
     var needsOperator: Bool { !lost.isEmpty || !silentNodes.isEmpty || isOutOfRoom }
 
-    /// Copies are missing, and a disk has no room for a large chunk.
+    /// A node lacks copies, and has no room for a chunk of the largest size.
     private var isOutOfRoom: Bool {
-        let full = reports.filter { $0.byteCountFree < 16 << 20 }
-        return full.contains { $0.awaitedCount > 0 || belowTargetCount > 0 }
+        reports.contains {
+            $0.byteCountFree < 16 << 20 && ($0.awaitedCount > 0 || $0.missingCount ?? 0 > 0)
+        }
     }
 
     var isWell: Bool {

@@ -74,7 +74,7 @@ private struct PixelMap {
     init?(_ bytes: [UInt8]) {
         var place = 0
         func word() -> String {
-            let rest = bytes[place...].prefix(16).prefix { !" \n\t\r".utf8.contains($0) }
+            let rest = bytes.dropFirst(place).prefix(16).prefix { !" \n\t\r".utf8.contains($0) }
             place += rest.count + 1
             return String(decoding: rest, as: UTF8.self)
         }

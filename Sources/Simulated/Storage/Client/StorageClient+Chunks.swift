@@ -217,6 +217,8 @@ extension StorageClient {
         guard let buffer = pool.buffer(capacity: capacity) else { throw Self.noMemory }
         let chunk = ChunkBuffer(id, in: buffer)
         _ = bytes.buffer.withBytes { chunk.append($0.extracting(bytes.range)) }
+        // The length is the client's word, and a part of a chunk must not be stored under its name.
+        guard chunk.isGenuine else { throw .malformed }
         try await store(chunk, until: deadline)
     }
 

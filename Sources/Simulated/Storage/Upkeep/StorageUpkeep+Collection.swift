@@ -15,6 +15,7 @@ internal import World
 // 5. The deletion quotes the numbers. An owner that has got the bytes again leaves them alone.
 // 6. Collection goes on while the placement changes, because full disks can't finish the change otherwise.
 //    It doesn't wait for a silent node that leaves the placement. That node's copy is not deleted.
+// 7. A new owner may fetch a chunk after it was condemned. So it also collects its own copies.
 extension StorageUpkeep {
     struct Garbage {
         /// Condemned chunks, and the numbers by which owners know that.
@@ -92,9 +93,13 @@ extension StorageUpkeep {
 
     private func condemnGarbage(among chunks: [Digest], _ view: PlacementView) async {
         guard garbage.waiting.count < Self.suspectedCountMax else { return }
-        let own = chunks.filter {
-            view.collector(of: $0.partition) == client.own && !garbage.waiting.contains($0)
+        func owners(of chunk: Digest) -> [UInt64] {
+            if view.collector(of: chunk.partition) == client.own {
+                return Set(view.owners(of: chunk)).subtracting(garbage.silent).sorted()
+            }
+            return view.isGaining(client.own, chunk.partition) ? [client.own] : []  // (7)
         }
+        let own = chunks.filter { !garbage.waiting.contains($0) && !owners(of: $0).isEmpty }
         for start in stride(from: 0, to: own.count, by: Self.askedCount) {
             let part = Array(own[start..<min(start + Self.askedCount, own.count)])
             guard let areReferenced = await groups.areReferenced(part) else { continue }
@@ -103,9 +108,7 @@ extension StorageUpkeep {
                 garbage.found.formUnion(unreferenced)
             }
             let found = unreferenced.filter(garbage.suspected.contains)
-            let byOwners = Dictionary(grouping: found) {
-                Set(view.owners(of: $0)).subtracting(garbage.silent).sorted()
-            }
+            let byOwners = Dictionary(grouping: found, by: owners)
             for (owners, chunks) in byOwners.sorted(by: { $0.value[0] < $1.value[0] }) {
                 await condemn(chunks, at: owners, view)
             }
@@ -161,6 +164,7 @@ extension StorageUpkeep {
         }
     }
 
+    /// After a recovery that went back in time, files may refer to deleted chunks again.
     private func purge(olderThan age: Duration) async {
         var last: Digest?
         while !isOver, let deleted = try? await node.deleted(olderThan: age, after: last) {
@@ -173,20 +177,14 @@ extension StorageUpkeep {
                 guard let areReferenced = await groups.areReferenced(part) else { return }
                 var purged: [Digest] = []
                 for (id, isReferenced) in zip(part, areReferenced) {
-                    if isReferenced, await !revive(id) { continue }
+                    // Reading stores the chunk again. That may fail, as on a full disk.
+                    if isReferenced, (try? await node.read(id, isForUpkeep: true)) == nil {
+                        continue
+                    }
                     purged.append(id)
                 }
                 guard (try? await node.purge(purged)) != nil else { return }
             }
         }
-    }
-
-    /// Stores a deleted chunk again, which a recovery has given back to a file. Returns false if the
-    /// deleted bytes are still needed, for example because the disk is full.
-    private func revive(_ id: Digest) async -> Bool {
-        do throws(StorageError) { _ = try await node.read(id, isForUpkeep: true) } catch {
-            return error.kind == .refused(.missing)
-        }
-        return true
     }
 }

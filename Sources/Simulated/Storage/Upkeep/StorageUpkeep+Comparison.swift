@@ -59,10 +59,11 @@ extension StorageUpkeep {
                 belowTargetCount += Int(digests[own]?[partition].count ?? 0)
             }
         }
-        if !differing.isEmpty { backlogs.comparison = await backlog(in: differing, digests) }
+        backlogs.comparison = differing.isEmpty ? nil : await backlog(in: differing, digests)
         belowTargetCount += await getMissing(
             in: mostEndangeredFirst(differing, digests), digests.keys, view)
-        backlogs.comparison = nil
+        // A full node goes on reporting the copies that it can't take.
+        if await node.byteCountFree >= ChunkBuffer.byteCountMax { backlogs.comparison = nil }
         guard await isCurrent(view) else { return false }
         figures.partitionCount = UInt32(countedCount)
         figures.belowTargetCount = UInt64(belowTargetCount)
@@ -95,7 +96,7 @@ extension StorageUpkeep {
                 for (id, byteCount) in all {
                     let copyCount = lists.values.count { $0[id] != nil }
                     if copyCount < 2, known[id] == nil, await hasDeleted(id) {  // (4)
-                        if owners.first == client.own { garbage.strays.insert(id) }
+                        if view.collector(of: partition) == client.own { garbage.strays.insert(id) }
                         continue
                     }
                     if isCounted, copyCount < owners.count { belowTargetCount += 1 }

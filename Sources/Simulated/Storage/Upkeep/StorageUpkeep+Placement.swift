@@ -18,13 +18,12 @@ extension StorageUpkeep {
     // MARK: New partitions
 
     func takeOver(_ view: PlacementView) async {
-        guard let next = view.next else { return figures.awaitedCount = 0 }
+        guard view.next != nil else { return figures.awaitedCount = 0 }
         await node.follow(view.epoch)
         if epoch != view.epoch { (epoch, confirmed) = (view.epoch, []) }
         let own = client.own
         var missing = (0..<PlacementTable.partitionCount).filter { partition in
-            !confirmed.contains(partition) && next.owners(of: partition).contains(own)
-                && !view.current.owners(of: partition).contains(own)
+            !confirmed.contains(partition) && view.isGaining(own, partition)
         }
         figures.awaitedCount = UInt32(missing.count)
         let former = Set(missing.flatMap { view.current.owners(of: $0) })
@@ -133,18 +132,21 @@ extension StorageUpkeep {
         }
     }
 
-    /// Whether all owners have the chunk now.
+    /// Whether this node may drop its copy: all owners have the chunk, or it is damaged garbage.
     private func passOn(_ id: Digest, _ view: PlacementView) async -> Bool {
         for owner in view.current.owners(of: id.partition) {
             let deadline = await client.now + Self.answerTime
-            do {
+            do throws(StorageError) {
                 let known = try await client.byteCounts(of: [id], at: owner, view.epoch, deadline)
                 if known != [nil] { continue }
                 try await client.store(
                     node.read(id, revives: false, isForUpkeep: true), at: owner, view.epoch,
                     until: deadline)
                 figures.repairedCount += 1
-            } catch { return false }
+            } catch {
+                guard error.kind == .refused(.damaged) else { return false }
+                return await groups.areReferenced([id]) == [false]
+            }
         }
         return true
     }
