@@ -88,7 +88,9 @@ extension API {
     func upload(_ call: Call) async throws -> Response {
         let folder = try call.node(call.names[1])
         let isNew = call.request.header("If-None-Match") == "*"
-        let target = call.target(call.names[3], in: folder, replaces: !isNew)
+        let target = UploadOrder.Target.name(
+            call.names[3], in: folder.number, replaces: !isNew && !call.session.isUploadOnly,
+            call.session.isUploadOnly ? .rename : .refuse)
         return try await upload(UploadOrder(drive: folder.drive, target: target), call)
     }
 
@@ -137,15 +139,6 @@ extension API {
         nonisolated(nonsending) func read(into buffer: AlignedBuffer) async throws {
             try await request.read(into: buffer)
         }
-    }
-}
-
-extension Call {
-    /// Visitors of an upload-only link replace no file, and don't learn which names are taken.
-    func target(_ name: String, in folder: NodeID, replaces: Bool = true) -> UploadOrder.Target {
-        session.isUploadOnly
-            ? .name(name, in: folder.number, replaces: false, .rename)
-            : .name(name, in: folder.number, replaces: replaces, .refuse)
     }
 }
 

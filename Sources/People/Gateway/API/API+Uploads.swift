@@ -30,7 +30,9 @@ extension API {
                     throw HTTPError(
                         status: 400, code: "bad_form", message: "the file in the form has no name")
                 }
-                var order = UploadOrder(drive: folder.drive, target: call.target(name, in: folder))
+                var order = UploadOrder(
+                    drive: folder.drive,
+                    target: .name(name, in: folder.number, replaces: true, .refuse))
                 order.type = part.type
                 order.request = call.requestID
                 var made = try await files.upload(order, from: FormSource(form: form), call.person)
@@ -61,7 +63,9 @@ extension API {
         let fields = try await call.body()
         let folder = try call.node(fields.text("parent_folder_id") ?? "root")
         var order = UploadOrder(
-            drive: folder.drive, target: call.target(try fields.required("name"), in: folder))
+            drive: folder.drive,
+            target: .name(
+                try fields.required("name"), in: folder.number, replaces: true, .refuse))
         order.modified = try fields.time("modified_at")
         order.type = try fields.text("mime_type")
         let upload = try await files.begin(order, try chunks(fields), call.person)
@@ -131,10 +135,6 @@ extension API {
     // MARK: Many files
 
     func uploadBatch(_ call: Call) async throws -> Response {
-        guard !call.session.isUploadOnly else {
-            throw HTTPError(
-                status: 403, code: "forbidden", message: "this link takes files one at a time")
-        }
         let body = try await call.request.readAll(byteCountMax: 8 << 20)
         let batch = try files(in: body, call)
         var results = [JSONValue](repeating: JSONValue(.null), count: batch.count)
