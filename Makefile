@@ -113,7 +113,7 @@ chaos: deps build ## Break a real cluster under load (MINUTES=1 NODES=3 SEED=…
 
 TRIAL = upkeep-latency
 
-trial: cairn ## Run a long trial with real nodes (TRIAL=upkeep-latency or full-cluster)
+trial: cairn ## Run a long trial with real nodes (TRIAL=upkeep-latency, full-cluster or losses)
 	Tests/Trials/$(TRIAL)
 
 bench: deps ## Measure the parts beside their peers (BENCH="loop http" picks some)

@@ -47,10 +47,10 @@ class Nodes(contextlib.ExitStack):
     def figures(self, name):
         return [node.get(name) for node in self.admin("storage", "list")]
 
-    def connect(self):
-        """Gives a function that sends a request to the first node, and gives status and body."""
+    def connect(self, node=1):
+        """Gives a function that sends a request to a node, and gives status and body."""
         connection = http.client.HTTPSConnection(
-            "127.0.0.1", self.port + 10, context=ssl._create_unverified_context(), timeout=60)
+            "127.0.0.1", self.port + 10 * node, context=ssl._create_unverified_context(), timeout=60)
 
         def ask(method, path, body=None):
             connection.request(method, f"/api/v1/{path}", body, {"Authorization": f"Bearer {self.token}"})

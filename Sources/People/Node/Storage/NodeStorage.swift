@@ -116,11 +116,13 @@ package final class NodeStorage: Sendable {
         guard let lostTime = try? await control.duration(of: .nodeLostTime) else { return }
         await disk.serve(until: began + lostTime * 2 / 3)
         guard let verificationTime = try? await control.duration(of: .scrubTime),
+            let collectionInterval = try? await control.duration(of: .garbageSearchTime),
             let repairRate = try? await control.number(of: .repairRate),
             let repairRateBusy = try? await control.number(of: .repairRateBusy)
         else { return }
         await upkeep.change { settings in
             settings.verificationTime = verificationTime
+            settings.collectionInterval = collectionInterval
             settings.repairRate = Int(clamping: repairRate)
             settings.repairRateBusy = Int(clamping: repairRateBusy)
         }

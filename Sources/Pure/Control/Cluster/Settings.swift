@@ -55,9 +55,9 @@ package struct Setting: Sendable {
     /// In the order of their names.
     package static let all = [
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
-        auditTime, clusterTitle, linksAllowed, nodeLostTime, repairRate, repairRateBusy,
-        requestsOfAccount,
-        requestsOfAddress, scrubTime, replicaCount, movesAtOnce, upgradesByHand,
+        auditTime, clusterTitle, garbageSearchTime, linksAllowed, nodeLostTime, repairRate,
+        repairRateBusy, requestsOfAccount, requestsOfAddress, scrubTime, replicaCount, movesAtOnce,
+        upgradesByHand,
     ]
 
     static let lockTime = Setting(
@@ -107,6 +107,9 @@ package struct Setting: Sendable {
     package static let requestsOfAddress = Setting(
         "requests.per-minute-address", .count(0...1_000_000, default: 0),
         "The same for requests without an account, from one address.")
+    package static let garbageSearchTime = Setting(
+        "garbage.search-time", .duration(60 * second...30 * day, default: 6 * hour),
+        "How long a node waits between two searches for chunks that no file needs.")
     package static let scrubTime = Setting(
         "scrub.time", .duration(hour...365 * day, default: 30 * day),
         "How long it takes until every chunk was read again.")
