@@ -83,13 +83,12 @@ package final class VirtualNetwork: @unchecked Sendable {
             let isReachable =
                 !isCut(from: near.process.machine, to: listener.process.machine)
                 && !isCut(from: listener.process.machine, to: near.process.machine)
-            guard isReachable else {
-                let rest = settings.stream.connectTimeout
-                return simulator.schedule(after: rest) {
-                    near.lane.run { near.finish(.timedOut(after: rest)) }
-                }
+            if isReachable { listener.accept(from: near) }
+            // The listener's process may also die before it accepts.
+            let rest = settings.stream.connectTimeout
+            simulator.schedule(after: rest) {
+                near.lane.run { if near.isConnecting { near.finish(.timedOut(after: rest)) } }
             }
-            listener.accept(from: near)
         }
     }
 
@@ -271,6 +270,8 @@ private final class VirtualLink: MessageLink, @unchecked Sendable {
             }
         }
     }
+
+    var isConnecting: Bool { state == .connecting }
 
     func open() {
         guard state == .connecting else { return }

@@ -134,6 +134,18 @@ import World
         #expect(other.near.ends.withLock { $0 } == [.untrusted(failure)])
     }
 
+    @Test func `a connection times out if the listener crashes before it accepts`() {
+        let pair = Pair(seed: 1)
+        pair.listen()
+        pair.simulator.run(for: .seconds(1))
+        pair.b.freeze(for: .seconds(2))
+        pair.connect()
+        pair.simulator.run(for: .seconds(1))
+        pair.b.crash()
+        pair.simulator.run(for: .seconds(10))
+        #expect(pair.near.ends.withLock { $0 } == [.timedOut(after: .seconds(5))])
+    }
+
     @Test func `a crash ends the links of a machine for both sides`() {
         let pair = Pair(seed: 1)
         pair.listen()
