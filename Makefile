@@ -40,7 +40,7 @@ test: deps ## Build everything, run all tests, check the generated code
 test-module: deps ## Run the quick tests of one module within seconds (MODULE=Raft)
 	@test -d Tests/$(MODULE)Tests || { echo 'Name a module, as in `make test-module MODULE=Raft`.' >&2; exit 64; }
 	CAIRN_TESTED_MODULE=$(MODULE) swift test $(SWIFT_FLAGS) --scratch-path .build/module \
-	    --disable-xctest --disable-index-store --skip Slow
+	    --disable-xctest --skip Slow
 
 web-test: cairn ## Test the web page in Chromium against three nodes (WORDS="-k keyboard" picks some)
 	@Tests/Web/run $(WORDS)
