@@ -250,7 +250,7 @@ let package = Package(
                 "Schema", "World",
             ]),
 
-        tests(of: "Backup", uses: ["Schema", "VirtualWorld", "World"]),
+        tests(of: "Backup", uses: ["Crypto", "Schema", "VirtualWorld", "World"]),
         tests(
             of: "cairn",
             uses: [

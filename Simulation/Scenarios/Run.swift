@@ -164,10 +164,15 @@ package struct Run {
         guard let files = cluster.files else { return nil }
         var flaw: String?
         for _ in 0..<12 {
-            let referenced = cluster.record.shards.referencedChunks.map { id in
-                Digest(bytes: .init { id[$0] })
+            let (shards, machines) = (cluster.record.shards, files.machines)
+            let inFiles = shards.chunksOfFiles
+            let referenced = shards.referencedChunks.compactMap { name in
+                let id = Digest(bytes: .init { name[$0] })
+                // An abandoned upload may name chunks that it has never sent.
+                let isSent = machines.holders(of: id).contains { !machines.lost.contains($0) }
+                return inFiles.contains(name) || isSent ? id : nil
             }
-            flaw = files.machines.flaw(Set(referenced))
+            flaw = machines.flaw(Set(referenced))
             if flaw == nil { return nil }
             simulator.run(for: .seconds(5))
         }

@@ -1,6 +1,7 @@
 internal import Chunks
 package import Crypto
 internal import KeyValue
+internal import Placement
 internal import Schema
 internal import Storage
 package import VirtualWorld
@@ -14,6 +15,8 @@ internal import World
 /// 2. Without faults, every read succeeds, also while the placement changes.
 /// 3. No chunk of a saved file is ever deleted, though its bytes would be kept for a while. Files that come
 ///    back may find theirs deleted.
+/// 4. Unless disks are damaged, a chunk has two copies when it is acknowledged.
+/// 5. Unless disks are damaged, a new owner that confirms a partition has its chunks of all older files.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 package final class ChunkRun: @unchecked Sendable {
@@ -22,6 +25,8 @@ package final class ChunkRun: @unchecked Sendable {
         let chunks: [Digest]
         /// Some files outlive a collection.
         var isKept = false
+        /// Nil for a copy or a file that has come back, whose chunks weren't checked.
+        var saved: Instant?
     }
 
     package typealias Coverage = VirtualWorld.Coverage<ChunkLandmark>
@@ -31,6 +36,9 @@ package final class ChunkRun: @unchecked Sendable {
     private let machines: StorageMachines
     private let faults: StorageFaults
     private let isCalm: Bool
+    private let hasDamage: Bool
+    /// Whether upkeep gives way to people, and so reads and writes in slices.
+    private let isBusy: Bool
     private var random: SeededGenerator
     private let contents: [Digest: [UInt8]]
     private let names: [Digest]
@@ -82,6 +90,8 @@ package final class ChunkRun: @unchecked Sendable {
             contents[unsafe SHA256.digest(of: bytes.span.bytes)] = bytes
         }
         self.contents = contents
+        machines.sliceByteCount = AlignedBuffer.alignment
+        isBusy = seed % 2 == 0
         names = contents.keys.sorted()
         skews = (0..<2).map { _ in random.duration(in: .zero...Self.skewMax) }
         fileCountUsual = Int.random(in: 2...10, using: &random)
@@ -91,10 +101,11 @@ package final class ChunkRun: @unchecked Sendable {
             peers: (1...3).map { "s\($0)" }, isPlacementFixed: random.chance(0.5))
         plan.hasDamage = random.chance(0.5)
         plan.isCalm = !hasFaults
-        isCalm = plan.isCalm
+        (isCalm, hasDamage) = (plan.isCalm, plan.hasDamage && !plan.isCalm)
         faults = StorageFaults(machines, plan)
         self.random = random
         machines.references = self
+        machines.whenConfirmed = { [weak self] in self?.checkConfirmation(by: $0, of: $1) }
     }
 
     /// Faults by kind.
@@ -108,6 +119,11 @@ package final class ChunkRun: @unchecked Sendable {
         actLater()
         for _ in 0..<40 {
             lookForDeleted()
+            for node in machines.numbers where isBusy {
+                machines.host(node)?.run { host in
+                    for _ in 0..<10 { host.storage?.demand.countRequest() }
+                }
+            }
             simulator.run(for: .milliseconds(500))
             let reports = machines.reports()
             faults.look(at: reports)
@@ -177,10 +193,11 @@ package final class ChunkRun: @unchecked Sendable {
         coverage.note(.deleted)
     }
 
-    private func add(_ file: File?) {
+    private func add(_ file: File?, saved: Instant? = nil) {
         numberLast += 1
         let number = numberLast
         files[number] = file
+        files[number]?.saved = saved
         // People look at what they have just saved.
         guard isCalm else { return }
         simulator.schedule(after: random.duration(in: .zero...(.seconds(2)))) { [self] in
@@ -236,7 +253,7 @@ package final class ChunkRun: @unchecked Sendable {
             }
             run.simulator.note("saved \(file.chunks)")
             run.returned.subtract(file.chunks)
-            run.add(file)
+            run.add(file, saved: run.simulator.now)
             run.coverage.note(.savedShort)
         }
     }
@@ -264,6 +281,7 @@ package final class ChunkRun: @unchecked Sendable {
             run.simulator.note("completed \(file.chunks)")
             run.returned.subtract(file.chunks)
             run.files[number] = file
+            run.files[number]?.saved = run.simulator.now
             run.coverage.note(.savedNamed)
         }
     }
@@ -280,6 +298,22 @@ package final class ChunkRun: @unchecked Sendable {
             id, in: AlignedBuffer(capacity: ChunkBuffer.capacity(for: bytes.count)))
         _ = unsafe chunk.append(bytes.span.bytes)
         try await client.store(chunk, until: host.deadline)
+        if !hasDamage, machines.holders(of: id).count < 2 {
+            fail("chunk \(id) is acknowledged, and only \(machines.holders(of: id)) has it")  // (4)
+        }
+    }
+
+    /// (5).
+    private func checkConfirmation(by node: UInt64, of partitions: [UInt8]) {
+        guard !hasDamage else { return }
+        let older = files.values.filter { $0.saved.map { $0 < machines.changeBegan } == true }
+        for id in older.flatMap(\.chunks).sorted() {
+            let partition = PlacementTable.partition(id.bytes[0], id.bytes[1])
+            guard partitions[partition / 8] & 1 << UInt8(partition % 8) != 0,
+                !machines.holders(of: id).contains(node)
+            else { continue }
+            fail("storage node \(node) confirms a partition without chunk \(id) of a file")
+        }
     }
 
     private func read(_ number: Int, isLast: Bool = false) {

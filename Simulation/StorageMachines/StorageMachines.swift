@@ -15,11 +15,17 @@ package final class StorageMachines: @unchecked Sendable {
     package let simulator: Simulator
     package let network: VirtualNetwork
     package private(set) var view: PlacementView
+    /// When the latest change of the placement began.
+    private(set) var changeBegan = Instant(nanoseconds: 0)
     private var machines: [UInt64: Machine] = [:]
     /// Where the index of each node's chunks is.
     private var devices: [UInt64: MemoryDevice] = [:]
     private var random: SeededGenerator
     private var hosts: [UInt64: StorageHost] = [:]
+    /// What each node has, or had when it went down.
+    fileprivate var inventories: [UInt64: ChunkInventory] = [:]
+    /// Called when a new owner confirms partitions of the next placement, a bit for each.
+    var whenConfirmed: (_ node: UInt64, _ partitions: [UInt8]) -> Void = { _, _ in }
     /// Clients on other machines, which hear of the placement as well.
     private var followers: [any StorageFollower] = []
     /// Of the next placement, the partitions that each node has confirmed.
@@ -27,6 +33,8 @@ package final class StorageMachines: @unchecked Sendable {
     /// Why a node could not start.
     package private(set) var flaw: String?
     private let disk: DiskSettings
+    /// For nodes that start from now on.
+    var sliceByteCount = ChunkStore.Settings().sliceByteCount
     /// Nil where no files exist; then nothing is ever deleted.
     package weak var references: (any ChunkReferences)?
 
@@ -127,6 +135,11 @@ package final class StorageMachines: @unchecked Sendable {
         }
     }
 
+    /// The nodes that have the chunk at this moment, or had it when they went down.
+    package func holders(of id: Digest) -> [UInt64] {
+        inventories.filter { $0.value.byteCounts(of: [id], at: .max) != [nil] }.keys.sorted()
+    }
+
     /// Of all nodes that are up. Takes a moment of virtual time.
     package func reports() -> [UInt64: StorageReport] { gather { await $0.upkeep?.report() } }
 
@@ -206,6 +219,7 @@ package final class StorageMachines: @unchecked Sendable {
         for node in nodes where machines[node] == nil { start(node) }
         guard nodes != (view.next ?? view.current).members.map(\.node) else { return }
         view.epoch += 1
+        changeBegan = simulator.now
         view.next = Self.table(nodes, after: view.current)
         for node in nodes { view.addresses[node] = Self.address(node) }
         confirmed = [:]
@@ -218,6 +232,7 @@ package final class StorageMachines: @unchecked Sendable {
 
     fileprivate func confirm(_ epoch: UInt64, by node: UInt64, _ partitions: [UInt8]) {
         guard epoch == view.epoch else { return }
+        whenConfirmed(node, partitions)
         let known = confirmed[node] ?? [UInt8](repeating: 0, count: partitions.count)
         confirmed[node] = zip(known, partitions).map { $0 | $1 }
         finishPlacement()
@@ -304,9 +319,11 @@ package actor StorageHost {
             var settings = StorageNode.Settings()
             settings.chunks.byteCountSpared = 0
             settings.chunks.byteCountAhead = 1 << 20
+            settings.chunks.sliceByteCount = machines.sliceByteCount
             let disk = StorageNode.Disk(world.files) { [node] in machines.index(of: node) }
             let storage = try await StorageNode.start(
                 node, disk, on: lane, makeLane: world.makeLane, settings)
+            machines.inventories[node] = storage.inventory
             _ = try await storage.listen(
                 at: StorageMachines.address(node), over: world.messages, isMember: { _ in true },
                 refused: { _, _ in })

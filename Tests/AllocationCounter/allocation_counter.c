@@ -5,11 +5,14 @@
 
 #include "allocation_counter.h"
 
+#include <malloc.h>
 #include <stddef.h>
 
 static _Thread_local uint64_t count;
 
 uint64_t allocation_count(void) { return count; }
+
+uint64_t heap_byte_count(void) { return mallinfo2().uordblks + mallinfo2().hblkhd; }
 
 #if !__has_feature(address_sanitizer) && !__has_feature(thread_sanitizer)
 

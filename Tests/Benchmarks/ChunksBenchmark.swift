@@ -1,3 +1,4 @@
+internal import AllocationCounter
 internal import Chunks
 internal import Crypto
 internal import Glibc
@@ -14,12 +15,9 @@ internal import TestSupport
 internal import World
 
 /// Storage nodes with disks of their own below /var/tmp, and TLS between them, all in this process.
-let chunksBenchmark = Benchmark(name: "chunks") {
-    var figures = try await smallChunks()
-    figures += try await largeChunks()
-    figures.append(try bytesOfIndex())
-    return figures
-}
+let chunksBenchmark = Benchmark(name: "chunks") { try await smallChunks() + largeChunks() }
+
+let chunkIndexBenchmark = Benchmark(name: "chunk-index") { try indexFigures() }
 
 private func smallChunks() async throws -> [Figure] {
     let count = 100_000
@@ -322,15 +320,20 @@ private struct RedisSet {
     private let folder: ScratchFolder
     private let port: UInt16
     private let server: Child
+    private let count: Int
+    /// With twelve digits, a member is as long as a chunk's name.
+    private static let prefix = String(repeating: "c", count: 20)
 
     init?(count: Int) throws {
+        self.count = count
         guard unsafe access("/usr/bin/redis-server", X_OK) == 0 else { return nil }
         folder = try ScratchFolder()
         port = try freePort()
         server = try Child(
             "/usr/bin/redis-server", ["--port", "\(port)", "--save", "", "--dir", folder.path],
             output: folder("log"))
-        let fill = "for i = 1, \(count) do redis.call('SADD', 'chunks', redis.sha1hex(i)) end"
+        let member = "string.format('\(Self.prefix)%012d', i)"
+        let fill = "for i = 0, \(count - 1) do redis.call('SADD', 'chunks', \(member)) end"
         while true {
             let client = try Child(
                 "/usr/bin/redis-cli", ["-p", "\(port)", "EVAL", fill, "0"], output: folder("out"))
@@ -339,31 +342,33 @@ private struct RedisSet {
         }
     }
 
-    /// For 512 members, by one caller that asks again and again.
+    /// For 512 random members of the set, by one caller that asks again and again.
     func secondsPerCheck() throws -> Double {
         defer { server.kill() }
-        let members = (1...512).map { _ in
-            (0..<40).map { _ in String(Int.random(in: 0..<16), radix: 16) }.joined()
-        }
         let arguments =
-            ["-p", "\(port)", "-c", "1", "-n", "3000", "--csv", "SMISMEMBER", "chunks"] + members
+            [
+                "-p", "\(port)", "-c", "1", "-n", "3000", "-r", "\(count)", "--csv", "SMISMEMBER",
+                "chunks",
+            ]
+            + Array(repeating: Self.prefix + "__rand_int__", count: 512)
         let client = try Child("/usr/bin/redis-benchmark", arguments, output: folder("out"))
         precondition(client.exitCode() == 0, "redis-benchmark has failed")
         let last = try SmallFile.text(at: folder("out")).split(separator: "\n").last ?? ""
-        // "name","requests a second",…
+        // "name","requests a second","mean ms","least ms","median ms",…
         let fields = last.split(separator: ",").map { $0.filter { $0 != "\"" } }
-        return 1 / (Double(fields[1]) ?? .nan)
+        return (Double(fields[4]) ?? .nan) / 1_000
     }
 }
 
 // MARK: Index
 
 /// For each of CHUNKS chunks, a million if absent, whose bytes go nowhere.
-private func bytesOfIndex() throws -> Figure {
+private func indexFigures() throws -> [Figure] {
     let count = unsafe getenv("CHUNKS").flatMap { unsafe Int(String(cString: $0)) } ?? 1_000_000
     let folder = try ScratchFolder()
     let index = try RocksStore(in: folder("index"))
-    let store = try ChunkStore(files: LostFiles(), index: index)
+    let files = LostFiles()
+    let store = try ChunkStore(files: files, index: index)
     for start in stride(from: 0, to: count, by: 256) {
         let chunks = (start..<min(start + 256, count)).map { place in
             var bytes = [UInt8](repeating: 0, count: 8)
@@ -378,9 +383,19 @@ private func bytesOfIndex() throws -> Figure {
     }
     try store.checkpoint()
     let byteCount = Double(try index.approximateByteCount(of: .all)) / Double(count)
+    let start = SystemClock.shared.now()
+    let before = Int(heap_byte_count())
+    let restarted = try ChunkStore(files: files, index: index)
+    let byteCountInMemory = Double(Int(heap_byte_count()) - before) / Double(count)
+    let seconds = (SystemClock.shared.now() - start) / .seconds(1)
+    precondition(restarted.digests.count == count)
     withExtendedLifetime(folder) {}
-    return Figure(
-        name: "bytes of the index for each of \(count) chunks", value: byteCount, unit: "bytes")
+    return [
+        Figure(
+            name: "bytes of the index for each of \(count) chunks", value: byteCount, unit: "bytes"),
+        Figure(name: "bytes of memory for each", value: byteCountInMemory, unit: "bytes"),
+        Figure(name: "a start with that index", value: seconds, unit: "seconds"),
+    ]
 }
 
 /// Keeps the lengths of files, and not their bytes.
@@ -396,7 +411,7 @@ private final class LostFiles: FileSystem {
     }
 
     func makeFolder(_ path: String) throws(FileError) {}
-    func list(_ folder: String) throws(FileError) -> [String] { [] }
+    func list(_ folder: String) throws(FileError) -> [String] { files.withLock { Array($0.keys) } }
     func rename(_ source: String, to target: String) throws(FileError) {}
     func remove(_ path: String) throws(FileError) {}
     func syncFolder(_ path: String) throws(FileError) {}

@@ -13,6 +13,7 @@ let benchmarks: [Benchmark] = [
     clusterBenchmark,
     driveBenchmark,
     chunksBenchmark,
+    chunkIndexBenchmark,
     failoverBenchmark,
 ]
 

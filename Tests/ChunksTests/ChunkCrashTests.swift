@@ -62,6 +62,7 @@ import World
         settings.byteCountSpared = 0
         settings.byteCountAhead = 64 << 10
         settings.volumeByteCountMax = 100_000
+        settings.sliceByteCount = 4_096
         // The index is lost each time.
         let store = try ChunkStore(files: disk, index: MemoryStore(on: MemoryDevice()), settings)
         let reader = store.reader()
@@ -76,7 +77,18 @@ import World
         }
         model.unsure = []
         var contents = Contents(draws: Draws(seed: seed))
+        var sliced: [UInt8]?
         for _ in 0..<20 {
+            if let content = sliced {
+                let outcome = try store.writeSlice()
+                if outcome != .unfinished { sliced = nil }
+                if outcome == .stored {
+                    model.news.append((simulator.time, id(of: content), content))
+                }
+            } else {
+                let content = contents.next(byteCountMax: 16_000)
+                if try store.beginSlices(of: chunk(content)) { sliced = content }
+            }
             let new = (0..<1 + contents.draws.below(4)).map { _ in contents.next(byteCountMax: 9000)
             }
             try store.write(new.map(chunk), at: 0)

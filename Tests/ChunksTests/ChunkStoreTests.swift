@@ -181,16 +181,77 @@ extension ChunkStoreTests {
         let (ids, reader) = ([id(of: Self.first), id(of: Self.second)], store.reader())
         let numbers = try store.condemn(ids + [id(of: [9])], at: 100, until: 200)
         #expect(numbers[2] == 0 && numbers[0] != numbers[1])
-        #expect(try reader.byteCounts(of: [ids[0]], at: 150) == [nil])
-        #expect(try reader.byteCounts(of: [ids[0]], at: 200) == [5_000], "it has ended")
+        #expect(store.inventory.byteCounts(of: [ids[0]], at: 150) == [nil])
+        #expect(store.inventory.byteCounts(of: [ids[0]], at: 200) == [5_000], "it has ended")
         #expect(try reader.content(of: ids[0]) == Self.first)
         // The second is stored again, which makes it another one.
         try store.write([chunk(Self.second)], at: 150)
-        #expect(try reader.byteCounts(of: [ids[1]], at: 150) == [3])
+        #expect(store.inventory.byteCounts(of: [ids[1]], at: 150) == [3])
         try store.delete(Array(zip(ids, numbers)), at: 160)
         #expect(try reader.content(of: ids[0]) == nil)
         #expect(try reader.content(of: ids[1]) == Self.second)
         #expect(store.digests.count == 1 && store.digests.byteCount == 3)
+    }
+
+    @Test func `the inventory follows all changes, and is the same after a start`() throws {
+        let index = MemoryStore(on: MemoryDevice())
+        let store = try open(index)
+        let contents = (0..<2_000).map { Array("\($0)".utf8) }
+        let ids = contents.map(id)
+        try store.write(contents.map(chunk), at: 0)
+        try store.remove(Array(ids[..<100]))
+        let numbers = try store.condemn(Array(ids[100..<300]), at: 1, until: 9)
+        try store.delete(Array(zip(ids[100..<200], numbers)), at: 2)
+        for inventory in [store.inventory, try open(index).inventory] {
+            for (time, firstStored) in [(3, 300), (9, 200)] as [(UInt64, Int)] {
+                let expected = contents.indices.map { $0 < firstStored ? nil : contents[$0].count }
+                #expect(inventory.byteCounts(of: ids, at: time) == expected)
+            }
+        }
+    }
+
+    // MARK: Slices
+
+    private static let large = (0..<20_000).map { UInt8(truncatingIfNeeded: $0 % 251) }
+
+    @Test func `a chunk in slices survives a power cut, though the index has later chunks`() throws
+    {
+        let device = MemoryDevice()
+        let store = try open(MemoryStore(on: device)) { $0.sliceByteCount = 8 << 10 }
+        #expect(try store.beginSlices(of: chunk(Self.large)))
+        #expect(try store.writeSlice() == .unfinished)
+        try store.write([chunk(Self.first)], at: 0)
+        try store.checkpoint()
+        #expect(try store.reader().content(of: id(of: Self.large)) == nil)
+        #expect(try store.writeSlice() == .unfinished && store.writeSlice() == .stored)
+        device.losePower { _ in 0 }
+        let reader = try open(MemoryStore(on: device)).reader()
+        #expect(try reader.content(of: id(of: Self.large)) == Self.large)
+        #expect(try reader.content(of: id(of: Self.first)) == Self.first)
+    }
+
+    @Test func `slices are given up if the chunk was stored and removed meanwhile`() throws {
+        let store = try open { $0.sliceByteCount = 8 << 10 }
+        #expect(try store.beginSlices(of: chunk(Self.large)))
+        #expect(try store.writeSlice() == .unfinished)
+        try store.write([chunk(Self.large)], at: 0)
+        try store.remove([id(of: Self.large)])
+        #expect(try store.writeSlice() == .givenUp)
+        #expect(try store.beginSlices(of: chunk(Self.large)))
+        while try store.writeSlice() == .unfinished {}
+        #expect(try open().reader().content(of: id(of: Self.large)) == Self.large)
+    }
+
+    @Test func `a chunk is read in slices`() throws {
+        let store = try open { $0.sliceByteCount = 8 << 10 }
+        try store.write([chunk(Self.large), chunk(Self.first)], at: 0)
+        let reader = store.reader()
+        let reading = try #require(
+            try reader.begin(id(of: Self.large), evenIfDeleted: false) {
+                AlignedBuffer(capacity: 2 * $0)
+            })
+        #expect((0..<3).map { _ in reader.readSlice(of: reading) } == [true, true, false])
+        #expect(try reader.finish(reading)?.isGenuine == true)
     }
 
     @Test func `the bytes of a deleted chunk are kept until they are purged`() throws {

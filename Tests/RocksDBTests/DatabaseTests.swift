@@ -162,22 +162,6 @@ import Testing
         #expect(error.reason.contains("other"))
     }
 
-    @Test func `many keys are looked up at once`() throws {
-        let database = try Database(at: folder("db"))
-        try database.put((0..<1000).filter { $0 % 3 == 0 }.map { ("\(1000 + $0)", "v\($0)") })
-        for isFlushed in [false, true] {
-            if isFlushed { try database.flush() }
-            var found: [Int: String] = [:]
-            try (0..<1000).reversed().map { "\(1000 + $0)" }.joined().withSpan {
-                try database.withValues(of: $0, keyByteCount: 4, in: database.family()) {
-                    found[$0] = text($1)
-                }
-            }
-            #expect(found.count == 334)
-            #expect(found.allSatisfy { index, value in value == "v\(999 - index)" })
-        }
-    }
-
     @Test func `a snapshot sees what was there, whatever happens later`() throws {
         let database = try Database(at: folder("db"))
         try database.put([("a", "old"), ("b", "old")])

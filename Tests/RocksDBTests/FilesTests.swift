@@ -192,12 +192,6 @@ import Testing
         #expect(error.reason.contains("another"))
         error = try #require(throws: StoreError.self) { try database.keys() }
         #expect(error.kind == .corrupt)
-        error = try #require(throws: StoreError.self) {
-            try "1000012000".withSpan {
-                try database.withValues(of: $0, keyByteCount: 5, in: database.family()) { _, _ in }
-            }
-        }
-        #expect(error.kind == .corrupt)
         #expect(try database.get("14999") == "value 4999")
     }
 

@@ -7,7 +7,7 @@ import Testing
 import VirtualWorld
 import World
 
-/// Four orders of events in which a simpler collector would delete a needed chunk.
+/// Orders of events in which a simpler collector would delete a needed chunk, or keep garbage.
 @Suite struct CollectionRacesTests {
     private let cluster = StorageTests.machines(1...3)
     private let seen = StorageMachines.Seen()
@@ -83,6 +83,43 @@ import World
         let all = Set(seen.stored.keys)
         #expect(seen.readCount == 5 && seen.failures == [])
         #expect(cluster.inventory() == [1: all, 2: all, 3: all])
+    }
+
+    /// Empty if the node refuses to answer.
+    private func contentsForBackup() throws -> [ChunkContent] {
+        let read = ClientReadChunks(chunks: ids.joinedBytes, offset: 0)
+        return try ask { (try? await $0.contents(of: read, within: .seconds(1)).chunks) ?? [] }
+    }
+
+    /// A backup's log covers moments at which the file still existed.
+    @Test func `a backup gets the bytes of a deleted chunk`() throws {
+        upload()
+        for owner in cluster.numbers {
+            let numbers = try ask { try await $0.condemn(ids, at: owner, 1) }
+            try ask { try await $0.delete([(ids[0], numbers[0])], at: owner, 1) }
+        }
+        #expect(try copyCount == 0 && contentsForBackup().map(\.data) == contents)
+    }
+
+    @Test func `a backup isn't told that a chunk is absent while its holders are down`() throws {
+        cluster.stop(3)
+        upload()
+        for owner in [1, 2] as [UInt64] { cluster.machine(owner)?.kill() }
+        cluster.start(3)
+        cluster.simulator.run(for: .seconds(1))
+        #expect(try contentsForBackup() == [])
+    }
+
+    @Test func `a copy that was owed doesn't bring a deleted chunk back`() throws {
+        cluster.leaveRoom(0, at: 3)
+        upload()
+        for owner in [1, 2] as [UInt64] {
+            let numbers = try ask { try await $0.condemn(ids, at: owner, 1) }
+            try ask { try await $0.delete([(ids[0], numbers[0])], at: owner, 1) }
+        }
+        cluster.leaveRoom(1 << 30, at: 3)
+        cluster.simulator.run(for: .seconds(10))
+        #expect(ids.count == 1 && copyCount == 0)
     }
 
     @Test func `a full disk keeps the deleted chunks of files that have come back`() {

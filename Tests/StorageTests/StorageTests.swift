@@ -1,7 +1,7 @@
 import Crypto
 import RandomDraws
 import Schema
-import Storage
+@testable import Storage
 import StorageMachines
 import Testing
 import VirtualWorld
@@ -64,6 +64,29 @@ import World
         cluster.store(Self.contents(1), through: 1, seen)
         cluster.simulator.run(for: .seconds(20))
         #expect(seen.stored.isEmpty && seen.failures.map(\.kind) == [.tooFewCopies])
+    }
+
+    @Test func `a node without memory for another chunk refuses it, and goes on`() throws {
+        let cluster = Self.machines(1...3)
+        let seen = StorageMachines.Seen()
+        for node in [2, 3] as [UInt64] {
+            cluster.host(node)?.run { host in
+                guard let pool = await host.storage?.pool else { return }
+                var taken: [AlignedBuffer] = []
+                for capacity in [16 << 20, 4 << 10] {
+                    while let buffer = pool.buffer(capacity: capacity) { taken.append(buffer) }
+                }
+                await host.client?.sleep(.seconds(2))
+                withExtendedLifetime(taken) {}
+            }
+        }
+        cluster.simulator.run(for: .seconds(1))
+        for _ in 0..<2 {
+            cluster.store([[1, 2, 3]], through: 1, seen)
+            cluster.simulator.run(for: .seconds(2))
+        }
+        #expect(try #require(seen.failures.first).description.contains("no memory"))
+        #expect(seen.stored.count == 1)
     }
 
     @Test func `new owners have all chunks before they confirm a partition`() {

@@ -21,6 +21,7 @@ internal import World
 /// 5. No drive has received a delivery that its source has not sent.
 /// 6. It contains every group that existed when its cut was chosen.
 /// 7. It names every chunk to which a restored state refers.
+/// 8. It has the bytes of every file in a restored state, where the run has files.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class Backups: @unchecked Sendable {
@@ -133,7 +134,7 @@ final class Backups: @unchecked Sendable {
     private func carryOut(_ effects: BackupRun.Effects, _ attempt: Attempt) throws {
         for blob in effects.blobs { _ = try attempt.archive.put(blob) }
         if let failure = effects.failure { return giveUp("\(failure)") }
-        if let manifest = effects.manifest { return try finish(manifest, attempt) }
+        if let manifest = effects.manifest { return try copyChunks(for: manifest, attempt) }
         for ask in effects.asks {
             if case .mark(_, let time) = ask, time > 0, attempt.groups.isEmpty {
                 attempt.groups = cluster.groupNumbers
@@ -142,11 +143,33 @@ final class Backups: @unchecked Sendable {
         }
     }
 
+    private func copyChunks(for manifest: BackupManifest, _ attempt: Attempt) throws {
+        guard let files = cluster.files else {
+            // The files of this run have no bytes.
+            var manifest = manifest
+            try attempt.archive.note(
+                absent: attempt.archive.chunks(of: manifest).sorted(), in: &manifest)
+            return try finish(manifest, attempt)
+        }
+        let backup = ChunkBackup(
+            from: SimulatedChunks(files: files), to: attempt.archive, isVerified: true)
+        Task(executorPreference: lane) { [self] in
+            var manifest = manifest
+            do {
+                let copied = try await backup.copy(for: &manifest)
+                guard self.attempt === attempt else { return }
+                guard copied.lost.isEmpty else { return giveUp("chunks can't be read") }
+                counts["chunk copied to a backup", default: 0] += copied.count
+                try finish(manifest, attempt)
+            } catch {
+                guard self.attempt === attempt else { return }
+                if error is SimulatedChunks.NoAnswer { return giveUp("no gateway sends chunks") }
+                note("the chunks of a backup", error)
+            }
+        }
+    }
+
     private func finish(_ manifest: BackupManifest, _ attempt: Attempt) throws {
-        var manifest = manifest
-        // These backups have metadata only.
-        try attempt.archive.note(
-            absent: attempt.archive.chunks(of: manifest).sorted(), in: &manifest)
         // Publishing is the critical moment for (1), so crash more often.
         vault.disk.settings.crashProbability = 0.1
         let name = try attempt.archive.publish(manifest)
@@ -367,6 +390,7 @@ final class Backups: @unchecked Sendable {
                 }
                 return flaw == nil
             }
+            try lookForGaps(in: manifest, StoredMachineState(of: group, in: store), at: time)
         }
         for (group, restored) in try result.get().sorted(by: { $0.key < $1.key }) {
             let (index, digest) = (restored.index, restored.digest)
@@ -382,6 +406,23 @@ final class Backups: @unchecked Sendable {
             if known != digest { flaw = flaw ?? "\(name), is not what its replicas were" }  // (3)
         }
         if cluster.hasDrives { try compareDrives(store, at: time) }
+    }
+
+    /// Checks invariant (8).
+    private func lookForGaps(
+        in manifest: BackupManifest, _ state: StoredMachineState, at time: UInt64
+    ) throws {
+        guard let files = cluster.files else { return }
+        // A full disk purges the chunks of deleted files at once.
+        guard time == manifest.time || files.counts["storage full"] == nil else { return }
+        for id in try archive.absentChunks(of: manifest).sorted() {
+            let query = ReferencesQuery(chunks: id.array, isOfFiles: true)
+            let answer = try Drive().answer(ShardQuery(question: .references(query)), from: state)
+            guard case .references(let found) = answer, found.areReferenced == [0] else {
+                flaw = flaw ?? "the backup lacks chunk \(id) of a file, and hasn't said so"
+                return
+            }
+        }
     }
 
     /// Checks invariant (5).

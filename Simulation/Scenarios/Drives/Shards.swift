@@ -378,6 +378,10 @@ final class Shards: @unchecked Sendable {
         models.values.reduce(into: []) { $0.formUnion($1.chunks) }
     }
 
+    var chunksOfFiles: Set<[UInt8]> {
+        Set(models.values.flatMap(\.nodes.values).flatMap(\.versions).flatMap(\.chunks))
+    }
+
     /// A chunk that only this drive refers to.
     static func chunk(of drive: UInt64) -> [UInt8] {
         [UInt8](repeating: UInt8(100 + Slots.slot(of: drive)), count: 32)

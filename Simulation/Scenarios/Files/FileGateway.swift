@@ -17,7 +17,7 @@ actor FileGateway: StorageFollower {
     nonisolated let groups: LocalClient
     nonisolated let lane: any Lane
     nonisolated let process: Process
-    private let storage: StorageClient
+    nonisolated let storage: StorageClient
 
     nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe lane.asUnownedSerialExecutor()
@@ -101,33 +101,42 @@ extension FileStorage: ChunkReferences {
         _ chunks: [Digest], isOfFiles: Bool, _ answer: @escaping @Sendable ([Bool]?) -> Void
     ) {
         let ids = chunks.map { id in (0..<32).map { id.bytes[$0] } }
-        ask(answer) { [table] groups, deadline in
-            await groups.areReferenced(ids, isOfFiles: isOfFiles, by: table, until: deadline)
+        ask(answer) { [table] gateway, deadline in
+            await gateway.groups.areReferenced(
+                ids, isOfFiles: isOfFiles, by: table, until: deadline)
         }
     }
 
     func chunks(after last: Digest?, _ answer: @escaping @Sendable ([Digest]?) -> Void) {
-        ask(answer) { [table] groups, deadline in
-            await groups.referencedChunks(after: last?.fixed, by: table, until: deadline)?
+        ask(answer) { [table] gateway, deadline in
+            await gateway.groups.referencedChunks(after: last?.fixed, by: table, until: deadline)?
                 .map { name in Digest(bytes: .init { name[$0] }) }
         }
     }
 
     func times(_ answer: @escaping @Sendable (ClosedRange<UInt64>?) -> Void) {
-        ask(answer) { [table] groups, deadline in
-            await groups.shardTimes(by: table, until: deadline)
+        ask(answer) { [table] gateway, deadline in
+            await gateway.groups.shardTimes(by: table, until: deadline)
+        }
+    }
+
+    func contents(
+        of read: ClientReadChunks, _ answer: @escaping @Sendable (ChunkContents?) -> Void
+    ) {
+        ask(answer) { gateway, _ in
+            try? await gateway.storage.contents(of: read, within: .seconds(1))
         }
     }
 
     private func ask<Answer: Sendable>(
         _ answer: @escaping @Sendable (Answer?) -> Void,
-        _ ask: @escaping @Sendable (LocalClient, Instant) async -> Answer?
+        _ ask: @escaping @Sendable (FileGateway, Instant) async -> Answer?
     ) {
         let first = First(answer)
         let gateway = gateways.sorted { $0.key < $1.key }.map(\.value)
             .randomElement(using: &random)
         gateway?.run { gateway in
-            first.come(await ask(gateway.groups, gateway.lane.clock.now() + .seconds(2)))
+            first.come(await ask(gateway, gateway.lane.clock.now() + .seconds(2)))
         }
         machines.simulator.schedule(after: .seconds(3)) { first.come(nil) }
     }
@@ -188,10 +197,13 @@ final class FileRecord {
 }
 
 extension Shards {
-    func has(_ version: FileRecord.Version) -> Bool {
-        guard let model = model(of: version.drive), let node = model.nodes[version.node],
-            model.path(of: version.node) != nil
-        else { return false }
-        return node.versions.contains { $0.number == version.number }
+    func has(_ version: FileRecord.Version) -> Bool { chunks(of: version) != nil }
+
+    func chunks(of version: FileRecord.Version) -> [Digest]? {
+        guard let model = model(of: version.drive), model.path(of: version.node) != nil else {
+            return nil
+        }
+        return model.nodes[version.node]?.versions.first { $0.number == version.number }?.chunks
+            .map { id in Digest(bytes: .init { id[$0] }) }
     }
 }

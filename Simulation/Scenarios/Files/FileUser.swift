@@ -7,6 +7,7 @@ internal import KeyValue
 internal import Replication
 internal import Schema
 internal import Storage
+internal import StorageMachines
 internal import VirtualWorld
 internal import World
 
@@ -16,6 +17,7 @@ internal import World
 ///    happens once.
 /// 2. An acknowledged version has the bytes that were sent, until it is deleted.
 /// 3. At the end, every version that the drives' models still have is read once more.
+/// 4. A file is acknowledged only when each of its chunks has two copies.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class FileUser: Caller, @unchecked Sendable {
@@ -254,7 +256,10 @@ final class FileUser: Caller, @unchecked Sendable {
             (id: unsafe SHA256.digest(of: part.span.bytes), byteCount: part.count)
         }
         let upload = try await files.begin(order, chunks, person)
-        for (part, chunk) in zip(parts, chunks) where upload.missing.contains(chunk.id) {
+        // Some attempts finish without sending anything, as a faulty client might.
+        let isHasty = (person.actor.device ?? 0) % 8 == 0
+        for (part, chunk) in zip(parts, chunks) where upload.missing.contains(chunk.id) && !isHasty
+        {
             try await files.receive(
                 chunk.id, for: upload.number, from: MemorySource(part), in: person.drive, person)
         }
@@ -264,13 +269,20 @@ final class FileUser: Caller, @unchecked Sendable {
 
     // MARK: Answers
 
+    /// (4).
+    private func copiesFlaw(of version: FileRecord.Version) -> String? {
+        cluster.record.shards.chunks(of: version)?
+            .first { storage.machines.holders(of: $0).count < 2 }
+            .map { "\(version) is acknowledged, and its chunk \($0) has fewer than two copies" }
+    }
+
     private func take(_ outcome: Outcome) {
         guard let action, flaw == nil else { return }
         switch (action, outcome) {
         case (.save(_, let content, _, _), .saved(let result)):
             let version = FileRecord.Version(
                 drive: person.drive, node: result.node ?? 0, number: result.version ?? 0)
-            flaw = storage.record.add(version, content)
+            flaw = storage.record.add(version, content) ?? copiesFlaw(of: version)
         case (.copy(let version), .saved(let result)), (.restore(let version), .saved(let result)):
             guard let content = storage.record.acknowledged[version] else { break }
             let copy = FileRecord.Version(

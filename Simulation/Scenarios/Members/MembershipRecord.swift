@@ -27,10 +27,14 @@ final class MembershipRecord: @unchecked Sendable {
     private var full: Set<UInt64> = []
     private var absences = Absences()
     private let certificates: CertificateRecord
+    private let newcomer: Applicant
+    private let member: Applicant
     private(set) var flaw: String?
 
     var counts: [String: Int] {
         ownCounts.merging(["certificate renewed": certificates.renewalCount]) { $1 }
+            .merging(newcomer.counts, uniquingKeysWith: +).merging(
+                member.counts, uniquingKeysWith: +)
     }
 
     static let voterCountMax = 3
@@ -47,6 +51,8 @@ final class MembershipRecord: @unchecked Sendable {
         self.cluster = cluster
         random = cluster.simulator.draws(for: "memberships")
         certificates = CertificateRecord(cluster)
+        newcomer = Applicant("newcomer", cluster)
+        member = Applicant("member", cluster)
     }
 
     /// The reconciler settings of the nodes in such a cluster.
@@ -204,6 +210,7 @@ final class MembershipRecord: @unchecked Sendable {
             return gone.first.map { .state($0, .draining) }
         }
         strike(model)
+        if random.chance(0.3) { askAsNode(model) }
         let active = model.nodes.filter { $0.value.state == .active }.keys.sorted()
         let drained = model.nodes.filter { $0.value.state == .drained }.keys.sorted()
         switch Int.random(in: 0..<100, using: &random) {
@@ -249,7 +256,16 @@ final class MembershipRecord: @unchecked Sendable {
         return body
     }
 
-    /// Registers the machine with the next number.
+    /// Also for nodes that were removed or don't exist yet, and with the key of another node.
+    private func askAsNode(_ model: Model) {
+        let node = UInt64.random(in: 1...model.last.node + 1, using: &random)
+        guard let key = model.nodes[random.chance(0.8) ? node : 1]?.key, random.chance(0.5) else {
+            return member.begin(.standing(node))
+        }
+        member.begin(.renew(node, key: key))
+    }
+
+    /// Lets the machine with the next number join, or returns a command that has to come first.
     private func join(_ model: Model) -> ControlCommandBody? {
         let number = Int(model.last.node) + 1
         guard number <= cluster.nodes.count else { return nil }
@@ -270,8 +286,9 @@ final class MembershipRecord: @unchecked Sendable {
             zone: zones.isEmpty ? nil : zones[number % zones.count], expires: .max)
         identity.versionMax = Self.versions.upperBound
         identity.incarnation = cluster.nodes[number - 1].incarnation.rawValue
-        return count(
-            "join", .registerNode(RegisterNode(tokenHash: hash, node: identity)))
+        identity.certificate = nil
+        newcomer.begin(.join(RegisterNode(tokenHash: hash, node: identity), number: UInt64(number)))
+        return nil
     }
 
     // MARK: What befalls nodes
@@ -316,7 +333,8 @@ final class MembershipRecord: @unchecked Sendable {
     // MARK: In the end
 
     func finalFlaw() -> String? {
-        if let flaw = flaw ?? certificates.flaw { return flaw }
+        if let flaw = flaw ?? certificates.flaw ?? newcomer.flaw ?? member.flaw { return flaw }
+        if let request = newcomer.request ?? member.request { return "\(request) got no answer" }
         // Without a model, the run ended before the cluster was founded. `Run` decides if that is a
         // flaw.
         guard let model else { return nil }

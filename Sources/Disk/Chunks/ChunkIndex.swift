@@ -77,23 +77,6 @@ struct ChunkIndex: Sendable {
         try read(Self.key(id)) { Entry($0) }
     }
 
-    /// In the order of `ids`.
-    func entries(of ids: [Digest]) throws(ChunkError) -> [Entry?] {
-        var entries = [Entry?](repeating: nil, count: ids.count)
-        var keys: [UInt8] = []
-        keys.reserveCapacity(ids.count * (1 + Digest.byteCount))
-        for id in ids {
-            keys.append(1)
-            id.append(to: &keys)
-        }
-        try translated { () throws(StoreError) in
-            try unsafe store.read(keys.span.bytes, keyByteCount: 1 + Digest.byteCount) {
-                entries[$0] = Entry($1)
-            }
-        }
-        return entries
-    }
-
     func write(_ changes: Changes, through position: Position) throws(ChunkError) {
         var batch = WriteBatch()
         for id in changes.order {
@@ -124,13 +107,13 @@ struct ChunkIndex: Sendable {
 
     /// Chunks whose names follow `after`, in their order.
     func forEach(
-        after: Digest? = nil, _ body: (Digest, ChunkPlace) -> Bool
+        after: Digest? = nil, _ body: (Digest, Entry) -> Bool
     ) throws(ChunkError) {
         let range = KeyRange(from: after.map { Self.key($0) + [0] } ?? [1], to: [2])
         try translated { () throws(StoreError) in
             try store.scan(range) { key, value in
                 guard let id = Digest(copying: key.extracting(1...)) else { return false }
-                return body(id, ChunkPlace(value))
+                return body(id, Entry(value))
             }
         }
     }

@@ -5,31 +5,34 @@ package import World
 ///
 /// `@unchecked Sendable`: a reader has one user, on the lane that it is handed to.
 package final class ChunkReader: @unchecked Sendable {
+    /// A record that is read into a buffer, perhaps in slices.
+    package struct Reading {
+        let id: Digest
+        let place: ChunkPlace
+        let buffer: AlignedBuffer
+
+        var byteCountLeft: Int { place.range.count - buffer.byteCount }
+    }
+
     private static let fileCountMax = 32
 
     private let files: any FileSystem
     private let index: ChunkIndex
+    private let sliceByteCount: Int
     /// Those used last come last.
     private var open: [(volume: UInt32, file: any File)] = []
 
-    init(files: any FileSystem, index: ChunkIndex) {
+    init(files: any FileSystem, index: ChunkIndex, sliceByteCount: Int) {
         self.files = files
         self.index = index
-    }
-
-    /// The lengths of chunks; nil for those that aren't stored here, or are condemned.
-    package func byteCounts(of ids: [Digest], at time: UInt64) throws(ChunkError) -> [Int?] {
-        try index.entries(of: ids).map { entry in
-            guard let entry, entry.condemnation?.isInForce(at: time) != true else { return nil }
-            return Int(entry.place.byteCount)
-        }
+        self.sliceByteCount = sliceByteCount
     }
 
     package func state(of id: Digest) throws(ChunkError) -> StoredChunk {
-        let entry = try index.entry(of: id)
+        let (entry, deleted) = (try index.entry(of: id), try index.deletedChunk(id))
         return StoredChunk(
             byteCount: entry.map { Int($0.place.byteCount) }, condemnation: entry?.condemnation,
-            deleted: try index.deletedChunk(id)?.time)
+            deleted: deleted?.time, byteCountDeleted: deleted.map { Int($0.place.byteCount) })
     }
 
     /// Names and lengths of stored chunks, in the order of their names.
@@ -37,9 +40,9 @@ package final class ChunkReader: @unchecked Sendable {
         after id: Digest?, through last: Digest? = nil, countMax: Int
     ) throws(ChunkError) -> [(Digest, Int)] {
         var found: [(Digest, Int)] = []
-        try index.forEach(after: id) { id, place in
+        try index.forEach(after: id) { id, entry in
             if let last, last < id { return false }
-            found.append((id, Int(place.byteCount)))
+            found.append((id, Int(entry.place.byteCount)))
             return found.count < countMax
         }
         return found
@@ -51,12 +54,36 @@ package final class ChunkReader: @unchecked Sendable {
         _ id: Digest, evenIfDeleted: Bool = false,
         into makeBuffer: (_ capacity: Int) -> AlignedBuffer
     ) throws(ChunkError) -> ChunkBuffer? {
+        guard let reading = try begin(id, evenIfDeleted: evenIfDeleted, into: makeBuffer) else {
+            return nil
+        }
+        return try finish(reading)
+    }
+
+    /// `read` in steps: this one, any number of `readSlice`, and `finish`.
+    package func begin(
+        _ id: Digest, evenIfDeleted: Bool, into makeBuffer: (_ capacity: Int) -> AlignedBuffer
+    ) throws(ChunkError) -> Reading? {
         var found = try index.place(of: id)
         if found == nil, evenIfDeleted { found = try index.deletedChunk(id)?.place }
-        guard let place = found else { return nil }
-        let buffer = makeBuffer(place.range.count)
+        return found.map { Reading(id: id, place: $0, buffer: makeBuffer($0.range.count)) }
+    }
+
+    /// False if at most one slice was left, or the disk has failed. `finish` deals with both.
+    package func readSlice(of reading: Reading) -> Bool {
+        let left = reading.byteCountLeft
+        guard left > sliceByteCount else { return false }
+        try? fill(reading, byteCount: sliceByteCount)
+        return reading.byteCountLeft == left - sliceByteCount
+    }
+
+    package func finish(_ reading: Reading) throws(ChunkError) -> ChunkBuffer? {
+        let (id, place, buffer) = (reading.id, reading.place, reading.buffer)
         do throws(FileError) {
-            try file(place.volume).read(into: buffer, at: place.range.lowerBound)
+            // A partial block is the end of a volume that was cut short.
+            if buffer.byteCount % RecordHeader.blockByteCount == 0 {
+                try fill(reading, byteCount: reading.byteCountLeft)
+            }
         } catch {
             // The chunk may have been removed since, and its volume with it.
             // The disk can't read this place any more, or not the whole volume.
@@ -71,6 +98,13 @@ package final class ChunkReader: @unchecked Sendable {
             throw .damaged(id)
         }
         return chunk
+    }
+
+    private func fill(_ reading: Reading, byteCount: Int) throws(FileError) {
+        let (file, buffer) = (try file(reading.place.volume), reading.buffer)
+        try buffer.withRoom(byteCount) { () throws(FileError) in
+            try file.read(into: buffer, at: reading.place.range.lowerBound + buffer.byteCount)
+        }
     }
 
     private func file(_ volume: UInt32) throws(FileError) -> any File {

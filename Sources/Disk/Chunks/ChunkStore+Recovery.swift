@@ -42,10 +42,12 @@ extension ChunkStore {
         let byteCounts = try volumeByteCounts()
         var incomplete = incomplete
         var dropped: [Digest] = []
-        try index.forEach { id, place in
+        try index.forEach { id, entry in
+            let place = entry.place
             let byteCount = byteCounts[place.volume, default: 0]
             if place.range.upperBound <= byteCount {
                 digests.add(id, byteCount: Int(place.byteCount))
+                inventory.put(id, byteCount: place.byteCount, entry.condemnation)
             } else {
                 dropped.append(id)
                 incomplete[place.volume] = byteCount

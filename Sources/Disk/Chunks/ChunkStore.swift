@@ -36,6 +36,8 @@ package final class ChunkStore {
         package var byteCountAhead = 64 << 20
         /// Bytes of the disk that chunks leave to the log, the state store and the index.
         package var byteCountSpared = 256 << 20
+        /// Repair and verification read and write this much at a time while people are at work.
+        package var sliceByteCount = 256 << 10
 
         package init() {}
     }
@@ -45,12 +47,14 @@ package final class ChunkStore {
     let index: ChunkIndex
     /// The volume that is written to; nil until the next write makes one.
     var current: Volume?
+    var sliced: SlicedWrite?
     var volumeNext: UInt32 = 1
     /// Volumes with holes that aren't durable yet.
     var punched: Set<UInt32> = []
     package private(set) var failureCount = 0
     /// Of all chunks that are stored, condemned ones included.
     package internal(set) var digests = PartitionDigests()
+    package let inventory = ChunkInventory()
     private var condemnationLast: UInt64 = 0
     private lazy var ownReader = reader()
 
@@ -164,6 +168,9 @@ package final class ChunkStore {
             condemned.append((id, place, Condemnation(number: condemnationLast, end: end)))
         }
         try index.condemn(condemned)
+        for (id, place, condemnation) in condemned {
+            inventory.put(id, byteCount: place.byteCount, condemnation)
+        }
         return numbers
     }
 
@@ -186,7 +193,10 @@ package final class ChunkStore {
         }
         try giveBack(former) { $0.purge($1.id) }
         try index.delete(deleted, at: time)
-        for (id, place) in deleted { digests.remove(id, byteCount: Int(place.byteCount)) }
+        for (id, place) in deleted {
+            digests.remove(id, byteCount: Int(place.byteCount))
+            inventory.remove(id)
+        }
     }
 
     /// Chunks that were deleted before `time`, in the order of their names and a page at a time.
@@ -242,7 +252,7 @@ package final class ChunkStore {
 
     /// For one lane that reads.
     package func reader() -> ChunkReader {
-        ChunkReader(files: files, index: index)
+        ChunkReader(files: files, index: index, sliceByteCount: settings.sliceByteCount)
     }
 
     // MARK: Volumes
@@ -252,29 +262,41 @@ package final class ChunkStore {
         _ records: [AlignedBuffer], _ changes: ChunkIndex.Changes
     ) throws(ChunkError) {
         guard let volume = current else { preconditionFailure("records have a volume") }
-        do {
-            try volume.append(records)
-        } catch {
+        try changeVolume { () throws(FileError) in try volume.append(records) }
+        try enter(changes)
+    }
+
+    func changeVolume(_ body: () throws(FileError) -> Void) throws(ChunkError) {
+        do { try body() } catch {
             // (4). After a lack of room the volume is as good as before.
             guard error.kind != .full else { throw .full(byteCountFree: 0) }
             current = nil
             failureCount += 1
             throw .disk(error)
         }
-        try index.write(changes, through: volume.position)
+    }
+
+    /// Updates the index for records that are durable.
+    func enter(_ changes: ChunkIndex.Changes) throws(ChunkError) {
+        guard let volume = current else { preconditionFailure("records have a volume") }
+        try index.write(changes, through: sliced?.start ?? volume.position)
+        if let id = sliced?.id, changes.ids.contains(id) { sliced?.isOvertaken = true }
         for id in changes.ids {
             if let place = changes.before[id] {
                 digests.remove(id, byteCount: Int(place.byteCount))
             }
             if let place = changes.place(of: id) {
                 digests.add(id, byteCount: Int(place.byteCount))
+                inventory.put(id, byteCount: place.byteCount)
+            } else {
+                inventory.remove(id)
             }
         }
     }
 
     /// The volume that takes so many bytes next; a new one if the last one is full. Removals may use
     /// the room that chunks leave to others, since they make more.
-    private func currentVolume(
+    func currentVolume(
         for byteCount: Int, sparing byteCountSpared: Int
     ) throws(ChunkError) -> Volume {
         do {

@@ -22,6 +22,7 @@ package struct StoredChunk: Equatable, Sendable {
     package var condemnation: Condemnation?
     /// When it was deleted. Its bytes are kept for some days.
     package var deleted: UInt64?
+    package var byteCountDeleted: Int?
 }
 
 /// How far the reading of all chunks is.

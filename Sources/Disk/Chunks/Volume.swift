@@ -7,7 +7,7 @@ final class Volume {
     private let byteCountAhead: Int
     /// Reserved on the disk.
     private var byteCountReserved = 0
-    /// Written and synced.
+    /// Written and synced, or skipped.
     private(set) var byteCount = 0
 
     var position: ChunkIndex.Position {
@@ -40,12 +40,26 @@ final class Volume {
     /// All of the records are durable when this returns.
     func append(_ records: [AlignedBuffer]) throws(FileError) {
         let end = records.reduce(byteCount) { $0 + $1.byteCount }
+        try reserve(through: end)
+        try write(records, at: byteCount)
+        byteCount = end
+    }
+
+    /// Leaves room for a record that is written later.
+    func skip(_ count: Int) throws(FileError) {
+        try reserve(through: byteCount + count)
+        byteCount += count
+    }
+
+    func write(_ buffers: [AlignedBuffer], at offset: Int) throws(FileError) {
+        try file.write(buffers, at: offset)
+        try file.syncData()
+    }
+
+    private func reserve(through end: Int) throws(FileError) {
         while byteCountReserved < end {
             byteCountReserved += byteCountAhead
             try file.preallocate(byteCount: byteCountReserved)
         }
-        try file.write(records, at: byteCount)
-        try file.syncData()
-        byteCount = end
     }
 }

@@ -1105,7 +1105,7 @@ const ProtobufCMessageDescriptor cairn__chunk_numbers__descriptor =
   (ProtobufCMessageInit) cairn__chunk_numbers__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__chunk_state__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__chunk_state__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1143,18 +1143,30 @@ static const ProtobufCFieldDescriptor cairn__chunk_state__field_descriptors[3] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__ChunkState, has_byte_count_deleted),
+    offsetof(Cairn__ChunkState, byte_count_deleted),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__chunk_state__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__chunk_state__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ChunkState),
-  3,
+  4,
   cairn__chunk_state__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__chunk_state__number_ranges,

@@ -18,12 +18,6 @@ package protocol Store: StoreReader, AnyObject, Sendable {
     func flush() throws(StoreError)
     func snapshot() -> any StoreSnapshot
 
-    /// Reads many keys at once. `keys` has them concatenated, each with `keyByteCount` bytes. Calls
-    /// `body` for each existing key with its position.
-    func read(
-        _ keys: RawSpan, keyByteCount: Int, _ body: (_ position: Int, _ value: RawSpan) -> Void
-    ) throws(StoreError)
-
     /// Loads pairs in strictly ascending order, bypassing the normal write path. On return, the
     /// pairs and all earlier writes are visible and durable. No existing key may lie between the
     /// first and the last pair.
@@ -35,17 +29,6 @@ package protocol Store: StoreReader, AnyObject, Sendable {
     /// Makes a durable copy of the current state in a new folder. The copy shares files with this
     /// store where it can.
     func checkpoint(to folder: String) throws(StoreError)
-}
-
-extension Store {
-    package func read(
-        _ keys: RawSpan, keyByteCount: Int, _ body: (_ position: Int, _ value: RawSpan) -> Void
-    ) throws(StoreError) {
-        for position in 0..<keys.byteCount / keyByteCount {
-            let start = position * keyByteCount
-            try read(keys.extracting(start..<(start + keyByteCount))) { body(position, $0) }
-        }
-    }
 }
 
 package protocol StoreReader {

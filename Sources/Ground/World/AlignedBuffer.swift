@@ -12,6 +12,8 @@ internal import Synchronization
     package let capacity: Int
     /// How many bytes are filled, from the start.
     package private(set) var byteCount = 0
+    /// Bytes at the end that don't count as free: see `withRoom`.
+    private var byteCountWithheld = 0
     private let pool: BufferPool?
 
     package init(capacity: Int) {
@@ -38,7 +40,16 @@ internal import Synchronization
         }
     }
 
-    package var byteCountFree: Int { capacity - byteCount }
+    package var byteCountFree: Int { capacity - byteCount - byteCountWithheld }
+
+    /// Lets `body` add at most `room` bytes, for example to read only so many from a file.
+    package func withRoom<Failure: Error>(
+        _ room: Int, _ body: () throws(Failure) -> Void
+    ) throws(Failure) {
+        byteCountWithheld = max(0, capacity - byteCount - room)
+        defer { byteCountWithheld = 0 }
+        try body()
+    }
 
     package func withBytes<Result, Failure: Error>(
         _ body: (RawSpan) throws(Failure) -> Result

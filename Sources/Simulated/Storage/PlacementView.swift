@@ -23,7 +23,7 @@ package struct PlacementView: Sendable {
 
     /// All owners of a chunk.
     package func owners(of chunk: Digest) -> [UInt64] {
-        Array(Set(owners(of: chunk.partition).joined()))
+        Set(owners(of: chunk.partition).joined()).sorted()
     }
 
     /// The owners of a partition in each table. A new chunk needs two copies in each of them.

@@ -32,19 +32,16 @@ struct StorageFrame: ~Copyable {
         return unsafe link.send(head.span.bytes, body)
     }
 
-    /// Shows a message's head and raw bytes. False if the message is malformed.
-    mutating func receive<M: Message>(
-        _ message: RawSpan, _ body: (M, RawSpan) -> Void
-    ) -> Bool {
-        guard message.byteCount >= Self.lengthByteCount else { return false }
+    /// A message's head, and where its raw bytes begin. Nil if the message is malformed.
+    mutating func split<M: Message>(_ message: RawSpan, _: M.Type) -> (head: M, start: Int)? {
+        guard message.byteCount >= Self.lengthByteCount else { return nil }
         let byteCount = unsafe Int(
             UInt16(littleEndian: message.unsafeLoadUnaligned(as: UInt16.self)))
         let start = Self.lengthByteCount + byteCount
         guard start <= message.byteCount,
             let head = try? coder.decode(
                 M.self, from: message.extracting(Self.lengthByteCount..<start))
-        else { return false }
-        body(head, message.extracting(start...))
-        return true
+        else { return nil }
+        return (head, start)
     }
 }

@@ -107,15 +107,6 @@ package import KeyValue
         try unsafe withValue(of: key, in: family, readOptions, body)
     }
 
-    /// Looks up many keys at once, which shares filters, blocks and reads. `keys` has them one
-    /// after the other, each with `keyByteCount` bytes. Calls `body` for each existing key with its
-    /// position.
-    package func withValues(
-        of keys: RawSpan, keyByteCount: Int, in family: Family, _ body: (Int, RawSpan) -> Void
-    ) throws(StoreError) {
-        try unsafe withValues(of: keys, keyByteCount: keyByteCount, in: family, readOptions, body)
-    }
-
     /// Walks over the keys from `lower` (included) to `upper` (excluded; to the end if empty), as
     /// they are at this moment.
     package func iterator(
@@ -174,36 +165,6 @@ package import KeyValue
         guard let slice = unsafe slice else { return nil }
         defer { unsafe rocksdb_pinnableslice_destroy(slice) }
         return unsafe body(Database.value(slice).bytes)
-    }
-
-    func withValues(
-        of keys: RawSpan, keyByteCount: Int, in family: Family, _ readOptions: OpaquePointer,
-        _ body: (Int, RawSpan) -> Void
-    ) throws(StoreError) {
-        precondition(keyByteCount > 0 && keys.byteCount % keyByteCount == 0, "keys of one length")
-        let count = keys.byteCount / keyByteCount
-        var slices = unsafe [OpaquePointer?](repeating: nil, count: count)
-        var messages = unsafe [UnsafeMutablePointer<CChar>?](repeating: nil, count: count)
-        unsafe keys.withChars { start, _ in
-            let starts = unsafe (0..<count).map { unsafe Optional(start + $0 * keyByteCount) }
-            let byteCounts = [Int](repeating: keyByteCount, count: count)
-            unsafe rocksdb_batched_multi_get_cf(
-                handle, readOptions, native(family), count, starts, byteCounts, &slices, &messages,
-                false)
-        }
-        defer {
-            unsafe slices.forEach { unsafe rocksdb_pinnableslice_destroy($0) }
-            unsafe messages.forEach { unsafe rocksdb_free($0) }
-        }
-        if let message = unsafe messages.first(where: { unsafe $0 != nil }),
-            let text = unsafe message
-        {
-            throw unsafe StoreError(
-                operation: "read from \(path)", status: String(cString: text))
-        }
-        for index in 0..<count {
-            if let slice = unsafe slices[index] { unsafe body(index, Database.value(slice).bytes) }
-        }
     }
 
     /// The bytes of a pinned slice. They are valid while the caller keeps the slice.

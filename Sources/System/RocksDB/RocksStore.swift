@@ -166,12 +166,6 @@ package final class RocksStore: Store {
         try database.withValue(of: key, in: family, body)
     }
 
-    package func read(
-        _ keys: RawSpan, keyByteCount: Int, _ body: (_ position: Int, _ value: RawSpan) -> Void
-    ) throws(StoreError) {
-        try database.withValues(of: keys, keyByteCount: keyByteCount, in: family, body)
-    }
-
     package func scan(
         _ range: KeyRange, descending: Bool, _ body: (_ key: RawSpan, _ value: RawSpan) -> Bool
     ) throws(StoreError) {

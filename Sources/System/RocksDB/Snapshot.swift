@@ -29,14 +29,6 @@ package import KeyValue
         try unsafe database.withValue(of: key, in: family, readOptions, body)
     }
 
-    /// See `Database.withValues`.
-    package func withValues(
-        of keys: RawSpan, keyByteCount: Int, in family: Family, _ body: (Int, RawSpan) -> Void
-    ) throws(StoreError) {
-        try unsafe database.withValues(
-            of: keys, keyByteCount: keyByteCount, in: family, readOptions, body)
-    }
-
     /// See `Database.iterator`. The iterator may outlive the snapshot.
     package func iterator(
         in family: Family, from lower: RawSpan = RawSpan(), to upper: RawSpan = RawSpan(),

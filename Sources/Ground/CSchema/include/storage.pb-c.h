@@ -425,10 +425,15 @@ struct  Cairn__ChunkState
    */
   protobuf_c_boolean has_deleted;
   uint64_t deleted;
+  /*
+   * The length of these bytes.
+   */
+  protobuf_c_boolean has_byte_count_deleted;
+  uint32_t byte_count_deleted;
 };
 #define CAIRN__CHUNK_STATE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__chunk_state__descriptor) \
-    , 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 /*

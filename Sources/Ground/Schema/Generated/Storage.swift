@@ -637,11 +637,17 @@ package struct ChunkState: Message {
     package var condemnedUntil: UInt64?
     /// When it was deleted. Its bytes are kept for some days.
     package var deleted: UInt64?
+    /// The length of these bytes.
+    package var byteCountDeleted: UInt32?
 
-    package init(byteCount: UInt32? = nil, condemnedUntil: UInt64? = nil, deleted: UInt64? = nil) {
+    package init(
+        byteCount: UInt32? = nil, condemnedUntil: UInt64? = nil, deleted: UInt64? = nil,
+        byteCountDeleted: UInt32? = nil
+    ) {
         self.byteCount = byteCount
         self.condemnedUntil = condemnedUntil
         self.deleted = deleted
+        self.byteCountDeleted = byteCountDeleted
     }
 
     package static let layout = unsafe Layout(cairn__chunk_state__init)
@@ -651,6 +657,8 @@ package struct ChunkState: Message {
         byteCount = unsafe c.pointee.has_byte_count != 0 ? c.pointee.byte_count : nil
         condemnedUntil = unsafe c.pointee.has_condemned_until != 0 ? c.pointee.condemned_until : nil
         deleted = unsafe c.pointee.has_deleted != 0 ? c.pointee.deleted : nil
+        byteCountDeleted =
+            unsafe c.pointee.has_byte_count_deleted != 0 ? c.pointee.byte_count_deleted : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -666,6 +674,10 @@ package struct ChunkState: Message {
         if let deleted {
             unsafe c.pointee.has_deleted = 1
             unsafe c.pointee.deleted = deleted
+        }
+        if let byteCountDeleted {
+            unsafe c.pointee.has_byte_count_deleted = 1
+            unsafe c.pointee.byte_count_deleted = byteCountDeleted
         }
         return unsafe Native(c)
     }

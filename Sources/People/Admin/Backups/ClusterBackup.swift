@@ -1,5 +1,6 @@
 internal import Backup
 internal import Cluster
+internal import CommandLine
 internal import Control
 internal import NativeClient
 internal import Platform
@@ -110,12 +111,15 @@ struct ClusterBackup {
         for manifest: inout BackupManifest
     ) async throws -> ChunkBackup.Copied {
         let nodes = try await cluster.nodes().filter { $0.row.state != .removed }
-        let copying = ChunkBackup(
-            cluster: cluster, archive: archive, isVerified: isVerified,
-            nodes: nodes.compactMap(\.row.addressForClients))
-        let copied = try await copying.copy(for: manifest)
-        try archive.note(absent: copied.absent, in: &manifest)
-        return copied
+        let source = ClusterChunks(
+            cluster: cluster, nodes: nodes.compactMap(\.row.addressForClients))
+        var told = ContinuousClock.now
+        return try await ChunkBackup(from: source, to: archive, isVerified: isVerified)
+            .copy(for: &manifest) { copiedCount, count in
+                guard ContinuousClock.now - told > .seconds(10) else { return }
+                Terminal.say("\(copiedCount) of \(count) new chunks are copied\n")
+                told = .now
+            }
     }
 
     private struct Asked: Sendable {

@@ -5,6 +5,7 @@ internal import Platform
 internal import Raft
 internal import Replication
 internal import Schema
+internal import Storage
 internal import Synchronization
 internal import World
 
@@ -169,7 +170,13 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
             }
             if case .readChunks(let read) = request.body, let storage = service.storage {
                 Task { [self] in
-                    answer(request.ticket, .contents(await storage.contents(of: read)))
+                    do {
+                        let found = try await storage.client.contents(
+                            of: read, within: .seconds(30))
+                        answer(request.ticket, .contents(found))
+                    } catch {
+                        answer(request.ticket, .refused(.notDone(.notNow, "\(error)")))
+                    }
                 }
                 continue
             }
@@ -298,7 +305,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
                     let certificate = try await service.admission.renew(renew, from: origin)
                     body = .renewed(ClientRenewed(certificate: certificate))
                 case .standing(let standing):
-                    let state = try await service.admission.standing(of: standing.node)
+                    let state = try await service.admission.registry.standing(of: standing.node)
                     body = .stood(ClientStood(state: state))
                 default: body = .refused(.notDone(.noAccess, "only for accounts"))
                 }
@@ -307,7 +314,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
                     .notDone(
                         .noSigner,
                         "this node signs no certificates; ask one with the metadata role"))
-            } catch let error as Admission.AddressTaken {
+            } catch let error as NodeRegistry.AddressTaken {
                 body = .refused(.notDone(.addressTaken, "\(error)"))
             } catch let error as ControlError {
                 body = .refused(

@@ -19,7 +19,7 @@ actor Renewal {
     private let reload: @Sendable () throws -> Void
     private var plan: CertificateRenewal
     /// A certificate that this node signed and hasn't yet registered with the cluster.
-    private var unknown: Authority.Issued?
+    private var unknown: NodeRegistry.Signed?
 
     init(
         _ folder: DataFolder, _ record: NodeRecord, _ certificates: DataFolder.Certificates,
@@ -37,7 +37,7 @@ actor Renewal {
     /// Call this periodically. Returns whether there is a new certificate.
     func look(asking addresses: [Endpoint]) async throws -> Bool {
         if let issued = unknown {
-            try await admission.note(issued, of: node)
+            try await admission.registry.record(issued.record, of: node.rawValue)
             unknown = nil
         }
         let clock = SystemClock.shared
@@ -49,7 +49,7 @@ actor Renewal {
         let request = try KeyRequest(key: certificates.key)
         let issued = try admission.sign(request, for: node)  // (1)
         if let issued {
-            certificates.certificate = issued.pem
+            certificates.certificate = issued.text
         } else {
             certificates.certificate = try await peerCalls.renew(request, at: addresses)
         }

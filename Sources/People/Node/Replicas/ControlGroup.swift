@@ -6,7 +6,7 @@ package import Schema
 internal import World
 
 /// The node's own client of the control group. It acts as the cluster itself.
-package struct ControlGroup: ControlAsking {
+package struct ControlGroup: ControlCommanding {
     private let replicas: Replicas
     /// Long enough for several elections.
     private static let patience = Duration.seconds(5)
@@ -76,13 +76,6 @@ package struct ControlGroup: ControlAsking {
 
     package func flag(of setting: Setting) async throws -> Bool {
         try await value(of: setting).flag ?? false
-    }
-
-    package func cluster() async throws -> ClusterRow {
-        guard case .cluster(let answer) = try await ask(.cluster(ClusterQuery())) else {
-            throw ControlError(code: .noCluster)
-        }
-        return answer.cluster
     }
 }
 

@@ -142,57 +142,6 @@ package final class NodeStorage: Sendable {
             }, isReferenced: isReferenced, isInFile: await groups.areInFiles([id])?.first)
     }
 
-    private var answerDeadline: Instant { SystemClock.shared.now() + .seconds(30) }
-
-    // MARK: Backups
-
-    /// The size limit of one answer.
-    private static let byteCountMaxAnswered = 4 << 20
-
-    /// The bytes of the first of these chunks, as many as fit into an answer.
-    func contents(of read: ClientReadChunks) async -> ChunkContents {
-        let ids = stride(from: 0, through: read.chunks.count - 32, by: 32).map { start in
-            Digest(bytes: .init { read.chunks[start + $0] })
-        }
-        let byteCounts = await byteCounts(of: ids)
-        var reading: [(byteCount: Int, bytes: Task<ChunkBytes, any Error>?)] = []
-        var (offset, room) = (Int(read.offset), Self.byteCountMaxAnswered)
-        for (id, byteCount) in zip(ids, byteCounts) where room > 0 {
-            let range = min(offset, byteCount)..<min(byteCount, offset + room)
-            let bytes =
-                range.isEmpty
-                ? nil : await client.reading(id, range, of: byteCount, until: answerDeadline)
-            reading.append((byteCount, bytes))
-            room -= range.count
-            offset = 0
-        }
-        var contents = ChunkContents()
-        for (byteCount, task) in reading {
-            let bytes = try? await task?.value
-            let data = bytes.map { bytes in
-                bytes.buffer.withBytes { [UInt8](copying: $0.extracting(bytes.range)) }
-            }
-            contents.chunks.append(ChunkContent(byteCount: UInt32(byteCount), data: data ?? []))
-        }
-        return contents
-    }
-
-    /// 0 for chunks that no node has.
-    private func byteCounts(of ids: [Digest]) async -> [Int] {
-        let stored = try? await client.storedByteCounts(of: ids, until: answerDeadline)
-        var byteCounts: [Int] = []
-        for (place, id) in ids.enumerated() {
-            if let byteCount = stored?[place] {
-                byteCounts.append(byteCount)
-            } else {
-                // The chunk has too few copies, or an owner doesn't answer.
-                let copies = await client.states(of: id).values
-                byteCounts.append(copies.compactMap { $0.byteCount.map { Int($0) } }.max() ?? 0)
-            }
-        }
-        return byteCounts
-    }
-
     private let cluster: ClusterID
 
     private init(

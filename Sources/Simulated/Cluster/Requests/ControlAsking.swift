@@ -6,6 +6,13 @@ package protocol ControlAsking: Sendable {
     func ask(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer
 }
 
+/// A way to change the control group as well.
+package protocol ControlCommanding: ControlAsking {
+    /// Throws the group's refusal as a `ControlError`.
+    @discardableResult
+    func command(_ body: ControlCommandBody, origin: String?) async throws -> ControlAnswer
+}
+
 extension ControlAsking {
     /// Asks through `read`, which sends a query to the group and returns its answer.
     package func ask(
@@ -15,6 +22,13 @@ extension ControlAsking {
         let answer = try ControlQueryAnswer(decoding: bytes).answer
         if case .refused(let error) = answer { throw error }
         return answer
+    }
+
+    package func cluster() async throws -> ClusterRow {
+        guard case .cluster(let answer) = try await ask(.cluster(ClusterQuery())) else {
+            throw ControlError(code: .noCluster)
+        }
+        return answer.cluster
     }
 
     /// All nodes, including removed ones.

@@ -53,7 +53,11 @@ extension StorageClient {
     /// What each storage node has of a chunk; without those that don't answer.
     package func states(of chunk: Digest) async -> [UInt64: ChunkState] {
         let nodes = Set(view?.addresses.keys.map { $0 } ?? []).union(local == nil ? [] : [own])
-        return await gather(nodes) { client, node in try? await client.state(of: chunk, at: node) }
+        return await states(of: chunk, at: nodes)
+    }
+
+    func states(of chunk: Digest, at nodes: Set<UInt64>) async -> [UInt64: ChunkState] {
+        await gather(nodes) { client, node in try? await client.state(of: chunk, at: node) }
     }
 
     private func state(
@@ -92,5 +96,18 @@ extension StorageClient {
 }
 
 extension [Digest] {
-    var joinedBytes: [UInt8] { reduce(into: []) { $1.append(to: &$0) } }
+    var joinedBytes: [UInt8] {
+        var bytes: [UInt8] = []
+        bytes.reserveCapacity(count * Digest.byteCount)
+        for id in self { id.append(to: &bytes) }
+        return bytes
+    }
+
+    /// Nil unless the bytes are whole digests.
+    init?(splitting bytes: [UInt8]) {
+        guard bytes.count % Digest.byteCount == 0 else { return nil }
+        self = stride(from: 0, to: bytes.count, by: Digest.byteCount).compactMap { start in
+            unsafe Digest(copying: bytes.span.bytes.extracting(start..<start + Digest.byteCount))
+        }
+    }
 }

@@ -156,7 +156,8 @@ extension StorageClient {
         Task(executorPreference: lane) {
             await self.read(id, range, byteCount, at: node, attempt, deadline)
         }
-        ring(at: now + Self.patience) { [self] in
+        // Busy nodes send chunks for upkeep slowly on purpose.
+        ring(at: now + Self.patience * (isForUpkeep && isBusy ? 8 : 1)) { [self] in
             if attempt.isLast(node) { readNext(id, range, byteCount, attempt, deadline) }
         }
     }
@@ -205,21 +206,25 @@ extension StorageClient {
     ) async throws(StorageError) {
         let counts = try await storedByteCounts(of: chunks.map(\.id), until: now + duration)
         for (chunk, count) in zip(chunks, counts) where count != chunk.byteCount {
-            try await storeAgain(chunk.id, chunk.byteCount, until: now + duration)
+            let deadline = now + duration
+            try await store(copy(of: chunk.id, chunk.byteCount, until: deadline), until: deadline)
         }
     }
 
-    private func storeAgain(
-        _ id: Digest, _ byteCount: Int, until deadline: Instant
-    ) async throws(StorageError) {
-        let bytes = try await read(id, 0..<byteCount, of: byteCount, until: deadline)
+    /// Reads a whole chunk into a buffer that can be stored.
+    func copy(
+        of id: Digest, _ byteCount: Int, until deadline: Instant, fromOthers: Bool = false
+    ) async throws(StorageError) -> ChunkBuffer {
+        let bytes = try await read(
+            id, 0..<byteCount, of: byteCount, until: deadline, fromOthers: fromOthers)
         let capacity = ChunkBuffer.capacity(for: byteCount)
         guard let buffer = pool.buffer(capacity: capacity) else { throw Self.noMemory }
         let chunk = ChunkBuffer(id, in: buffer)
         _ = bytes.buffer.withBytes { chunk.append($0.extracting(bytes.range)) }
-        // The length is the client's word, and a part of a chunk must not be stored under its name.
+        // The length may be a client's word, and a part of a chunk must not be stored under its name.
         guard chunk.isGenuine else { throw .malformed }
-        try await store(chunk, until: deadline)
+        _ = chunk.checksum  // computed here, and not on the disk's lane
+        return chunk
     }
 
     /// All chunks that a node has of a partition, with their lengths.

@@ -23,8 +23,8 @@ extension StorageClient {
             await withCheckedContinuation { continuation in
                 count.whenDone = { continuation.resume() }
                 ask(count.first, count, view.epoch, deadline)
-                ring(at: now + Self.patience) { [self] in
-                    askRest(count, view.epoch, deadline)
+                ring(at: now + Self.patience) { [self, weak count] in
+                    if let count { askRest(count, view.epoch, deadline) }
                 }
             }
             do throws(StorageError) { return try count.byteCounts() } catch {
@@ -35,9 +35,9 @@ extension StorageClient {
     }
 
     private func ask(
-        _ places: [UInt64: [Int]], _ count: CopyCount, _ epoch: UInt64, _ deadline: Instant
+        _ questions: [CopyCount.Question], _ count: CopyCount, _ epoch: UInt64, _ deadline: Instant
     ) {
-        for (node, places) in places.sorted(by: { $0.key < $1.key }) {
+        for (node, places) in questions {
             Task(executorPreference: lane) {
                 await self.ask(places, at: node, count, epoch, deadline)
             }
@@ -67,62 +67,115 @@ extension StorageClient {
         guard case .lengths(let lengths) = try await ask(node, .stat(stat), until: deadline).body,
             lengths.byteCounts.count == 4 * ids.count
         else { throw .malformed }
-        return ids.indices.map { place in
-            let count = (0..<4).reduce(0 as UInt32) {
-                $0 | UInt32(lengths.byteCounts[4 * place + $1]) << (8 * UInt32($1))
+        return lengths.decoded
+    }
+}
+
+/// Four bytes for each chunk: little-endian, and all bits set for a missing chunk.
+extension ChunkLengths {
+    init(_ counts: [Int?]) {
+        var bytes = [UInt8](repeating: 255, count: 4 * counts.count)
+        for case (let place, let count?) in counts.enumerated() {
+            for byte in 0..<4 {
+                bytes[4 * place + byte] = UInt8(truncatingIfNeeded: count >> (8 * byte))
             }
-            return count == .max ? nil : Int(count)
+        }
+        self.init(byteCounts: bytes)
+    }
+
+    fileprivate var decoded: [Int?] {
+        (0..<byteCounts.count / 4).map { place in
+            let count = (0..<4).reduce(0) { $0 | Int(byteCounts[4 * place + $1]) << (8 * $1) }
+            return count == UInt32.max ? nil : count
         }
     }
 }
 
-/// Which owners have chunks, as far as they have said so.
+/// Which owners have chunks, as far as they have said so. Allocates nothing for a single chunk.
 ///
 /// `@unchecked Sendable`: used in the client's isolation only.
 private final class CopyCount: @unchecked Sendable {
+    /// A node, and the places in `ids` of the chunks that it is asked about.
+    typealias Question = (node: UInt64, places: [Int])
+
+    /// Sets of a chunk's owners have a bit for each place in `owners`.
     private struct Chunk {
-        let tables: [[UInt64]]
-        var asked: [UInt64] = []
-        var holders: [UInt64] = []
+        /// Three of the current table, then three of the next one. 0 is nobody.
+        var owners = [6 of UInt64](repeating: 0)
+        var asked: UInt8 = 0
+        var holders: UInt8 = 0
         var byteCount = 0
 
-        func isEnough(_ has: (UInt64) -> Bool) -> Bool {
-            tables.allSatisfy { $0.count(where: has) >= PlacementView.copyCountNeeded(of: $0) }
+        func bits(of node: UInt64) -> UInt8 {
+            (0..<6).reduce(0) { $0 | (owners[$1] == node ? 1 &<< UInt8($1) : 0) }
         }
-
-        var isStored: Bool { isEnough(holders.contains) }
     }
 
     let ids: [Digest]
-    /// (1). The places of chunks in `ids`, by the node to be asked.
-    private(set) var first: [UInt64: [Int]] = [:]
+    /// (1).
+    private(set) var first: [Question] = []
     /// Called once.
     var whenDone: (() -> Void)?
-    private var chunks: [Chunk]
+    private var chunks: [Chunk] = []
+    /// The copies that are needed in the current table and in the next one.
+    private let needed: (current: Int, next: Int)
     private var failures: [UInt64: StorageError] = [:]
-    private var answerCountMissing: Int
+    private var answerCountMissing = 0
     private var hasAskedAll = false
 
     init(_ ids: [Digest], by view: PlacementView, nearest: UInt64) {
         self.ids = ids
-        chunks = ids.map { Chunk(tables: view.owners(of: $0.partition)) }
-        for place in chunks.indices {
-            for owners in chunks[place].tables {
-                let order = owners.filter { $0 == nearest } + owners.filter { $0 != nearest }
-                for node in order.prefix(PlacementView.copyCountNeeded(of: owners))
-                where !chunks[place].asked.contains(node) {
-                    chunks[place].asked.append(node)
-                    first[node, default: []].append(place)
+        let counts = view.owners(of: 0).map(PlacementView.copyCountNeeded) + [0]
+        needed = (counts[0], counts[1])
+        var chunks = [Chunk](repeating: Chunk(), count: ids.count)
+        for (number, table) in [view.current, view.next].compactMap(\.self).enumerated() {
+            for copy in 0..<table.copyCount {
+                for (place, id) in ids.enumerated() {
+                    chunks[place].owners[3 * number + copy] = table.owner(
+                        of: id.partition, copy: copy)
                 }
             }
         }
+        var first: [Question] = []
+        for place in chunks.indices {
+            Self.ask(nearest, about: &chunks[place], place, &first)
+            for seat in 0..<6 where !isEnough(chunks[place].asked, inTable: seat / 3) {
+                Self.ask(chunks[place].owners[seat], about: &chunks[place], place, &first)
+            }
+        }
+        // The others work on their answers while this node looks at its own chunks.
+        self.first = first.filter { $0.node != nearest } + first.filter { $0.node == nearest }
+        self.chunks = chunks
         answerCountMissing = first.count
     }
 
+    /// Does nothing unless the node is an owner that hasn't been asked yet.
+    private static func ask(
+        _ node: UInt64, about chunk: inout Chunk, _ place: Int, _ questions: inout [Question]
+    ) {
+        let bits = chunk.bits(of: node)
+        guard node != 0, bits & ~chunk.asked != 0 else { return }
+        chunk.asked |= bits
+        if let known = questions.indices.first(where: { questions[$0].node == node }) {
+            questions[known].places.append(place)
+        } else {
+            questions.append((node, [place]))
+        }
+    }
+
+    private func isEnough(_ owners: UInt8, inTable table: Int) -> Bool {
+        table == 0
+            ? (owners & 7).nonzeroBitCount >= needed.current
+            : (owners >> 3).nonzeroBitCount >= needed.next
+    }
+
+    private func isEnough(_ owners: UInt8) -> Bool {
+        isEnough(owners, inTable: 0) && isEnough(owners, inTable: 1)
+    }
+
     func add(_ byteCounts: [Int?], _ places: [Int], of node: UInt64) {
-        for (place, byteCount) in zip(places, byteCounts) {
-            guard let byteCount else { continue }
-            chunks[place].holders.append(node)
+        for case (let place, let byteCount?) in zip(places, byteCounts) {
+            chunks[place].holders |= chunks[place].bits(of: node)
             chunks[place].byteCount = byteCount
         }
         answered()
@@ -139,9 +192,9 @@ private final class CopyCount: @unchecked Sendable {
     }
 
     private func endIfKnown() {
-        guard (hasAskedAll && answerCountMissing == 0) || chunks.allSatisfy(\.isStored) else {
-            return
-        }
+        guard
+            (hasAskedAll && answerCountMissing == 0) || chunks.allSatisfy({ isEnough($0.holders) })
+        else { return }
         whenDone?()
         whenDone = nil
     }
@@ -152,13 +205,13 @@ private final class CopyCount: @unchecked Sendable {
     }
 
     /// Whom to ask about chunks that may have too few copies.
-    func takeRest() -> [UInt64: [Int]] {
-        guard whenDone != nil, !hasAskedAll else { return [:] }
+    func takeRest() -> [Question] {
+        guard whenDone != nil, !hasAskedAll else { return [] }
         hasAskedAll = true
-        var rest: [UInt64: [Int]] = [:]
-        for (place, chunk) in chunks.enumerated() where !chunk.isStored {
-            for node in Set(chunk.tables.joined()).subtracting(chunk.asked) {
-                rest[node, default: []].append(place)
+        var rest: [Question] = []
+        for place in chunks.indices where !isEnough(chunks[place].holders) {
+            for seat in 0..<6 {
+                Self.ask(chunks[place].owners[seat], about: &chunks[place], place, &rest)
             }
         }
         answerCountMissing += rest.count
@@ -167,13 +220,14 @@ private final class CopyCount: @unchecked Sendable {
     }
 
     func byteCounts() throws(StorageError) -> [Int?] {
-        try chunks.map { (chunk) throws(StorageError) in
-            if chunk.isStored { return chunk.byteCount }
-            let failed = Set(chunk.tables.joined()).sorted().filter { failures[$0] != nil }
-            if let first = failed.first, let error = failures[first],
-                chunk.isEnough({ chunk.holders.contains($0) || failed.contains($0) })
+        let failures = failures.sorted { $0.key < $1.key }
+        return try chunks.map { (chunk) throws(StorageError) in
+            if isEnough(chunk.holders) { return chunk.byteCount }
+            let silent = failures.reduce(0) { $0 | chunk.bits(of: $1.key) }
+            if isEnough(chunk.holders | silent),
+                let failure = failures.first(where: { chunk.bits(of: $0.key) != 0 })
             {
-                throw error  // (2)
+                throw failure.value  // (2)
             }
             return nil
         }

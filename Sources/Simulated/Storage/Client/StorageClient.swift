@@ -211,22 +211,23 @@ package actor StorageClient {
     }
 
     private func received(_ message: RawSpan, from node: UInt64, on link: any MessageLink) {
-        let isGood = frame.receive(message) { (reply: StorageReply, bytes) in
-            guard let request = requests[reply.ticket], request.node == node else { return }
-            if reply.isBusy == true { peersBusyUntil = now + Demand.busyTime }
-            switch reply.reply {
-            case .failed(let failure): end(reply.ticket, .failure(StorageError(failure)))
-            case .piece(let piece):
-                guard let buffer = request.buffer, buffer.byteCount == Int(piece.offset),
-                    buffer.append(bytes) == bytes.byteCount
-                else { return link.abort() }
-                if buffer.byteCount >= request.byteCount {
-                    end(reply.ticket, .success(Reply(body: reply.reply, bytes: buffer)))
-                }
-            default: end(reply.ticket, .success(Reply(body: reply.reply, bytes: nil)))
-            }
+        guard let (reply, start) = frame.split(message, StorageReply.self) else {
+            return link.abort()
         }
-        if !isGood { link.abort() }
+        let bytes = message.extracting(start...)
+        guard let request = requests[reply.ticket], request.node == node else { return }
+        if reply.isBusy == true { peersBusyUntil = now + Demand.busyTime }
+        switch reply.reply {
+        case .failed(let failure): end(reply.ticket, .failure(StorageError(failure)))
+        case .piece(let piece):
+            guard let buffer = request.buffer, buffer.byteCount == Int(piece.offset),
+                buffer.append(bytes) == bytes.byteCount
+            else { return link.abort() }
+            if buffer.byteCount >= request.byteCount {
+                end(reply.ticket, .success(Reply(body: reply.reply, bytes: buffer)))
+            }
+        default: end(reply.ticket, .success(Reply(body: reply.reply, bytes: nil)))
+        }
     }
 
     /// Enters the client's isolation for a link.

@@ -20,17 +20,27 @@ actor ChunkDisk {
     /// Reads what a crash may have left behind the index. Returns a reader for each of the lanes.
     func open(
         _ disk: StorageNode.Disk, _ settings: ChunkStore.Settings, readers lanes: [any Lane]
-    ) throws(ChunkError) -> [ChunkReading] {
+    ) throws(ChunkError) -> ([ChunkReading], ChunkInventory) {
         let index: any Store
         do throws(StoreError) { index = try disk.openIndex() } catch { throw .index(error) }
         let store = try ChunkStore(files: disk.files, index: index, settings)
         self.store = store
         owed = OwedCopies(index)
-        return lanes.map { ChunkReading(store.reader(), on: $0) }
+        return (lanes.map { ChunkReading(store.reader(), on: $0) }, store.inventory)
     }
 
     /// All of the chunks are durable when this returns.
     func write(_ chunks: [ChunkBuffer]) throws(ChunkError) { try store?.write(chunks, at: time) }
+
+    /// Lets other chunks pass. False if nothing was stored, and the chunk has to go to `write`.
+    func writeInSlices(_ chunk: ChunkBuffer) async throws(ChunkError) -> Bool {
+        guard try store?.beginSlices(of: chunk) == true else { return false }
+        while let outcome = try store?.writeSlice() {
+            guard outcome == .unfinished else { return outcome == .stored }
+            await lane.sleep(Demand.slicePause)
+        }
+        return false
+    }
 
     /// In place of a copy that can't be read.
     func replace(_ chunk: ChunkBuffer) throws(ChunkError) {
@@ -112,29 +122,23 @@ actor ChunkReading {
     }
 
     func read(
-        _ id: Digest, _ pool: BufferPool, evenIfDeleted: Bool = false
-    ) throws(ChunkError) -> ChunkBuffer? {
-        try reader.read(id, evenIfDeleted: evenIfDeleted) {
+        _ id: Digest, _ pool: BufferPool, evenIfDeleted: Bool = false, inSlices: Bool = false
+    ) async throws(ChunkError) -> ChunkBuffer? {
+        let reading = try reader.begin(id, evenIfDeleted: evenIfDeleted) {
             pool.buffer(capacity: $0) ?? AlignedBuffer(capacity: $0)
         }
+        guard let reading else { return nil }
+        while inSlices, reader.readSlice(of: reading) { await lane.sleep(Demand.slicePause) }
+        return try reader.finish(reading)
     }
 
     func state(of id: Digest) throws(ChunkError) -> StoredChunk { try reader.state(of: id) }
-
-    func byteCounts(of ids: [Digest]) throws(ChunkError) -> [Int?] {
-        try reader.byteCounts(of: ids, at: lane.time)
-    }
 
     func list(
         after id: Digest?, through last: Digest?, countMax: Int
     ) throws(ChunkError) -> [(Digest, Int)] {
         try reader.list(after: id, through: last, countMax: countMax)
     }
-}
-
-extension Lane {
-    /// Nanoseconds since 1970.
-    var time: UInt64 { UInt64(clamping: clock.wallTime().nanosecondsSince1970) }
 }
 
 /// Which other owners lack which chunks, in the store of the index:

@@ -7,6 +7,8 @@ package final class Demand: Sendable {
     private static let requestCountMin = 10
     /// How long a node counts as busy after that. Longer than the pause between two slow copies.
     static let busyTime = Duration.seconds(5)
+    /// Between two slices of a chunk that upkeep reads or writes on a busy node.
+    static let slicePause = Duration.milliseconds(10)
 
     private struct State {
         var requestCount = 0

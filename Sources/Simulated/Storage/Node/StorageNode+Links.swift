@@ -82,10 +82,10 @@ extension StorageNode {
 
     fileprivate func received(_ message: RawSpan, on link: any MessageLink) {
         guard let caller = callers[ObjectIdentifier(link)] else { return }
-        let isGood = frame.receive(message) { (call: StorageCall, bytes) in
-            carryOut(call, bytes, caller)
+        guard let (call, start) = frame.split(message, StorageCall.self) else {
+            return link.abort()
         }
-        if !isGood { link.abort() }
+        carryOut(call, message.extracting(start...), caller)
     }
 
     private func carryOut(_ call: StorageCall, _ bytes: RawSpan, _ caller: StorageCaller) {
@@ -105,15 +105,10 @@ extension StorageNode {
                 return nil
             }
         case .stat(let stat):
-            guard let ids = Self.ids(stat.chunks) else { return caller.link.abort() }
-            answer(ticket, caller) { (node) throws(StorageError) in
-                let counts = try await node.byteCounts(of: ids, stat.epoch)
-                let bytes = (0..<4 * counts.count).map { place in
-                    // Little-endian, and all bits set for a missing chunk.
-                    UInt8(truncatingIfNeeded: (counts[place / 4] ?? -1) >> (place % 4 * 8))
-                }
-                return .lengths(ChunkLengths(byteCounts: bytes))
-            }
+            guard let ids = [Digest](splitting: stat.chunks) else { return caller.link.abort() }
+            do throws(StorageError) {
+                send(.lengths(ChunkLengths(try byteCounts(of: ids, stat.epoch))), ticket, caller)
+            } catch { send(.failed(error.failure), ticket, caller) }
         case .list(let list):
             answer(ticket, caller) { (node) throws(StorageError) in
                 let found = try await node.list(
@@ -133,13 +128,15 @@ extension StorageNode {
                 return .digests(ChunkDigests(digests: await node.digests.encoded, epoch: epoch))
             }
         case .condemn(let condemn):
-            guard let ids = Self.ids(condemn.chunks) else { return caller.link.abort() }
+            guard let ids = [Digest](splitting: condemn.chunks) else { return caller.link.abort() }
             answer(ticket, caller) { (node) throws(StorageError) in
                 let numbers = try await node.condemn(ids, condemn.epoch)
                 return .numbers(ChunkNumbers(numbers: numbers.flatMap(Self.littleEndian)))
             }
         case .deleteChunks(let delete):
-            guard let ids = Self.ids(delete.chunks), delete.numbers.count == 8 * ids.count else {
+            guard let ids = [Digest](splitting: delete.chunks),
+                delete.numbers.count == 8 * ids.count
+            else {
                 return caller.link.abort()
             }
             answer(ticket, caller) { (node) throws(StorageError) in
@@ -219,7 +216,8 @@ extension StorageNode {
             return send(.failed(StorageError.malformed.failure), ticket, caller)
         }
         answer(ticket, caller) { (node) throws(StorageError) in
-            try await node.store(chunk, piece.epoch)
+            let givesWay = piece.forUpkeep == true && node.demand.isBusy
+            try await node.store(chunk, piece.epoch, givesWay: givesWay)
             return .done(ChunkDone())
         }
     }
@@ -256,13 +254,6 @@ extension StorageNode {
         caller.timer?.arm(after: .milliseconds(1))
     }
 
-    private static func ids(_ bytes: [UInt8]) -> [Digest]? {
-        guard bytes.count % Digest.byteCount == 0 else { return nil }
-        return stride(from: 0, to: bytes.count, by: Digest.byteCount).map { start in
-            Digest(bytes: .init { bytes[start + $0] })
-        }
-    }
-
     static func littleEndian(_ number: some FixedWidthInteger) -> [UInt8] {
         stride(from: 0, to: number.bitWidth, by: 8).map { UInt8(truncatingIfNeeded: number >> $0) }
     }
@@ -279,7 +270,7 @@ extension ChunkState {
     init(_ chunk: StoredChunk) {
         self.init(
             byteCount: chunk.byteCount.map { UInt32($0) }, condemnedUntil: chunk.condemnation?.end,
-            deleted: chunk.deleted)
+            deleted: chunk.deleted, byteCountDeleted: chunk.byteCountDeleted.map { UInt32($0) })
     }
 }
 

@@ -40,6 +40,7 @@ package actor StorageNode {
     let pool: BufferPool
     package nonisolated let demand: Demand
     private let disk: ChunkDisk
+    package nonisolated let inventory: ChunkInventory
     private let readers: [ChunkReading]
     private var readerNext = 0
     private let upkeepReader: ChunkReading
@@ -67,12 +68,13 @@ package actor StorageNode {
     }
 
     private init(
-        _ node: UInt64, _ lane: any Lane, _ disk: ChunkDisk, _ readers: [ChunkReading],
-        upkeepReader: ChunkReading, _ settings: Settings
+        _ node: UInt64, _ lane: any Lane, _ disk: ChunkDisk, _ inventory: ChunkInventory,
+        _ readers: [ChunkReading], upkeepReader: ChunkReading, _ settings: Settings
     ) {
         self.node = node
         self.lane = lane
         self.disk = disk
+        self.inventory = inventory
         self.readers = readers
         self.upkeepReader = upkeepReader
         demand = Demand(by: lane.clock)
@@ -87,9 +89,11 @@ package actor StorageNode {
         let writer = ChunkDisk(on: try makeLane("chunks", true))
         let lanes = try (0..<settings.readerCount).map { try makeLane("chunk-reader-\($0)", true) }
         let upkeepLane = try makeLane("chunk-upkeep", true)
-        let readers = try await writer.open(disk, settings.chunks, readers: lanes + [upkeepLane])
+        let (readers, inventory) = try await writer.open(
+            disk, settings.chunks, readers: lanes + [upkeepLane])
         return StorageNode(
-            node, lane, writer, Array(readers.dropLast()), upkeepReader: readers[lanes.count],
+            node, lane, writer, inventory, Array(readers.dropLast()),
+            upkeepReader: readers[lanes.count],
             settings)
     }
 
@@ -125,13 +129,23 @@ package actor StorageNode {
     // MARK: Storing
 
     /// (1).
-    func store(_ chunk: ChunkBuffer, _ epoch: UInt64) async throws(StorageError) {
+    func store(
+        _ chunk: ChunkBuffer, _ epoch: UInt64, givesWay: Bool = false
+    ) async throws(StorageError) {
         try check(epoch)
-        let error = await withCheckedContinuation { continuation in
-            waiting.append(Waiting(chunk: chunk, whenStored: continuation))
-            writeNext()
+        var isStored = false
+        do throws(ChunkError) {
+            if givesWay { isStored = try await disk.writeInSlices(chunk) }
+        } catch { throw StorageError(error) }
+        if isStored {
+            byteCountUnsaved += chunk.byteCount
+        } else {
+            let error = await withCheckedContinuation { continuation in
+                waiting.append(Waiting(chunk: chunk, whenStored: continuation))
+                writeNext()
+            }
+            if let error { throw error }
         }
-        if let error { throw error }
         // A new owner may have asked for the list of chunks meanwhile.
         try check(epoch)
     }
@@ -169,8 +183,9 @@ package actor StorageNode {
     ) async throws(StorageError) -> ChunkBuffer {
         if !isForUpkeep { demand.countRequest() }
         let reader = isForUpkeep ? upkeepReader : reader
+        let inSlices = isForUpkeep && demand.isBusy
         do throws(ChunkError) {
-            if let chunk = try await reader.read(id, pool) { return chunk }
+            if let chunk = try await reader.read(id, pool, inSlices: inSlices) { return chunk }
             if revives, let chunk = try await reader.read(id, pool, evenIfDeleted: true) {
                 try await disk.write([copy(of: chunk)])
                 return chunk
@@ -197,11 +212,9 @@ package actor StorageNode {
     }
 
     /// Nil for chunks that aren't stored here.
-    func byteCounts(of ids: [Digest], _ epoch: UInt64) async throws(StorageError) -> [Int?] {
+    func byteCounts(of ids: [Digest], _ epoch: UInt64) throws(StorageError) -> [Int?] {
         try check(epoch)
-        do throws(ChunkError) { return try await reader.byteCounts(of: ids) } catch {
-            throw StorageError(error)
-        }
+        return inventory.byteCounts(of: ids, at: lane.time)
     }
 
     /// The chunks of a partition. This node has to know the caller's placement, and so refuses older

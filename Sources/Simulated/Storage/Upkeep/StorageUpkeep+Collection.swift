@@ -8,8 +8,8 @@ internal import World
 // and each of these rules prevents a way to that.
 //
 // 1. One owner of a partition collects its garbage (`PlacementView.collector`).
-// 2. All owners condemn a chunk, and each answers with a number. From then on they say "missing" to whoever
-//    asks if the chunk is stored. So a new file that names it sends the bytes again.
+// 2. All owners condemn a chunk, except in (6) and (7), and each answers with a number. From then on they say
+//    "missing" to whoever asks if the chunk is stored. So a new file that names it sends the bytes again.
 // 3. The collector waits, by the clocks of all shards, until no save relies on an older check.
 // 4. Then it asks all shards whether a file refers to the chunk. Without an answer of each it deletes nothing.
 // 5. The deletion quotes the numbers. An owner that has got the bytes again leaves them alone.
@@ -93,13 +93,17 @@ extension StorageUpkeep {
 
     private func condemnGarbage(among chunks: [Digest], _ view: PlacementView) async {
         guard garbage.waiting.count < Self.suspectedCountMax else { return }
-        func owners(of chunk: Digest) -> [UInt64] {
-            if view.collector(of: chunk.partition) == client.own {
-                return Set(view.owners(of: chunk)).subtracting(garbage.silent).sorted()
-            }
-            return view.isGaining(client.own, chunk.partition) ? [client.own] : []  // (7)
+        func isCollector(_ chunk: Digest) -> Bool {
+            view.collector(of: chunk.partition) == client.own
         }
-        let own = chunks.filter { !garbage.waiting.contains($0) && !owners(of: $0).isEmpty }
+        func owners(of chunk: Digest) -> [UInt64] {
+            guard isCollector(chunk) else { return [client.own] }  // (7)
+            return Set(view.owners(of: chunk)).subtracting(garbage.silent).sorted()
+        }
+        let own = chunks.filter {
+            !garbage.waiting.contains($0)
+                && (isCollector($0) || view.isGaining(client.own, $0.partition))
+        }
         for start in stride(from: 0, to: own.count, by: Self.askedCount) {
             let part = Array(own[start..<min(start + Self.askedCount, own.count)])
             guard let areReferenced = await groups.areReferenced(part) else { continue }

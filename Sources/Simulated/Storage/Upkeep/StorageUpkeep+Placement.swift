@@ -59,6 +59,8 @@ extension StorageUpkeep {
         // that this node has from before may be condemned.
         let known = owners.compactMap { digests[$0]?[partition] }
         if known.count >= listCountMissing, known.allSatisfy({ $0.count == 0 }) { return true }
+        // Thousands of lists in a row would delay people.
+        if await client.isBusy { await pace(0, givesWay: true) }
         var lists: [[Digest: Int]] = []
         // All owners are asked, because the disk of one may be new and still incomplete.
         for owner in owners {
@@ -126,6 +128,9 @@ extension StorageUpkeep {
                     dropped = []
                 }
                 try? await node.drop(dropped, view.epoch)
+                if await client.isBusy {
+                    await pace(page.chunks.count * Self.byteCountChargedMin, givesWay: true)
+                }
                 last = page.chunks.last?.0
                 guard page.hasMore else { break }
             }

@@ -106,7 +106,7 @@ package actor StorageUpkeep {
     private static let copyCountAtOnce = 64
     private static let copyCountAtOnceBusy = 8
     /// A small chunk disturbs people as much as this many bytes of a large one.
-    private static let byteCountChargedMin = 32 << 10
+    static let byteCountChargedMin = 32 << 10
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe client.lane.asUnownedSerialExecutor()
@@ -276,7 +276,7 @@ package actor StorageUpkeep {
             }
             let tasks = part.map { chunk in
                 Task(executorPreference: client.lane) {
-                    await self.fetch(chunk.id, chunk.byteCount, view)
+                    await self.fetch(chunk.id, chunk.byteCount, view, givesWay: givesWay)
                 }
             }
             for (chunk, task) in zip(part, tasks) {
@@ -299,7 +299,8 @@ package actor StorageUpkeep {
         let charged = givesWay ? max(byteCount, Self.byteCountChargedMin) : byteCount
         let now = await client.now
         // The work itself and late timers take time, which counts as waiting.
-        let owed = max(budgetsUsedUntil[givesWay, default: now] - now, .milliseconds(-100))
+        let credit = Duration.milliseconds(givesWay ? 600 : 100)
+        let owed = max(budgetsUsedUntil[givesWay, default: now] - now, .zero - credit)
         let wait = owed + .seconds(Double(charged) / Double(rate))
         budgetsUsedUntil[givesWay] = now + wait
         await pause(wait)
@@ -307,33 +308,23 @@ package actor StorageUpkeep {
 
     /// Gets a good copy from another node.
     func fetch(
-        _ id: Digest, _ byteCount: Int, _ view: PlacementView, replacing: Bool = false
+        _ id: Digest, _ byteCount: Int, _ view: PlacementView, replacing: Bool = false,
+        givesWay: Bool = false
     ) async -> Outcome {
         do throws(StorageError) {
             let deadline = await client.now + Self.answerTime
-            let bytes = try await client.read(
-                id, 0..<byteCount, of: byteCount, until: deadline, fromOthers: replacing)
-            let copy = copy(of: bytes, id)
-            guard copy.isGenuine else { return .failed }
-            _ = copy.checksum  // computed here, and not on the disk's lane
+            let copy = try await client.copy(
+                of: id, byteCount, until: deadline, fromOthers: replacing)
             if replacing {
                 try await node.replace(copy)
             } else {
-                try await node.store(copy, view.epoch)
+                try await node.store(copy, view.epoch, givesWay: givesWay)
             }
             figures.repairedCount += 1
             figures.repairedByteCount += UInt64(byteCount)
             unrepaired[id] = nil
             return .copied
         } catch { return error.isLoss ? .lost : .failed }
-    }
-
-    private func copy(of bytes: ChunkBytes, _ id: Digest) -> ChunkBuffer {
-        let capacity = ChunkBuffer.capacity(for: bytes.byteCount)
-        let buffer = client.pool.buffer(capacity: capacity) ?? AlignedBuffer(capacity: capacity)
-        let chunk = ChunkBuffer(id, in: buffer)
-        _ = bytes.buffer.withBytes { chunk.append($0.extracting(bytes.range)) }
-        return chunk
     }
 }
 

@@ -1,0 +1,76 @@
+internal import Crypto
+internal import World
+
+// Writing a large chunk in slices, so that other users of the disk never wait for all of it. The
+// chunk's place is reserved first, and other records follow it meanwhile.
+//
+// 1. The index says that it is complete only up to that place, until the chunk is in it. So a start
+//    after a crash finds the chunk, although later records were entered earlier.
+// 2. The write is given up if the chunk is stored in another way meanwhile, or its volume ends. So
+//    the records of one chunk are still in the order in which they took effect.
+extension ChunkStore {
+    struct SlicedWrite {
+        let id: Digest
+        let place: ChunkPlace
+        let record: AlignedBuffer
+        var byteCountWritten = 0
+        /// The chunk was stored in another way.
+        var isOvertaken = false
+
+        var start: ChunkIndex.Position {
+            ChunkIndex.Position(volume: place.volume, blockCount: place.block)
+        }
+    }
+
+    package enum SliceOutcome {
+        case unfinished
+        /// The chunk is durable, as after `write`.
+        case stored
+        /// The chunk has to go to `write`.
+        case givenUp
+    }
+
+    /// False if the chunk has to go to `write`: it is small or known, or another one is being written.
+    /// Otherwise, call `writeSlice` until the outcome isn't `unfinished`.
+    package func beginSlices(of chunk: ChunkBuffer) throws(ChunkError) -> Bool {
+        guard sliced == nil, chunk.recordByteCount > settings.sliceByteCount,
+            try index.place(of: chunk.id) == nil
+        else { return false }
+        let volume = try currentVolume(
+            for: chunk.recordByteCount, sparing: settings.byteCountSpared)
+        let place = ChunkPlace(
+            volume: volume.number, block: volume.position.blockCount,
+            byteCount: UInt32(chunk.byteCount))
+        try changeVolume { () throws(FileError) in try volume.skip(chunk.recordByteCount) }
+        sliced = SlicedWrite(id: chunk.id, place: place, record: chunk.seal(at: place))
+        return true
+    }
+
+    /// An error ends the write.
+    package func writeSlice() throws(ChunkError) -> SliceOutcome {
+        guard var write = sliced.take() else { return .givenUp }
+        guard let volume = current, volume.number == write.place.volume, !write.isOvertaken else {
+            try punch(write.place)  // (2)
+            return .givenUp
+        }
+        let slice = AlignedBuffer(capacity: settings.sliceByteCount)
+        let offset = write.byteCountWritten
+        write.byteCountWritten += write.record.withBytes { slice.append($0.extracting(offset...)) }
+        do throws(ChunkError) {
+            try changeVolume { () throws(FileError) in
+                try volume.write([slice], at: write.place.range.lowerBound + offset)
+            }
+        } catch {
+            try? punch(write.place)
+            throw error
+        }
+        guard write.byteCountWritten == write.record.byteCount else {
+            sliced = write
+            return .unfinished
+        }
+        var changes = ChunkIndex.Changes()
+        changes.put(write.id, at: write.place)
+        try enter(changes)
+        return .stored
+    }
+}

@@ -1,0 +1,38 @@
+internal import Backup
+internal import Crypto
+internal import NativeClient
+internal import Schema
+internal import World
+
+/// Gets chunks for a backup over the native protocol.
+struct ClusterChunks: ChunkSource {
+    let cluster: ClusterConnection
+    /// Each of these nodes can fetch any chunk from the nodes that store it.
+    let nodes: [Endpoint]
+
+    func contents(of read: ClientReadChunks, turn: Int) async throws -> ChunkContents {
+        var failure: any Error = AdminCommands.Refused(
+            description: "no node answers that could send the bytes of files")
+        for attempt in nodes.indices {
+            let node = nodes[(turn + attempt) % nodes.count]
+            do {
+                let answer = try await cluster.connection(to: node).ask(.readChunks(read))
+                guard case .contents(let contents) = answer else {
+                    throw ClientError.malformed(node)
+                }
+                return contents
+            } catch { failure = error }
+        }
+        throw failure
+    }
+
+    func isInFile(_ chunk: Digest) async throws -> Bool {
+        let question = ClientLocate(chunk: FixedBytes { chunk.bytes[$0] })
+        guard case .located(let found) = try await cluster.ask(.locate(question)) else {
+            return true
+        }
+        return found.isInFile != false
+    }
+
+    func pause() async throws { try await Task.sleep(for: .seconds(1)) }
+}

@@ -1,0 +1,113 @@
+internal import Control
+package import Schema
+internal import World
+
+/// The rules for nodes that join, renew their certificates, or ask whether they were removed. The
+/// caller checks signatures and signs certificates.
+///
+/// 1. Each request may be repeated, also at several nodes at once. The same key gets the same number.
+/// 2. A certificate is signed only for a node's registered key, and never for a removed node.
+/// 3. A node is told that it is removed only if this cluster has removed it, because it then stops.
+package struct NodeRegistry: Sendable {
+    /// A certificate as its node gets it, and as the cluster records it.
+    package typealias Signed = (text: String, record: NodeCertificate)
+
+    package struct Admitted: Sendable {
+        package let node: ClusterNodeItem
+        package let certificate: String
+        /// The other nodes that aren't removed.
+        package let peers: [ClusterNodeItem]
+    }
+
+    /// Another node has this address, usually because a default wasn't changed.
+    package struct AddressTaken: Error, CustomStringConvertible {
+        let address: NodeAddress
+        let node: UInt64
+
+        package var description: String {
+            "\(address.endpoint) is the address of node \(node); let --node-listen, --native-listen "
+                + "or --advertise give this node its own, or, if it comes in that node's place, "
+                + "first `cairn admin node remove \(node) --dead`"
+        }
+    }
+
+    private let control: any ControlCommanding
+
+    package init(_ control: any ControlCommanding) { self.control = control }
+
+    /// The control group checks the token. `origin` is for the audit trail.
+    package func admit(
+        _ join: RegisterNode, from origin: String, sign: (_ node: UInt64) throws -> Signed
+    ) async throws -> Admitted {
+        for other in try await control.nodes()
+        where other.row.state != .removed && other.row.key != join.node.key {
+            if let taken = other.row.addresses.first(where: join.node.addresses.contains) {
+                throw AddressTaken(address: taken, node: other.node)
+            }
+        }
+        guard let number = try await control.command(.registerNode(join), origin: origin).number
+        else { throw ControlError(code: .malformed) }
+        let own = try await node(number)
+        let signed = try sign(number)
+        try await record(signed.record, of: own, origin: origin)
+        let peers = try await control.nodes().filter {
+            $0.row.state != .removed && $0.node != number
+        }
+        return Admitted(node: own, certificate: signed.text, peers: peers)
+    }
+
+    /// (2). `key` has signed the request, so anybody may bring it. The old certificate may have
+    /// expired, and could open no link between nodes.
+    package func renew(
+        _ number: UInt64, key: FixedBytes<32>, from origin: String, sign: () throws -> Signed
+    ) async throws -> String {
+        let own = try await node(number)
+        guard own.row.key == key else { throw ControlError(code: .forbidden) }
+        let signed = try sign()
+        try await record(signed.record, of: own, origin: origin)
+        return signed.text
+    }
+
+    /// (3).
+    package func standing(of number: UInt64) async throws -> NodeState {
+        // Read first: a node that registers between the two reads must not look forgotten.
+        let nodeNext = try await control.cluster().nodeNext
+        if let item = try await control.nodes().first(where: { $0.node == number }) {
+            return item.row.state
+        }
+        // A node that joined a cluster recovered without this node is unknown here, not removed.
+        guard number < nodeNext else { throw ControlError(code: .noNode, subject: number) }
+        return .removed  // and forgotten
+    }
+
+    /// Records a certificate that a node has signed for itself.
+    package func record(_ certificate: NodeCertificate, of number: UInt64) async throws {
+        try await record(certificate, of: node(number), origin: nil)
+    }
+
+    private func node(_ number: UInt64) async throws -> ClusterNodeItem {
+        guard let item = try await control.nodes().first(where: { $0.node == number }) else {
+            throw ControlError(code: .noNode, subject: number)
+        }
+        guard item.row.state != .removed else {
+            throw ControlError(code: .nodeRemoved, subject: number)
+        }
+        return item
+    }
+
+    /// The cluster also keeps the previous certificate, which may still be in use.
+    private func record(
+        _ certificate: NodeCertificate, of own: ClusterNodeItem, origin: String?
+    ) async throws {
+        for old in own.row.certificates.dropLast() {
+            let remove = RemoveCertificate(node: own.node, fingerprint: old.fingerprint)
+            do {
+                try await control.command(.removeCertificate(remove), origin: origin)
+            } catch let error as ControlError where error.code == .noCertificate {
+                // (1): another attempt has removed it.
+            }
+        }
+        let add = AddCertificate(node: own.node, certificate: certificate)
+        try await control.command(.addCertificate(add), origin: origin)
+    }
+}

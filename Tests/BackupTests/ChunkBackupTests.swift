@@ -1,0 +1,65 @@
+import Backup
+import Crypto
+import Schema
+import Synchronization
+import Testing
+
+/// What a backup says about chunks that it doesn't get.
+@Suite struct ChunkBackupTests {
+    private static let content: [UInt8] = [1, 2, 3]
+    private static let id = unsafe SHA256.digest(of: content.span.bytes)
+    private static let whole = ChunkContent(byteCount: 3, data: content)
+    private static let unreadable = ChunkContent(byteCount: 3, data: [])
+    private static let none = ChunkContent(byteCount: 0, data: [])
+
+    /// Gives its answers in turn, and repeats the last one.
+    private final class Source: ChunkSource {
+        private let answers: Mutex<[ChunkContent]>
+        private let isInFile: Bool
+
+        init(_ answers: [ChunkContent], isInFile: Bool) {
+            self.answers = Mutex(answers)
+            self.isInFile = isInFile
+        }
+
+        func contents(of read: ClientReadChunks, turn: Int) -> ChunkContents {
+            ChunkContents(chunks: [answers.withLock { $0.count > 1 ? $0.removeFirst() : $0[0] }])
+        }
+
+        func isInFile(_ chunk: Digest) -> Bool { isInFile }
+        func pause() {}
+    }
+
+    private enum Fate { case copied, absent, lost }
+
+    private func fate(_ answers: ChunkContent..., isInFile: Bool) async throws -> Fate {
+        let vault = BackupArchiveTests.Vault()
+        var manifest = try vault.archive.manifest(vault.make(10, log: []))
+        let list = try vault.archive.put(Self.id.array)
+        manifest.groups[0].chunks = [BackupBlob(sum: FixedBytes { list[$0] }, byteCount: 32)]
+        let source = Source(answers, isInFile: isInFile)
+        let copied = try await ChunkBackup(from: source, to: vault.archive, isVerified: true)
+            .copy(for: &manifest)
+        if try vault.archive.absentChunks(of: manifest) == [Self.id] { return .absent }
+        if copied.lost == [Self.id] { return .lost }
+        #expect(try vault.archive.blob(Self.id.array) == Self.content)
+        return .copied
+    }
+
+    @Test func `only a chunk that neither a node nor a file has is left out silently`() async throws
+    {
+        #expect(try await fate(Self.none, isInFile: false) == .absent)
+        #expect(try await fate(Self.none, isInFile: true) == .lost)
+    }
+
+    @Test func `an unreadable chunk is lost, although its file was deleted after the cut`()
+        async throws
+    {
+        #expect(try await fate(Self.unreadable, isInFile: false) == .lost)
+        #expect(try await fate(Self.unreadable, Self.whole, isInFile: false) == .copied)
+    }
+
+    @Test func `an upload that finishes during the backup isn't reported as a loss`() async throws {
+        #expect(try await fate(Self.none, Self.whole, isInFile: true) == .copied)
+    }
+}
