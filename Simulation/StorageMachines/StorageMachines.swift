@@ -347,7 +347,7 @@ package actor StorageHost {
                 })
             let upkeepClient = StorageClient(
                 node, local: storage, on: try world.makeLane("upkeep", false),
-                over: world.messages, byteCountMax: 64 << 20, isForUpkeep: true,
+                over: world.messages, byteCountMax: 32 << 20, isForUpkeep: true,
                 peerName: { _ in nil })
             let upkeep = StorageUpkeep(of: storage, upkeepClient, groups, StorageMachines.upkeep)
             await upkeep.follow(machines.view)

@@ -28,11 +28,12 @@ private func smallChunks() async throws -> [Figure] {
             value: try await rate(count) { try await nodes.store(count, byteCount: 8 << 10) },
             unit: "a second")
     ]
+    try await nodes.rest()
     let (median, slowest) = try await nodes.secondsPerCheck()
     let redis = try RedisSet(count: count).map { try $0.secondsPerCheck() }
     figures.append(
         Figure(
-            name: "are 512 chunks stored? asked of their three owners", value: 1 / median,
+            name: "are 512 chunks stored? asked of their owners", value: 1 / median,
             unit: "a second",
             peer: redis.map { (name: "SMISMEMBER of a Redis set", value: 1 / $0, ratioMin: 1) }))
     figures.append(
@@ -56,6 +57,7 @@ private func largeChunks() async throws -> [Figure] {
     let nodes = try await ChunkNodes(count: 3)
     try await nodes.store(count, byteCount: byteCount)
     let disk = try DiskSpeed(megabytes: megabytes, chunkByteCount: byteCount)
+    try await nodes.rest()
     let verified = try await nodes.secondsToVerify()
     let replaced = try await nodes.secondsToReplaceNode()
     await nodes.stop()
@@ -68,6 +70,12 @@ private func largeChunks() async throws -> [Figure] {
             name: "4 MiB chunks copied to replace a lost node", value: megabytes / replaced,
             unit: "MB/s",
             peer: (name: "writing to the disk", value: disk.writeRate, ratioMin: nil)),
+        Figure(
+            name: "the same", value: megabytes / replaced, unit: "MB/s",
+            peer: (
+                name: "one TLS link on loopback",
+                value: try await LinkSpeed(megabytes: megabytes).rate(), ratioMin: nil
+            )),
     ]
 }
 
@@ -77,6 +85,7 @@ private func largeChunks() async throws -> [Figure] {
 private final class ChunkNodes: @unchecked Sendable {
     private struct Node {
         let client: StorageClient
+        let upkeepClient: StorageClient
         var upkeep: StorageUpkeep
         let storage: StorageNode
         let address: Endpoint
@@ -127,9 +136,12 @@ private final class ChunkNodes: @unchecked Sendable {
         let client = StorageClient(
             number, local: storage, on: loop, over: network, byteCountMax: 512 << 20,
             peerName: { peer("\($0)") })
+        let upkeepClient = StorageClient(
+            number, local: storage, on: try EventLoop(name: "upkeep \(number)"), over: network,
+            byteCountMax: 32 << 20, isForUpkeep: true, peerName: { peer("\($0)") })
         nodes[number] = Node(
-            client: client, upkeep: keepUp(storage, client), storage: storage, address: address,
-            loop: loop)
+            client: client, upkeepClient: upkeepClient, upkeep: keepUp(storage, upkeepClient),
+            storage: storage, address: address, loop: loop)
     }
 
     private func keepUp(
@@ -161,6 +173,7 @@ private final class ChunkNodes: @unchecked Sendable {
         guard let view else { return }
         for node in nodes.values {
             await node.client.follow(view)
+            await node.upkeep.follow(view)
             await node.storage.follow(view.epoch)
         }
     }
@@ -197,6 +210,9 @@ private final class ChunkNodes: @unchecked Sendable {
             return names
         }
     }
+
+    /// Upkeep gives way for some seconds after people's requests, and as long after a peer has said so.
+    func rest() async throws { try await Task.sleep(for: .seconds(11)) }
 
     private static func chunk(_ place: Int, byteCount: Int) -> ChunkBuffer {
         let buffer = AlignedBuffer(capacity: ChunkBuffer.capacity(for: byteCount))
@@ -264,7 +280,7 @@ private final class ChunkNodes: @unchecked Sendable {
     func collectAll() async throws {
         for (number, node) in nodes {
             await node.upkeep.end()
-            nodes[number]?.upkeep = keepUp(node.storage, node.client) { settings in
+            nodes[number]?.upkeep = keepUp(node.storage, node.upkeepClient) { settings in
                 settings.collectionInterval = .milliseconds(100)
                 settings.condemnedTime = .zero
             }
@@ -313,6 +329,66 @@ private struct DiskSpeed {
         readRate = megabytes / ((clock.now() - start) / .seconds(1))
         withExtendedLifetime(folder) {}
     }
+}
+
+/// What one link between two nodes carries, without any disk. It handles both ends.
+///
+/// `@unchecked Sendable`: each end uses only its own counter.
+private final class LinkSpeed: LinkHandler, @unchecked Sendable {
+    private let message = AlignedBuffer(capacity: 256 << 10)
+    private let megabytes: Double
+    private var unsentCount: Int
+    private let unreceivedCount: Atomic<Int>
+    private let sending = Mutex<(any MessageLink)?>(nil)
+
+    init(megabytes: Double) {
+        self.megabytes = megabytes
+        message.appendZeros()
+        unsentCount = Int(megabytes * 1e6) / message.byteCount
+        unreceivedCount = Atomic(unsentCount)
+    }
+
+    func rate() async throws -> Double {
+        let certificates = try Cluster("link")
+        let networks = try ["1", "2"].map {
+            LinkNetwork(over: SystemStreams(tls: try certificates.tls($0)))
+        }
+        let (sender, receiver) = (try EventLoop(name: "sender"), try EventLoop(name: "receiver"))
+        let listener = try networks[1].listen(
+            at: Endpoint(host: "127.0.0.1", port: 0), settings: LinkSettings(), on: receiver,
+            accept: { _ in self }, refused: { _, _ in })
+        defer { listener.close() }
+        let (start, peer) = (SystemClock.shared.now(), certificates.peer("2"))
+        sender.run { [self] in
+            let link = networks[0].connect(
+                to: listener.endpoint, expecting: peer, settings: LinkSettings(), on: sender,
+                handler: self)
+            sending.withLock { $0 = link }
+        }
+        while unreceivedCount.load(ordering: .relaxed) > 0 {
+            precondition(
+                SystemClock.shared.now() - start < .seconds(60), "the link carries nothing")
+            try await Task.sleep(for: .milliseconds(10))
+        }
+        return megabytes / ((SystemClock.shared.now() - start) / .seconds(1))
+    }
+
+    func linkOpened(_ link: any MessageLink) { linkDrained(link) }
+
+    func linkDrained(_ link: any MessageLink) {
+        guard sending.withLock({ $0 === link }) else { return }
+        while unsentCount > 0 {
+            unsentCount -= 1
+            let outcome = message.withBytes { link.send($0, RawSpan()) }
+            guard outcome == .accepted else { return }
+        }
+    }
+
+    func link(_ link: any MessageLink, received message: RawSpan) {
+        unreceivedCount.subtract(1, ordering: .relaxed)
+    }
+
+    func linkClosed(_ link: any MessageLink, reason: NetworkError) {}
 }
 
 /// Nil where Redis isn't installed (`apt-get install redis-server`).

@@ -230,6 +230,16 @@ extension ChunkStoreTests {
         #expect(try reader.content(of: id(of: Self.first)) == Self.first)
     }
 
+    @Test func `a start gives back the room of a chunk whose slices weren't finished`() throws {
+        let store = try open { $0.sliceByteCount = 8 << 10 }
+        #expect(try store.beginSlices(of: chunk(Self.large)))
+        #expect(try store.writeSlice() == .unfinished)
+        try store.write([chunk(Self.first)], at: 0)
+        #expect(try open().reader().content(of: id(of: Self.first)) == Self.first)
+        let volume = try Data(contentsOf: URL(filePath: folder("00000001.volume")))
+        #expect(volume.count > 20 << 10 && volume.prefix(20 << 10).allSatisfy { $0 == 0 })
+    }
+
     @Test func `slices are given up if the chunk was stored and removed meanwhile`() throws {
         let store = try open { $0.sliceByteCount = 8 << 10 }
         #expect(try store.beginSlices(of: chunk(Self.large)))

@@ -85,19 +85,19 @@ import World
         #expect(cluster.inventory() == [1: all, 2: all, 3: all])
     }
 
-    /// Empty if the node refuses to answer.
     private func contentsForBackup() throws -> [ChunkContent] {
         let read = ClientReadChunks(chunks: ids.joinedBytes, offset: 0)
-        return try ask { (try? await $0.contents(of: read, within: .seconds(1)).chunks) ?? [] }
+        return try ask { await $0.contents(of: read, within: .seconds(1)).chunks }
     }
 
     /// A backup's log covers moments at which the file still existed.
-    @Test func `a backup gets the bytes of a deleted chunk`() throws {
+    @Test func `a backup gets the bytes of a deleted chunk, also from full disks`() throws {
         upload()
         for owner in cluster.numbers {
             let numbers = try ask { try await $0.condemn(ids, at: owner, 1) }
             try ask { try await $0.delete([(ids[0], numbers[0])], at: owner, 1) }
         }
+        for node in cluster.numbers { cluster.leaveRoom(0, at: node) }
         #expect(try copyCount == 0 && contentsForBackup().map(\.data) == contents)
     }
 
@@ -107,7 +107,7 @@ import World
         for owner in [1, 2] as [UInt64] { cluster.machine(owner)?.kill() }
         cluster.start(3)
         cluster.simulator.run(for: .seconds(1))
-        #expect(try contentsForBackup() == [])
+        #expect(try contentsForBackup() == [ChunkContent(byteCount: .max, data: [])])
     }
 
     @Test func `a copy that was owed doesn't bring a deleted chunk back`() throws {

@@ -105,6 +105,15 @@ import World
         #expect(seen.readCount == 60 && seen.failures == [])
     }
 
+    @Test func `a chunk of the largest size is repaired`() {
+        let cluster = Self.machines(1...3)
+        cluster.store([[UInt8](repeating: 1, count: 16 << 20)], through: 1, StorageMachines.Seen())
+        cluster.simulator.run(for: .seconds(5))
+        cluster.wipe(3)
+        cluster.simulator.run(for: .seconds(10))
+        #expect(cluster.inventory()[3]?.count == 1)
+    }
+
     @Test func `chunks of a lost node get their third copy elsewhere`() {
         let cluster = Self.machines(1...4)
         let seen = StorageMachines.Seen()

@@ -124,7 +124,7 @@ extension FileStorage: ChunkReferences {
         of read: ClientReadChunks, _ answer: @escaping @Sendable (ChunkContents?) -> Void
     ) {
         ask(answer) { gateway, _ in
-            try? await gateway.storage.contents(of: read, within: .seconds(1))
+            await gateway.storage.contents(of: read, within: .seconds(1))
         }
     }
 

@@ -71,6 +71,7 @@ extension ChunkStore {
                 case .chunk(let id, let place):
                     // A deleted record stays deleted: `purge` is going to punch its place.
                     if try index.deletedChunk(id)?.place != place { changes.put(id, at: place) }
+                case .unfinished(let place): try punch(place)
                 case .removals(let removals):
                     for removal in removals {
                         let place = try changes.place(of: removal.id) ?? index.place(of: removal.id)
@@ -100,6 +101,7 @@ private final class VolumeScan {
     enum Record {
         case chunk(Digest, ChunkPlace)
         case removals([RemovalRecord.Removal])
+        case unfinished(ChunkPlace)
     }
 
     let file: any File
@@ -152,17 +154,16 @@ private final class VolumeScan {
     /// stands for: what looks like a record may be a part of somebody's file.
     private func read(_ header: RecordHeader) throws(FileError) -> Record? {
         guard header.place.byteCount <= ChunkBuffer.byteCountMax else { return nil }
+        guard header.kind != .reservation else { return .unfinished(header.place) }
         record.removeAll()
         try file.read(into: record, at: header.place.range.lowerBound)
         return record.withBytes { bytes -> Record? in
             guard header.matches(bytes) else { return nil }
             let content = bytes.extracting(header.contentRange)
-            switch header.kind {
-            case .chunk:
-                return SHA256.digest(of: content) == header.id
-                    ? .chunk(header.id, header.place) : nil
-            case .removal: return .removals(RemovalRecord.removals(in: content))
+            guard header.kind == .chunk else {
+                return .removals(RemovalRecord.removals(in: content))
             }
+            return SHA256.digest(of: content) == header.id ? .chunk(header.id, header.place) : nil
         }
     }
 }

@@ -8,12 +8,15 @@ internal import World
 //    after a crash finds the chunk, although later records were entered earlier.
 // 2. The write is given up if the chunk is stored in another way meanwhile, or its volume ends. So
 //    the records of one chunk are still in the order in which they took effect.
+// 3. The place begins with a reservation, which the chunk's first block replaces last. A start that
+//    finds a reservation gives its room back, and never looks for records in the unfinished bytes.
 extension ChunkStore {
     struct SlicedWrite {
         let id: Digest
         let place: ChunkPlace
         let record: AlignedBuffer
-        var byteCountWritten = 0
+        /// Where the next slice begins.
+        var offset = RecordHeader.blockByteCount
         /// The chunk was stored in another way.
         var isOvertaken = false
 
@@ -41,7 +44,13 @@ extension ChunkStore {
         let place = ChunkPlace(
             volume: volume.number, block: volume.position.blockCount,
             byteCount: UInt32(chunk.byteCount))
-        try changeVolume { () throws(FileError) in try volume.skip(chunk.recordByteCount) }
+        let first = AlignedBuffer(capacity: RecordHeader.blockByteCount)
+        first.appendZeros()
+        let header = RecordHeader(kind: .reservation, place: place, id: chunk.id, checksum: 0)
+        first.withMutableBytes { header.write(into: &$0) }
+        try changeVolume { () throws(FileError) in
+            try volume.append(first, ofByteCount: chunk.recordByteCount)
+        }
         sliced = SlicedWrite(id: chunk.id, place: place, record: chunk.seal(at: place))
         return true
     }
@@ -53,9 +62,11 @@ extension ChunkStore {
             try punch(write.place)  // (2)
             return .givenUp
         }
-        let slice = AlignedBuffer(capacity: settings.sliceByteCount)
-        let offset = write.byteCountWritten
-        write.byteCountWritten += write.record.withBytes { slice.append($0.extracting(offset...)) }
+        let isLast = write.offset == write.record.byteCount
+        let offset = isLast ? 0 : write.offset  // (3)
+        let slice = AlignedBuffer(
+            capacity: isLast ? RecordHeader.blockByteCount : settings.sliceByteCount)
+        write.offset += write.record.withBytes { slice.append($0.extracting(offset...)) }
         do throws(ChunkError) {
             try changeVolume { () throws(FileError) in
                 try volume.write([slice], at: write.place.range.lowerBound + offset)
@@ -64,7 +75,7 @@ extension ChunkStore {
             try? punch(write.place)
             throw error
         }
-        guard write.byteCountWritten == write.record.byteCount else {
+        guard isLast else {
             sliced = write
             return .unfinished
         }

@@ -20,7 +20,7 @@ package import World
 /// **What holds**
 /// 1. What `write` returned for is found after every crash, byte for byte, or reported as damaged.
 /// 2. The volumes are the truth: the index can be lost, and is made anew from them.
-/// 3. A place in a volume is written once. So a removal names a place, not a chunk, and can be done
+/// 3. A place in a volume holds one record ever. So a removal names a place, not a chunk, and can be done
 ///    again after a crash though the chunk was stored anew elsewhere.
 /// 4. What follows the last good sync of a volume that failed doesn't count, and nothing more is
 ///    written to that volume.

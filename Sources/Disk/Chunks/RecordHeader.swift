@@ -18,6 +18,8 @@ struct RecordHeader: Equatable {
         case chunk = 1
         /// Places whose chunks were removed.
         case removal = 2
+        /// A place whose chunk is being written in slices. The chunk's header replaces this one.
+        case reservation = 3
     }
 
     static let byteCount = 72

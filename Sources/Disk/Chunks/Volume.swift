@@ -7,7 +7,7 @@ final class Volume {
     private let byteCountAhead: Int
     /// Reserved on the disk.
     private var byteCountReserved = 0
-    /// Written and synced, or skipped.
+    /// Written and synced, or left for slices.
     private(set) var byteCount = 0
 
     var position: ChunkIndex.Position {
@@ -45,9 +45,10 @@ final class Volume {
         byteCount = end
     }
 
-    /// Leaves room for a record that is written later.
-    func skip(_ count: Int) throws(FileError) {
+    /// Writes only the first block of a record of `count` bytes, and leaves room for the rest.
+    func append(_ first: AlignedBuffer, ofByteCount count: Int) throws(FileError) {
         try reserve(through: byteCount + count)
+        try write([first], at: byteCount)
         byteCount += count
     }
 

@@ -21,14 +21,13 @@ package struct ChunkBackup: Sendable {
         package fileprivate(set) var byteCount = 0
         /// Chunks that the backup needs, and that no node could send.
         package fileprivate(set) var lost: [Digest] = []
-        fileprivate var absent: [Digest] = []
+    }
 
-        fileprivate mutating func add(_ other: Copied) {
-            count += other.count
-            byteCount += other.byteCount
-            lost += other.lost
-            absent += other.absent
-        }
+    /// What has come of one attempt at some chunks.
+    private struct Attempt {
+        var byteCounts: [Int] = []
+        var absent: [Digest] = []
+        var unread: [Digest] = []
     }
 
     private let source: any ChunkSource
@@ -38,7 +37,7 @@ package struct ChunkBackup: Sendable {
 
     private static let batchCount = 64
     private static let batchCountAtOnce = 4
-    private static let attemptCountMax = 3
+    private static let attemptCountMax = 4
 
     package init(from source: any ChunkSource, to archive: BackupArchive, isVerified: Bool) {
         self.source = source
@@ -52,65 +51,76 @@ package struct ChunkBackup: Sendable {
         progress: (_ copiedCount: Int, _ count: Int) -> Void = { _, _ in }
     ) async throws -> Copied {
         let stored = try archive.sums()
-        let chunks = try archive.chunks(of: manifest).filter { !stored.contains($0.array) }.sorted()
+        var wanted = try archive.chunks(of: manifest).filter { !stored.contains($0.array) }.sorted()
+        let count = wanted.count
         var copied = Copied()
-        try await withThrowingTaskGroup(of: Copied.self) { group in
-            for (turn, start) in stride(from: 0, to: chunks.count, by: Self.batchCount).enumerated()
-            {
-                if turn >= Self.batchCountAtOnce, let done = try await group.next() {
-                    copied.add(done)
-                    progress(copied.count, chunks.count)
-                }
-                group.addTask { try await copy(chunks[start...].prefix(Self.batchCount), turn) }
+        var ofUploads: [Digest] = []
+        for turn in 0..<Self.attemptCountMax where !wanted.isEmpty {
+            if turn > 0 { try await source.pause() }
+            var (absent, unread): ([Digest], [Digest]) = ([], [])
+            try await copy(wanted, turn) { attempt in
+                copied.count += attempt.byteCounts.count
+                copied.byteCount += attempt.byteCounts.reduce(0, +)
+                absent += attempt.absent
+                unread += attempt.unread
+                progress(copied.count, count)
             }
-            for try await done in group { copied.add(done) }
+            for chunk in absent {
+                // Its upload may have finished since the chunk was asked for.
+                if try await source.isInFile(chunk) {
+                    unread.append(chunk)
+                } else {
+                    ofUploads.append(chunk)
+                }
+            }
+            wanted = unread.sorted()
         }
-        var inFiles: [Digest] = []
-        for chunk in copied.absent where try await source.isInFile(chunk) { inFiles.append(chunk) }
-        let ofUploads = Set(copied.absent).subtracting(inFiles)
-        // Their uploads may have finished since the chunks were asked for.
-        copied.absent = []
-        copied.add(try await copy(inFiles[...], 0))
-        copied.lost = (copied.lost + copied.absent).sorted()
+        copied.lost = wanted
         try archive.note(absent: ofUploads.sorted(), in: &manifest)
         return copied
     }
 
-    private func copy(_ chunks: ArraySlice<Digest>, _ turn: Int) async throws -> Copied {
-        var copied = Copied()
-        var rest = chunks
+    private func copy(_ chunks: [Digest], _ turn: Int, whenDone: (Attempt) -> Void) async throws {
+        try await withThrowingTaskGroup(of: Attempt.self) { group in
+            for (place, start) in stride(from: 0, to: chunks.count, by: Self.batchCount)
+                .enumerated()
+            {
+                if place >= Self.batchCountAtOnce, let done = try await group.next() {
+                    whenDone(done)
+                }
+                let batch = chunks[start...].prefix(Self.batchCount)
+                group.addTask { try await copy(batch: batch, turn + place) }
+            }
+            for try await done in group { whenDone(done) }
+        }
+    }
+
+    private func copy(batch: ArraySlice<Digest>, _ turn: Int) async throws -> Attempt {
+        var attempt = Attempt()
+        var rest = batch
         var begun: [UInt8] = []
-        var attemptCount = 0
         while let first = rest.first {
-            let read = ClientReadChunks(
-                chunks: rest.prefix(Self.batchCount).flatMap(\.array), offset: UInt32(begun.count))
-            let contents = try await source.contents(of: read, turn: turn + attemptCount)
+            let read = ClientReadChunks(chunks: rest.flatMap(\.array), offset: UInt32(begun.count))
+            let contents = try await source.contents(of: read, turn: turn)
             guard !contents.chunks.isEmpty else {
                 throw BackupError.damaged("a node sends nothing of chunk \(first)")
             }
             for (id, content) in zip(rest, contents.chunks) {
                 begun += content.data
-                let isWhole = begun.count == Int(content.byteCount)
+                // The next answer goes on with it.
+                if !content.data.isEmpty, begun.count < content.byteCount { break }
                 if content.byteCount == 0 {
-                    copied.absent.append(id)
-                } else if isWhole, try save(begun, as: id) {
-                    copied.count += 1
-                    copied.byteCount += begun.count
-                } else if !isWhole, !content.data.isEmpty {
-                    break  // The next answer goes on with it.
-                } else if attemptCount < Self.attemptCountMax {
-                    begun = []
-                    attemptCount += 1
-                    try await source.pause()
-                    break
+                    attempt.absent.append(id)
+                } else if try save(begun, as: id) {
+                    attempt.byteCounts.append(begun.count)
                 } else {
-                    copied.lost.append(id)
+                    attempt.unread.append(id)
                 }
                 rest.removeFirst()
-                (begun, attemptCount) = ([], 0)
+                begun = []
             }
         }
-        return copied
+        return attempt
     }
 
     /// False if the bytes aren't those of the chunk.

@@ -440,7 +440,7 @@ struct  Cairn__ChunkContent
 {
   ProtobufCMessage base;
   /*
-   * Of the whole chunk; 0 if no node has it.
+   * Of the whole chunk; 0 if no node has it; all bits set if too few nodes answer to say so.
    */
   uint32_t byte_count;
   /*

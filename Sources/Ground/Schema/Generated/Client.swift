@@ -670,7 +670,7 @@ package struct ChunkContents: Message {
 }
 
 package struct ChunkContent: Message {
-    /// Of the whole chunk; 0 if no node has it.
+    /// Of the whole chunk; 0 if no node has it; all bits set if too few nodes answer to say so.
     package var byteCount: UInt32
     /// Empty if no copy can be read now. At most 4 MiB.
     package var data: [UInt8]

@@ -170,13 +170,8 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
             }
             if case .readChunks(let read) = request.body, let storage = service.storage {
                 Task { [self] in
-                    do {
-                        let found = try await storage.client.contents(
-                            of: read, within: .seconds(30))
-                        answer(request.ticket, .contents(found))
-                    } catch {
-                        answer(request.ticket, .refused(.notDone(.notNow, "\(error)")))
-                    }
+                    let found = await storage.client.contents(of: read, within: .seconds(30))
+                    answer(request.ticket, .contents(found))
                 }
                 continue
             }

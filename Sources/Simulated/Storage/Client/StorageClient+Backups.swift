@@ -9,19 +9,22 @@ extension StorageClient {
     /// The size limit of one answer.
     private static let byteCountMaxAnswered = 4 << 20
 
-    /// The bytes of the first of these chunks, as many as fit into an answer. Fails if too few owners
-    /// answer to say whether a chunk exists. `duration` is for each step.
-    package func contents(
-        of read: ClientReadChunks, within duration: Duration
-    ) async throws(StorageError) -> ChunkContents {
+    /// The bytes of the first of these chunks, as many as fit into an answer. `duration` is for each step.
+    package func contents(of read: ClientReadChunks, within duration: Duration) async
+        -> ChunkContents
+    {
         let ids = [Digest](splitting: read.chunks) ?? []
         let stored = try? await storedByteCounts(of: ids, until: now + duration)
         var reading: [(byteCount: Int, bytes: Task<ChunkBytes, any Error>?)] = []
         var (offset, room) = (Int(read.offset), Self.byteCountMaxAnswered)
         for (place, id) in ids.enumerated() where room > 0 {
             var known = stored?[place]
-            if known == nil { known = try await byteCountOfAnyCopy(id) }
-            let byteCount = known ?? 0
+            if known == nil { known = await byteCountOfAnyCopy(id, until: now + duration) }
+            guard let byteCount = known else {
+                reading.append((Int(UInt32.max), nil))
+                offset = 0
+                continue
+            }
             let range = min(offset, byteCount)..<min(byteCount, offset + room)
             let bytes =
                 range.isEmpty ? nil : self.reading(id, range, of: byteCount, until: now + duration)
@@ -39,20 +42,21 @@ extension StorageClient {
         return contents
     }
 
-    /// Also of a single, condemned or deleted copy: a backup covers earlier moments too.
-    private func byteCountOfAnyCopy(_ id: Digest) async throws(StorageError) -> Int? {
-        guard let view else { throw Self.noPlacement }
-        let owners = view.owners(of: id)
-        let states = await states(of: id, at: Set(owners))
+    /// Also of a single, condemned or deleted copy: a backup covers earlier moments too. 0 if the chunk
+    /// doesn't exist, and nil if too few owners answer to say so.
+    private func byteCountOfAnyCopy(_ id: Digest, until deadline: Instant) async -> Int? {
+        guard let view else { return nil }
+        let states = await states(of: id, at: Set(view.owners(of: id)))
         if let count = states.values.compactMap({ $0.byteCount ?? $0.byteCountDeleted }).max() {
             return Int(count)
         }
-        let current = view.current.owners(of: id.partition)
-        let silent = current.filter { states[$0] == nil && view.addresses[$0] != nil }
-        guard silent.count < PlacementView.copyCountNeeded(of: current) else {
-            throw StorageError(
-                .noAnswer, "storage nodes \(silent) don't answer, and may have chunk \(id)")
-        }
-        return nil
+        let owners = view.current.owners(of: id.partition)
+        guard
+            owners.count(where: { states[$0] == nil }) < PlacementView.copyCountNeeded(of: owners),
+            // Unlike the question above, this one fails if the placement has changed.
+            let stored = try? await storedByteCounts(of: [id], until: deadline),
+            self.view?.epoch == view.epoch
+        else { return nil }
+        return stored[0] ?? 0
     }
 }

@@ -218,7 +218,8 @@ extension StorageClient {
         let bytes = try await read(
             id, 0..<byteCount, of: byteCount, until: deadline, fromOthers: fromOthers)
         let capacity = ChunkBuffer.capacity(for: byteCount)
-        guard let buffer = pool.buffer(capacity: capacity) else { throw Self.noMemory }
+        // The pool bounds these copies anyway, through the buffers that were read into.
+        let buffer = pool.buffer(capacity: capacity) ?? AlignedBuffer(capacity: capacity)
         let chunk = ChunkBuffer(id, in: buffer)
         _ = bytes.buffer.withBytes { chunk.append($0.extracting(bytes.range)) }
         // The length may be a client's word, and a part of a chunk must not be stored under its name.

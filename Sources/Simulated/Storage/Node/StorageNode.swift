@@ -187,7 +187,7 @@ package actor StorageNode {
         do throws(ChunkError) {
             if let chunk = try await reader.read(id, pool, inSlices: inSlices) { return chunk }
             if revives, let chunk = try await reader.read(id, pool, evenIfDeleted: true) {
-                try await disk.write([copy(of: chunk)])
+                try? await disk.write([copy(of: chunk)])  // not on a full disk
                 return chunk
             }
         } catch {

@@ -181,9 +181,11 @@ extension StorageUpkeep {
                 guard let areReferenced = await groups.areReferenced(part) else { return }
                 var purged: [Digest] = []
                 for (id, isReferenced) in zip(part, areReferenced) {
-                    // Reading stores the chunk again. That may fail, as on a full disk.
-                    if isReferenced, (try? await node.read(id, isForUpkeep: true)) == nil {
-                        continue
+                    if isReferenced {
+                        // Reading stores the chunk again. That may fail, as on a full disk.
+                        guard (try? await node.read(id, isForUpkeep: true)) != nil,
+                            (try? await node.state(of: id))?.byteCount != nil
+                        else { continue }
                     }
                     purged.append(id)
                 }
