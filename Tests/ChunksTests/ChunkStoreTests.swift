@@ -1,4 +1,5 @@
 import Chunks
+import Crypto
 import Foundation  // Files, to damage them.
 import KeyValue
 import Platform
@@ -196,7 +197,8 @@ extension ChunkStoreTests {
     @Test func `the inventory follows all changes, and is the same after a start`() throws {
         let index = MemoryStore(on: MemoryDevice())
         let store = try open(index)
-        let contents = (0..<2_000).map { Array("\($0)".utf8) }
+        // Few buckets have these, so that each has many.
+        let contents = (0..<40_000).map { Array("\($0)".utf8) }.filter { id(of: $0).bytes[0] < 3 }
         let ids = contents.map(id)
         try store.write(contents.map(chunk), at: 0)
         try store.remove(Array(ids[..<100]))

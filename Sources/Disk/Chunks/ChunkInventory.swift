@@ -2,7 +2,7 @@ package import Crypto
 internal import Synchronization
 
 /// The names and lengths of a disk's chunks, in memory: about 40 bytes for each. Every upload asks
-/// which chunks are stored, and the index on disk answers twenty times as slowly.
+/// which chunks are stored, and the answer needs neither the disk nor a blocking lane.
 ///
 /// `ChunkStore` fills it at its start, and updates it after each change of the index. Any thread
 /// may ask.
@@ -18,14 +18,33 @@ package final class ChunkInventory: Sendable {
         var entries: [Entry] = []
         var condemnations: [Digest: Condemnation] = [:]
 
-        /// Where the chunk is, or would be inserted.
+        /// Where the chunk probably is, because names are spread evenly.
+        func guess(_ id: Digest) -> Int {
+            let fraction = (Int(id.bytes[1]) & 15) << 16 | Int(id.bytes[2]) << 8 | Int(id.bytes[3])
+            return (fraction * entries.count) >> 20
+        }
+
+        /// Where the chunk is, or would be inserted. Tries the guess and its neighbourhood first.
         func search(_ id: Digest) -> (place: Int, isFound: Bool) {
             var (low, high) = (0, entries.count)
+            var (middle, step) = (guess(id), 1)
             while low < high {
-                let middle = (low + high) / 2
-                if entries[middle].id < id { low = middle + 1 } else { high = middle }
+                if !(low..<high).contains(middle) { (middle, step) = ((low + high) / 2, 0) }
+                if entries[middle].id < id {
+                    (low, middle) = (middle + 1, middle + step)
+                } else {
+                    (high, middle) = (middle, middle - step)
+                }
+                step *= 2
             }
             return (low, low < entries.count && entries[low].id == id)
+        }
+
+        func byteCount(of id: Digest, guessed: Entry?, at time: UInt64) -> Int? {
+            guard condemnations[id]?.isInForce(at: time) != true else { return nil }
+            if let guessed, guessed.id == id { return Int(guessed.byteCount) }
+            let (place, isFound) = search(id)
+            return isFound ? Int(entries[place].byteCount) : nil
         }
     }
 
@@ -38,13 +57,15 @@ package final class ChunkInventory: Sendable {
     /// The lengths of chunks; nil for those that aren't stored, or are condemned.
     package func byteCounts(of ids: [Digest], at time: UInt64) -> [Int?] {
         buckets.withLock { buckets in
-            ids.map { id in
+            // Each lookup misses the processor's cache twice. In these two short loops, the misses of
+            // many lookups overlap.
+            let guesses = ids.map { buckets[Self.bucket(of: $0)].guess($0) }
+            let guessed = zip(ids, guesses).map { id, guess in
                 let number = Self.bucket(of: id)
-                let (place, isFound) = buckets[number].search(id)
-                guard isFound, buckets[number].condemnations[id]?.isInForce(at: time) != true else {
-                    return nil
-                }
-                return Int(buckets[number].entries[place].byteCount)
+                return guess < buckets[number].entries.count ? buckets[number].entries[guess] : nil
+            }
+            return zip(ids, guessed).map { id, entry in
+                buckets[Self.bucket(of: id)].byteCount(of: id, guessed: entry, at: time)
             }
         }
     }
