@@ -1,13 +1,13 @@
 internal import Crypto
 internal import World
 
-// Writing a large chunk in slices, so that other users of the disk never wait for all of it. The
+// Writing a large chunk in slices, so that other users of the disk wait for one slice at most. The
 // chunk's place is reserved first, and other records follow it meanwhile.
 //
 // 1. The index says that it is complete only up to that place, until the chunk is in it. So a start
 //    after a crash finds the chunk, although later records were entered earlier.
 // 2. The write is given up if the chunk is stored in another way meanwhile, or its volume ends. So
-//    the records of one chunk are still in the order in which they took effect.
+//    a volume still has a chunk's records in the order of their effects.
 // 3. The place begins with a reservation, which the chunk's first block replaces last. A start that
 //    finds a reservation gives its room back, and never looks for records in the unfinished bytes.
 extension ChunkStore {

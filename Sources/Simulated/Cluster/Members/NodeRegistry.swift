@@ -7,7 +7,7 @@ internal import World
 ///
 /// 1. Each request may be repeated, also at several nodes at once. The same key gets the same number.
 /// 2. A certificate is signed only for a node's registered key, and never for a removed node.
-/// 3. A node is told that it is removed only if this cluster has removed it, because it then stops.
+/// 3. The answer "removed" stops a node, so only nodes that this cluster has removed get it.
 package struct NodeRegistry: Sendable {
     /// A certificate as its node gets it, and as the cluster records it.
     package typealias Signed = (text: String, record: NodeCertificate)
