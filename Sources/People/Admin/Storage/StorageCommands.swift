@@ -260,8 +260,11 @@ struct StorageCommands {
             _ = try await admin.cluster.ask(address, .verifyChunks(ClientVerifyChunks()))
         }
         var last = before
+        var pause = Duration.milliseconds(250)
         while last.verified == before.verified {
-            try await Task.sleep(for: .milliseconds(500))
+            try await Task.sleep(for: pause)
+            // On a busy node this takes hours, and each report delays other requests.
+            pause = min(pause * 2, .seconds(10))
             let now = try await report()
             // The counters of a node begin at zero.
             guard now.verifiedCount >= last.verifiedCount, now.verified >= last.verified else {
