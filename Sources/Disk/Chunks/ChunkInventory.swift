@@ -1,7 +1,7 @@
 package import Crypto
 internal import Synchronization
 
-/// The names and lengths of a disk's chunks, in memory: about 40 bytes for each. Every upload asks
+/// The names and lengths of a disk's chunks, in memory: about 60 bytes for each. Every upload asks
 /// which chunks are stored, and the answer needs neither the disk nor a blocking lane.
 ///
 /// `ChunkStore` fills it at its start, and updates it after each change of the index. Any thread
