@@ -43,8 +43,13 @@ import World
         }
     }
 
+    /// Listeners hold this instead of the suite, whose `deinit` must not run on the loop.
+    final class Refusals: Sendable {
+        let reasons = Mutex<[NetworkError]>([])
+    }
+
     let loop: EventLoop
-    let refused = Mutex<[NetworkError]>([])
+    let refused = Refusals()
 
     init() throws {
         loop = try EventLoop(name: "test")
@@ -67,7 +72,7 @@ import World
                 recorder?.opened(link)
                 return recorder
             },
-            refused: { [weak self] _, reason in self?.refused.withLock { $0.append(reason) } })
+            refused: { [refused] _, reason in refused.reasons.withLock { $0.append(reason) } })
     }
 
     func connect(
@@ -181,9 +186,9 @@ import World
         let peer = RawPeer(connectedTo: listener.endpoint)
         var random = Draws(seed: seed)
         peer.send([UInt8(seed)] + random.bytes(Int(seed) * 1000))
-        await until { [self] in !refused.withLock { $0.isEmpty } }
+        await until { [self] in !refused.reasons.withLock { $0.isEmpty } }
         #expect(
-            refused.withLock { $0 }
+            refused.reasons.withLock { $0 }
                 == [.garbage(reason: "the peer does not speak this protocol")])
     }
 
@@ -193,8 +198,8 @@ import World
         let listener = try listen(settings: settings) { _ in Recorder() }
         defer { listener.close() }
         let silent = RawPeer(connectedTo: listener.endpoint)
-        await until { [self] in !refused.withLock { $0.isEmpty } }
-        #expect(refused.withLock { $0 } == [.timedOut(after: .milliseconds(100))])
+        await until { [self] in !refused.reasons.withLock { $0.isEmpty } }
+        #expect(refused.reasons.withLock { $0 } == [.timedOut(after: .milliseconds(100))])
         #expect(silent.receive(100) == FrameDecoder.preface)
 
         let mute = try Server(on: loop)
