@@ -12,7 +12,7 @@ package final class ChunkInventory: Sendable {
         var byteCount: UInt32
     }
 
-    /// Chunks whose names begin alike. Small enough that an insertion moves little memory.
+    /// The chunks of one partition. Small enough that an insertion moves little memory.
     private struct Bucket {
         /// Sorted by name.
         var entries: [Entry] = []
@@ -48,24 +48,22 @@ package final class ChunkInventory: Sendable {
         }
     }
 
-    private let buckets = Mutex([Bucket](repeating: Bucket(), count: 4096))
-
-    private static func bucket(of id: Digest) -> Int {
-        Int(id.bytes[0]) << 4 | Int(id.bytes[1]) >> 4
-    }
+    private let buckets = Mutex(
+        [Bucket](repeating: Bucket(), count: PartitionDigests.partitionCount))
 
     /// The lengths of chunks; nil for those that aren't stored, or are condemned.
     package func byteCounts(of ids: [Digest], at time: UInt64) -> [Int?] {
         buckets.withLock { buckets in
             // Each lookup misses the processor's cache twice. In these two short loops, the misses of
             // many lookups overlap.
-            let guesses = ids.map { buckets[Self.bucket(of: $0)].guess($0) }
+            let guesses = ids.map { buckets[PartitionDigests.partition(of: $0)].guess($0) }
             let guessed = zip(ids, guesses).map { id, guess in
-                let number = Self.bucket(of: id)
+                let number = PartitionDigests.partition(of: id)
                 return guess < buckets[number].entries.count ? buckets[number].entries[guess] : nil
             }
             return zip(ids, guessed).map { id, entry in
-                buckets[Self.bucket(of: id)].byteCount(of: id, guessed: entry, at: time)
+                buckets[PartitionDigests.partition(of: id)].byteCount(
+                    of: id, guessed: entry, at: time)
             }
         }
     }
@@ -90,6 +88,6 @@ package final class ChunkInventory: Sendable {
     }
 
     private func change(_ id: Digest, _ body: (inout Bucket) -> Void) {
-        buckets.withLock { body(&$0[Self.bucket(of: id)]) }
+        buckets.withLock { body(&$0[PartitionDigests.partition(of: id)]) }
     }
 }

@@ -8,7 +8,7 @@ package struct PartitionDigests: Equatable, Sendable {
         package var names: UInt64 = 0
     }
 
-    private static let partitionCount = 4096
+    static let partitionCount = 4096
     private static let byteCountEach = 12
 
     package private(set) var partitions = [Partition](repeating: Partition(), count: partitionCount)
@@ -18,11 +18,13 @@ package struct PartitionDigests: Equatable, Sendable {
 
     package init() {}
 
+    static func partition(of id: Digest) -> Int { Int(id.bytes[0]) << 4 | Int(id.bytes[1]) >> 4 }
+
     mutating func add(_ id: Digest, byteCount: Int) { change(id, by: 1, byteCount) }
     mutating func remove(_ id: Digest, byteCount: Int) { change(id, by: -1, -byteCount) }
 
     private mutating func change(_ id: Digest, by difference: Int, _ byteCount: Int) {
-        let partition = Int(id.bytes[0]) << 4 | Int(id.bytes[1]) >> 4
+        let partition = Self.partition(of: id)
         let name = (8..<16).reduce(0 as UInt64) { $0 << 8 | UInt64(id.bytes[$1]) }
         partitions[partition].count = UInt32(Int(partitions[partition].count) + difference)
         partitions[partition].names ^= name

@@ -199,6 +199,15 @@ package struct BackupArchive: Sendable {
         return found
     }
 
+    /// Checks a blob that was just stored. A damaged one is set aside, so that the next backup stores
+    /// it again.
+    package func readBack(_ sum: [UInt8]) throws(BackupError) {
+        do throws(BackupError) { _ = try blob(sum) } catch {
+            if case .damaged = error { try? setAside(sum) }
+            throw error
+        }
+    }
+
     /// Reads an object, and retries once if it is damaged or unreadable, because the fault may be
     /// in the network or in memory. Returns false if the object doesn't exist.
     private func read(

@@ -14,7 +14,8 @@ package protocol ChunkSource: Sendable {
 /// Copies the bytes of files into an archive: the chunks that a backup needs and the archive lacks.
 ///
 /// A chunk is left out silently only if its owners say that they don't have it, and no file refers to
-/// it. It then belongs to an upload whose bytes haven't arrived. Every other gap is reported as lost.
+/// it. It then belongs to an upload whose bytes haven't arrived, or to a deleted file whose bytes were
+/// purged. Every other gap is reported as lost.
 package struct ChunkBackup: Sendable {
     package struct Copied: Sendable {
         package fileprivate(set) var count = 0
@@ -127,12 +128,7 @@ package struct ChunkBackup: Sendable {
     private func save(_ bytes: [UInt8], as id: Digest) throws -> Bool {
         guard unsafe SHA256.digest(of: bytes.span.bytes) == id else { return false }
         _ = try archive.put(bytes)
-        if isVerified {
-            do throws(BackupError) { _ = try archive.blob(id.array) } catch {
-                if case .damaged = error { try? archive.setAside(id.array) }
-                throw error
-            }
-        }
+        if isVerified { try archive.readBack(id.array) }
         return true
     }
 }

@@ -128,13 +128,7 @@ struct ClusterBackup {
     }
 
     private func publish(_ manifest: BackupManifest, _ written: [[UInt8]]) throws -> String {
-        for sum in written where isVerified {
-            do throws(BackupError) { _ = try archive.blob(sum) } catch {
-                // The next attempt stores it again.
-                if case .damaged = error { try? archive.setAside(sum) }
-                throw error
-            }
-        }
+        for sum in written where isVerified { try archive.readBack(sum) }
         let name = try archive.publish(manifest)
         if isVerified { _ = try archive.manifest(name) }
         return name

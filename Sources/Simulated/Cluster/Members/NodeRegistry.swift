@@ -47,12 +47,11 @@ package struct NodeRegistry: Sendable {
         }
         guard let number = try await control.command(.registerNode(join), origin: origin).number
         else { throw ControlError(code: .malformed) }
-        let own = try await node(number)
+        let nodes = try await control.nodes()
+        let own = try node(number, among: nodes)
         let signed = try sign(number)
         try await record(signed.record, of: own, origin: origin)
-        let peers = try await control.nodes().filter {
-            $0.row.state != .removed && $0.node != number
-        }
+        let peers = nodes.filter { $0.row.state != .removed && $0.node != number }
         return Admitted(node: own, certificate: signed.text, peers: peers)
     }
 
@@ -61,7 +60,7 @@ package struct NodeRegistry: Sendable {
     package func renew(
         _ number: UInt64, key: FixedBytes<32>, from origin: String, sign: () throws -> Signed
     ) async throws -> String {
-        let own = try await node(number)
+        let own = try await node(number, among: control.nodes())
         guard own.row.key == key else { throw ControlError(code: .forbidden) }
         let signed = try sign()
         try await record(signed.record, of: own, origin: origin)
@@ -82,11 +81,11 @@ package struct NodeRegistry: Sendable {
 
     /// Records a certificate that a node has signed for itself.
     package func record(_ certificate: NodeCertificate, of number: UInt64) async throws {
-        try await record(certificate, of: node(number), origin: nil)
+        try await record(certificate, of: node(number, among: control.nodes()), origin: nil)
     }
 
-    private func node(_ number: UInt64) async throws -> ClusterNodeItem {
-        guard let item = try await control.nodes().first(where: { $0.node == number }) else {
+    private func node(_ number: UInt64, among nodes: [ClusterNodeItem]) throws -> ClusterNodeItem {
+        guard let item = nodes.first(where: { $0.node == number }) else {
             throw ControlError(code: .noNode, subject: number)
         }
         guard item.row.state != .removed else {

@@ -91,7 +91,7 @@ extension ChunkLengths {
     }
 }
 
-/// Which owners have chunks, as far as they have said so. Allocates nothing for a single chunk.
+/// Which owners have chunks, as far as they have said so. Uses bits instead of an array per chunk.
 ///
 /// `@unchecked Sendable`: used in the client's isolation only.
 private final class CopyCount: @unchecked Sendable {
