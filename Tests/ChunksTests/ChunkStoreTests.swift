@@ -1,4 +1,4 @@
-import Chunks
+@testable import Chunks
 import Crypto
 import Foundation  // Files, to damage them.
 import KeyValue
@@ -165,6 +165,27 @@ import World
         let reader = try open().reader()
         #expect(try reader.content(of: id(of: [7, 7, 7])) == nil)
         #expect(try reader.content(of: id(of: outer)) == outer)
+    }
+
+    @Test func `a removal that is forged inside a torn chunk destroys nothing`() throws {
+        let store = try open { $0.sliceByteCount = 4 << 10 }
+        try store.write([chunk([7, 7, 7])], at: 0)
+        let victim = RemovalRecord.Removal(
+            id: id(of: [7, 7, 7]), place: ChunkPlace(volume: 1, block: 0, byteCount: 3))
+        // Valid if the chunk begins at block 1 or 2.
+        var content = [UInt8](repeating: 0, count: 4_096 - RecordHeader.byteCount)
+        for block: UInt32 in [2, 4] {
+            let place = ChunkPlace(volume: 1, block: block, byteCount: 0)
+            content += RemovalRecord.make(of: [victim], at: place).withBytes { .init(copying: $0) }
+        }
+        #expect(try !store.beginSlices(of: chunk(content)))
+        try store.write([chunk(content)], at: 0)
+        #expect(try open().reader().content(of: id(of: content)) == content)
+        // The block with the chunk's own header didn't reach the disk.
+        var header = try #require(try store.index.place(of: id(of: content)))
+        header.byteCount = 0
+        try store.punch(header)
+        #expect(try open().reader().content(of: victim.id) == [7, 7, 7])
     }
 }
 

@@ -90,6 +90,18 @@ package final class ChunkBuffer: @unchecked Sendable {
 
     var recordByteCount: Int { ChunkPlace.recordByteCount(byteCount) }
 
+    /// Whether some bytes of the chunk would pass for a record of their own if it lay at this place.
+    func imitatesRecord(at place: ChunkPlace) -> Bool {
+        let size = RecordHeader.blockByteCount
+        return seal(at: place).withBytes { bytes in
+            stride(from: size, to: bytes.byteCount, by: size).contains { offset in
+                RecordHeader(
+                    bytes.extracting(offset...), volume: place.volume,
+                    block: place.block + UInt32(offset / size)) != nil
+            }
+        }
+    }
+
     /// The record for this place, as it is written. After this nothing can be appended; a record
     /// that could not be written can be sealed again for another place.
     func seal(at place: ChunkPlace) -> AlignedBuffer {

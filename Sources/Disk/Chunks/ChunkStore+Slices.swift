@@ -44,6 +44,7 @@ extension ChunkStore {
         let place = ChunkPlace(
             volume: volume.number, block: volume.position.blockCount,
             byteCount: UInt32(chunk.byteCount))
+        guard !chunk.imitatesRecord(at: place) else { return false }
         let first = AlignedBuffer(capacity: RecordHeader.blockByteCount)
         first.appendZeros()
         let header = RecordHeader(kind: .reservation, place: place, id: chunk.id, checksum: 0)

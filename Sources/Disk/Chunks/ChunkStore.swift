@@ -24,6 +24,8 @@ package import World
 ///    again after a crash though the chunk was stored anew elsewhere.
 /// 4. What follows the last good sync of a volume that failed doesn't count, and nothing more is
 ///    written to that volume.
+/// 5. No chunk lies at a place where some of its bytes pass for a record. Recovery looks for records
+///    inside torn and damaged chunks, and would obey a removal that somebody has forged in a file.
 ///
 /// **On disk.** `RecordHeader` draws what a volume holds. Direct writes past the page cache are
 /// several times as fast as buffered ones, so all lengths and offsets are whole blocks of 4 KiB.
@@ -97,10 +99,18 @@ package final class ChunkStore {
             }
             let volume = try currentVolume(
                 for: byteCount + chunk.recordByteCount, sparing: settings.byteCountSpared)
-            let place = ChunkPlace(
+            var place = ChunkPlace(
                 volume: volume.number,
                 block: UInt32((volume.byteCount + byteCount) / RecordHeader.blockByteCount),
                 byteCount: UInt32(chunk.byteCount))
+            // (5). Each block of the chunk can rule out only one place.
+            while chunk.imitatesRecord(at: place) {
+                let gap = AlignedBuffer(capacity: RecordHeader.blockByteCount)
+                gap.appendZeros()
+                records.append(gap)
+                byteCount += gap.byteCount
+                place.block += 1
+            }
             records.append(chunk.seal(at: place))
             byteCount += chunk.recordByteCount
             changes.put(chunk.id, at: place, before: known?.place)

@@ -42,8 +42,8 @@ struct RecordHeader: Equatable {
     /// Nil unless an intact header begins here that names this place.
     init?(_ bytes: RawSpan, volume: UInt32, block: UInt32) {
         guard bytes.byteCount >= Self.byteCount, bytes.uint64(at: 0) == Self.magic,
-            bytes.uint32(at: 68) == CRC32C.checksum(of: bytes.extracting(0..<68)),
             bytes.uint32(at: 16) == volume, bytes.uint32(at: 20) == block,
+            bytes.uint32(at: 68) == CRC32C.checksum(of: bytes.extracting(0..<68)),
             let kind = Kind(rawValue: bytes.uint32(at: 8)),
             let id = Digest(copying: bytes.extracting(32..<64))
         else { return nil }
