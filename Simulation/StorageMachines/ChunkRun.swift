@@ -323,7 +323,7 @@ package final class ChunkRun: @unchecked Sendable {
                 let expected = run.contents[id] ?? []
                 do throws(StorageError) {
                     let bytes = try await client.read(
-                        id, 0..<expected.count, of: expected.count,
+                        id, 0..<expected.count,
                         until: host.deadline)
                     let found = bytes.buffer.withBytes {
                         [UInt8](copying: $0.extracting(bytes.range))

@@ -50,7 +50,7 @@ extension StorageMachines {
             for (id, content) in seen.stored.sorted(by: { $0.key < $1.key }) {
                 do throws(StorageError) {
                     let bytes = try await client.read(
-                        id, 0..<content.count, of: content.count,
+                        id, 0..<content.count,
                         until: host.lane.clock.now() + .seconds(10))
                     let found = bytes.buffer.withBytes {
                         [UInt8](copying: $0.extracting(bytes.range))

@@ -269,6 +269,26 @@ import World
         #expect((3...15).contains(halfway?.secondsLeft ?? 0))
     }
 
+    @Test func `a busy node sends its last copies at full speed`() {
+        let cluster = Self.machines(1...3)
+        let contents = (0..<4).map { [UInt8](repeating: $0, count: 16 << 20) }
+        for content in contents { cluster.store([content], through: 1, StorageMachines.Seen()) }
+        cluster.simulator.run(for: .seconds(10))
+        cluster.stop(2)
+        cluster.wipe(3)
+        cluster.simulator.run(for: .milliseconds(500))
+        cluster.host(3)?.run { await $0.upkeep?.change { $0.repairRate = 1 << 30 } }
+        // Half a second each. In slices, each chunk would take longer than that.
+        let counts = (0..<80).compactMap { _ in
+            cluster.host(1)?.run { host in
+                for _ in 0..<10 { host.storage?.demand.countRequest() }
+            }
+            return cluster.reports()[3]?.chunkCount
+        }
+        #expect(counts.last == 4)
+        #expect(counts.count { (1..<4).contains($0) } < 3)
+    }
+
     /// Messages are lost, links break, and one node at a time loses power.
     @Test(arguments: 0..<20 as Range<UInt64>)
     func `what was acknowledged is read back after any faults`(seed: UInt64) {

@@ -55,12 +55,15 @@ final class RunningCluster {
     }
 
     private func cairn(at nodes: [Int]? = nil, _ words: [String]) throws -> Run {
-        try Run(
-            words,
-            variables: [
-                "CAIRN_ADMIN_TOKEN": try servers[0].made("token"),
-                "CAIRN_ADDRESS": try addresses(of: nodes ?? Array(servers.indices)),
-            ])
+        try Run(words, variables: variables(at: nodes))
+    }
+
+    /// The administrator's environment.
+    func variables(at nodes: [Int]? = nil) throws -> [String: String] {
+        [
+            "CAIRN_ADMIN_TOKEN": try servers[0].made("token"),
+            "CAIRN_ADDRESS": try addresses(of: nodes ?? Array(servers.indices)),
+        ]
     }
 
     /// Once all is well, or as it is after some minutes: on a busy machine leaders change, and disks

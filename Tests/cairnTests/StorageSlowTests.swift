@@ -119,6 +119,27 @@ import Testing
         }
     }
 
+    @Test func `verify fails if its node restarts meanwhile`() throws {
+        try withFolder { folder in
+            let cluster = try RunningCluster(3, in: folder)
+            let anna = try Person("anna", of: cluster.servers[0])
+            _ = try putFilm(from: folder, as: anna, cluster)
+            // A busy node then needs some seconds for each chunk.
+            let rate = ["admin", "settings", "set", "repair.bytes-per-second-busy", "1MiB"]
+            try #require(try Run(rate, variables: cluster.variables()).code == 0)
+            let client = try anna.client()
+            for _ in 0..<200 { _ = try client.status("GET", "folders/root/children") }
+            let verify = try Child(
+                "cairn", ["admin", "storage", "verify", "1"], variables: cluster.variables(),
+                reading: .errors)
+            #expect(verify.readLine() == "node 1 is reading 9.0 MB")
+            cluster.kill(0)
+            try cluster.restart(0)
+            #expect(verify.readLine()?.contains("has restarted") == true)
+            #expect(verify.exitCode() == 1)
+        }
+    }
+
     @Test func `a drained node has passed on all of its chunks`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(4, in: folder)

@@ -383,7 +383,7 @@ const ProtobufCMessageDescriptor cairn__store_chunk__descriptor =
   (ProtobufCMessageInit) cairn__store_chunk__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__read_chunk__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__read_chunk__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -433,18 +433,30 @@ static const ProtobufCFieldDescriptor cairn__read_chunk__field_descriptors[4] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__ReadChunk, has_is_last_copy),
+    offsetof(Cairn__ReadChunk, is_last_copy),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__read_chunk__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__read_chunk__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ReadChunk),
-  4,
+  5,
   cairn__read_chunk__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__read_chunk__number_ranges,
@@ -1173,7 +1185,7 @@ const ProtobufCMessageDescriptor cairn__chunk_state__descriptor =
   (ProtobufCMessageInit) cairn__chunk_state__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[18] =
+static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[19] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1391,18 +1403,30 @@ static const ProtobufCFieldDescriptor cairn__storage_report__field_descriptors[1
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    19,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__StorageReport, has_started),
+    offsetof(Cairn__StorageReport, started),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__storage_report__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 18 }
+  { 0, 19 }
 };
 const ProtobufCMessageDescriptor cairn__storage_report__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__StorageReport),
-  18,
+  19,
   cairn__storage_report__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__storage_report__number_ranges,

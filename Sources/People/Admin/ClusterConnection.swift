@@ -44,6 +44,17 @@ enum ClusterKeys {
     }
 }
 
+private struct Route: Hashable {
+    let endpoint: Endpoint
+    let isAlone: Bool
+}
+
+/// Open clients between two requests. Commands that poll would otherwise cost each node a TLS
+/// handshake every time, which delays people's requests.
+private final class IdleClients: Sendable {
+    let clients = Mutex<[Route: ClusterClient]>([:])
+}
+
 /// A command's connection to the cluster.
 final class ClusterConnection: ControlAsking {
     let client: ClusterClient
@@ -55,6 +66,7 @@ final class ClusterConnection: ControlAsking {
     /// Each node answers from its own data, because there may be no majority.
     private let isAlone: Bool
     private let connections = Mutex<[Endpoint: ClusterClient]>([:])
+    private let idle: IdleClients
 
     init(_ settings: Settings) throws {
         token = try ClusterKeys.administratorToken(settings)
@@ -66,6 +78,7 @@ final class ClusterConnection: ControlAsking {
         addresses = settings[ClusterKeys.address]
         timeout = settings[ClusterKeys.timeout]
         isAlone = false
+        idle = IdleClients()
         loop = try EventLoop(name: "client", mayBlock: true)
         client = try ClusterClient(addresses, token: token, timeout: timeout, on: loop)
     }
@@ -77,6 +90,7 @@ final class ClusterConnection: ControlAsking {
         addresses = settings[ClusterKeys.address]
         timeout = settings[ClusterKeys.timeout]
         isAlone = false
+        idle = IdleClients()
         loop = try EventLoop(name: "client", mayBlock: true)
         client = try ClusterClient(
             addresses, token: token, expecting: owner.node, timeout: timeout, on: loop)
@@ -90,6 +104,7 @@ final class ClusterConnection: ControlAsking {
         self.addresses = addresses
         timeout = cluster.timeout
         self.isAlone = isAlone
+        idle = cluster.idle
         loop = cluster.loop
         client = try ClusterClient(
             addresses, token: token, timeout: timeout, isRecovering: isAlone, on: loop)
@@ -146,16 +161,37 @@ final class ClusterConnection: ControlAsking {
 
     /// Asks one node with a short timeout, since it may be down.
     func ask(_ endpoint: Endpoint, _ body: ClientRequestBody) async throws -> ClientAnswerBody {
-        try await ask([endpoint], body, isAlone: isAlone, timeout: .seconds(2))
+        try await ask(Route(endpoint: endpoint, isAlone: isAlone), body)
     }
 
     /// Asks a node about itself, even if it is cut off from all others.
     func look(at endpoint: Endpoint, _ body: ClientRequestBody) async throws -> ClientAnswerBody {
+        let usual = Route(endpoint: endpoint, isAlone: false)
+        if idle.clients.withLock({ $0[usual] != nil }), let answer = try? await ask(usual, body) {
+            return answer
+        }
         do {
-            return try await ask([endpoint], body, isAlone: true, timeout: .seconds(2))
+            return try await ask(Route(endpoint: endpoint, isAlone: true), body)
         } catch ClientError.refused(_) where !isAlone {
             // The node has no replica of the control group, but it can ask a node that has.
-            return try await ask(endpoint, body)
+            return try await ask(usual, body)
+        }
+    }
+
+    private func ask(_ route: Route, _ body: ClientRequestBody) async throws -> ClientAnswerBody {
+        let client =
+            try idle.clients.withLock { $0.removeValue(forKey: route) }
+            ?? ClusterClient(
+                [route.endpoint], token: token, timeout: .seconds(2), isRecovering: route.isAlone,
+                on: loop)
+        do {
+            let answer = try await client.ask(body)
+            await idle.clients.withLock { $0.updateValue(client, forKey: route) }?.close()
+            return answer
+        } catch {
+            // If the node is down, a new client fails at once, and this one only after its timeout.
+            await client.close()
+            throw error
         }
     }
 

@@ -64,8 +64,7 @@ extension Files {
                 guard let piece = pieces.next() else { break }
                 reading.append(
                     await storage.reading(
-                        piece.id, piece.range, of: piece.byteCount,
-                        until: clock.now() + settings.chunkTime))
+                        piece.id, piece.range, until: clock.now() + settings.chunkTime))
             }
             guard !reading.isEmpty else { return }
             try await show(reading.removeFirst().value)
@@ -77,7 +76,6 @@ extension Files {
 private struct Pieces {
     struct Piece {
         let id: Digest
-        let byteCount: Int
         let range: Range<Int>
     }
 
@@ -126,7 +124,7 @@ private struct Pieces {
             let from = Int(position - begin)
             let to = Int(min(end - begin, UInt64(byteCount)))
             position = begin + UInt64(to)
-            return Piece(id: id, byteCount: byteCount, range: from..<to)
+            return Piece(id: id, range: from..<to)
         }
         return nil
     }

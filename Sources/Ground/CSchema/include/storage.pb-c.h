@@ -161,10 +161,15 @@ struct  Cairn__ReadChunk
    * For repair, which people's requests don't wait for.
    */
   protobuf_c_boolean for_upkeep;
+  /*
+   * No other node has the chunk, so it is sent at full speed even if this node is busy.
+   */
+  protobuf_c_boolean has_is_last_copy;
+  protobuf_c_boolean is_last_copy;
 };
 #define CAIRN__READ_CHUNK__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__read_chunk__descriptor) \
-    , {0,NULL}, 0, 0, 0 }
+    , {0,NULL}, 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__StatChunks
@@ -491,10 +496,15 @@ struct  Cairn__StorageReport
   uint64_t missing_count;
   protobuf_c_boolean has_seconds_left;
   uint64_t seconds_left;
+  /*
+   * When the counters above began at zero.
+   */
+  protobuf_c_boolean has_started;
+  uint64_t started;
 };
 #define CAIRN__STORAGE_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__storage_report__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 struct  Cairn__ListProblems

@@ -175,12 +175,18 @@ package struct ReadChunk: Message {
     package var byteCount: UInt32
     /// For repair, which people's requests don't wait for.
     package var forUpkeep: Bool
+    /// No other node has the chunk, so it is sent at full speed even if this node is busy.
+    package var isLastCopy: Bool?
 
-    package init(chunk: FixedBytes<32>, offset: UInt32, byteCount: UInt32, forUpkeep: Bool) {
+    package init(
+        chunk: FixedBytes<32>, offset: UInt32, byteCount: UInt32, forUpkeep: Bool,
+        isLastCopy: Bool? = nil
+    ) {
         self.chunk = chunk
         self.offset = offset
         self.byteCount = byteCount
         self.forUpkeep = forUpkeep
+        self.isLastCopy = isLastCopy
     }
 
     package static let layout = unsafe Layout(cairn__read_chunk__init)
@@ -191,6 +197,7 @@ package struct ReadChunk: Message {
         offset = unsafe c.pointee.offset
         byteCount = unsafe c.pointee.byte_count
         forUpkeep = unsafe c.pointee.for_upkeep != 0
+        isLastCopy = unsafe c.pointee.has_is_last_copy != 0 ? c.pointee.is_last_copy != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -199,6 +206,10 @@ package struct ReadChunk: Message {
         unsafe c.pointee.offset = offset
         unsafe c.pointee.byte_count = byteCount
         unsafe c.pointee.for_upkeep = forUpkeep ? 1 : 0
+        if let isLastCopy {
+            unsafe c.pointee.has_is_last_copy = 1
+            unsafe c.pointee.is_last_copy = isLastCopy ? 1 : 0
+        }
         return unsafe Native(c)
     }
 }
@@ -713,13 +724,16 @@ package struct StorageReport: Message {
     /// About how many chunks this node has still to get, and how long that takes at the pace so far.
     package var missingCount: UInt64?
     package var secondsLeft: UInt64?
+    /// When the counters above began at zero.
+    package var started: UInt64?
 
     package init(
         chunkCount: UInt64, byteCount: UInt64, byteCountFree: UInt64, partitionCount: UInt32,
         checked: UInt64, belowTargetCount: UInt64, lost: [String] = [], repairedCount: UInt64,
         repairedByteCount: UInt64, verified: UInt64, verifiedCount: UInt64, damagedCount: UInt64,
         condemnedCount: UInt64, deletedCount: UInt64, deletedByteCount: UInt64,
-        awaitedCount: UInt32, missingCount: UInt64? = nil, secondsLeft: UInt64? = nil
+        awaitedCount: UInt32, missingCount: UInt64? = nil, secondsLeft: UInt64? = nil,
+        started: UInt64? = nil
     ) {
         self.chunkCount = chunkCount
         self.byteCount = byteCount
@@ -739,6 +753,7 @@ package struct StorageReport: Message {
         self.awaitedCount = awaitedCount
         self.missingCount = missingCount
         self.secondsLeft = secondsLeft
+        self.started = started
     }
 
     package static let layout = unsafe Layout(cairn__storage_report__init)
@@ -765,6 +780,7 @@ package struct StorageReport: Message {
         awaitedCount = unsafe c.pointee.awaited_count
         missingCount = unsafe c.pointee.has_missing_count != 0 ? c.pointee.missing_count : nil
         secondsLeft = unsafe c.pointee.has_seconds_left != 0 ? c.pointee.seconds_left : nil
+        started = unsafe c.pointee.has_started != 0 ? c.pointee.started : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -794,6 +810,10 @@ package struct StorageReport: Message {
         if let secondsLeft {
             unsafe c.pointee.has_seconds_left = 1
             unsafe c.pointee.seconds_left = secondsLeft
+        }
+        if let started {
+            unsafe c.pointee.has_started = 1
+            unsafe c.pointee.started = started
         }
         return unsafe Native(c)
     }

@@ -245,8 +245,8 @@ struct StorageCommands {
     private func verify(
         _ node: ClusterNodeItem
     ) async throws -> (before: StorageReport, after: StorageReport) {
-        func report() async throws -> StorageReport {
-            for _ in 0..<5 {
+        func report(attemptCount: Int) async throws -> StorageReport {
+            for _ in 0..<attemptCount {
                 if let found = await ClusterLook.look(at: node, admin.cluster).report?.storage {
                     return found
                 }
@@ -255,23 +255,19 @@ struct StorageCommands {
             throw AdminCommands.Refused(
                 description: "node \(node.node) doesn't answer; start it, and verify again")
         }
-        let before = try await report()
+        let before = try await report(attemptCount: 5)
         if let address = node.row.addressForClients {
             _ = try await admin.cluster.ask(address, .verifyChunks(ClientVerifyChunks()))
         }
+        Terminal.say("node \(node.node) is reading \(shortByteCount(before.byteCount))\n")
         var last = before
-        var pause = Duration.milliseconds(250)
         while last.verified == before.verified {
-            try await Task.sleep(for: pause)
-            // On a busy node this takes hours, and each report delays other requests.
-            pause = min(pause * 2, .seconds(10))
-            let now = try await report()
-            // The counters of a node begin at zero.
-            guard now.verifiedCount >= last.verifiedCount, now.verified >= last.verified else {
+            try await Task.sleep(for: .seconds(1))
+            last = try await report(attemptCount: 60)
+            guard last.started == before.started, last.verified >= before.verified else {
                 throw AdminCommands.Refused(
                     description: "node \(node.node) has restarted meanwhile; verify again")
             }
-            last = now
         }
         return (before, last)
     }

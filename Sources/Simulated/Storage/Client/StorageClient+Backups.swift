@@ -27,7 +27,7 @@ extension StorageClient {
             }
             let range = min(offset, byteCount)..<min(byteCount, offset + room)
             let bytes =
-                range.isEmpty ? nil : self.reading(id, range, of: byteCount, until: now + duration)
+                range.isEmpty ? nil : self.reading(id, range, until: now + duration)
             reading.append((byteCount, bytes))
             room -= range.count
             offset = 0

@@ -113,10 +113,10 @@ extension StorageClient {
 
     // MARK: Reading
 
-    /// (3). `range` is within the chunk's `byteCount`. `fromOthers` passes over this node's own copy.
+    /// (3). `fromOthers` passes over this node's own copy.
     package func read(
-        _ id: Digest, _ range: Range<Int>, of byteCount: Int, until deadline: Instant,
-        fromOthers: Bool = false
+        _ id: Digest, _ range: Range<Int>, until deadline: Instant,
+        fromOthers: Bool = false, isLastCopy: Bool = false
     ) async throws(StorageError) -> ChunkBytes {
         guard let view else { throw Self.noPlacement }
         // A node without an address was removed from the cluster.
@@ -128,65 +128,60 @@ extension StorageClient {
         }
         var order = nodes.filter { $0 == own }
         for node in nodes.shuffled(by: id) where !order.contains(node) { order.append(node) }
+        let read = ReadChunk(
+            chunk: id.fixed, offset: UInt32(range.lowerBound), byteCount: UInt32(range.count),
+            forUpkeep: isForUpkeep, isLastCopy: isLastCopy ? true : nil)
         let attempt = ReadAttempt(order)
         let result = await withCheckedContinuation { continuation in
             attempt.whenDecided = { continuation.resume(returning: $0) }
-            readNext(id, range, byteCount, attempt, deadline)
+            readNext(read, attempt, deadline)
         }
         return try result.get()
     }
 
     /// `read` in a task of its own, on this lane.
     package func reading(
-        _ id: Digest, _ range: Range<Int>, of byteCount: Int, until deadline: Instant
+        _ id: Digest, _ range: Range<Int>, until deadline: Instant
     ) -> Task<ChunkBytes, any Error> {
         Task(executorPreference: lane) {
-            try await self.read(id, range, of: byteCount, until: deadline)
+            try await self.read(id, range, until: deadline)
         }
     }
 
     /// A copy that takes longer gets a competitor.
     static let patience = Duration.milliseconds(300)
 
-    private func readNext(
-        _ id: Digest, _ range: Range<Int>, _ byteCount: Int, _ attempt: ReadAttempt,
-        _ deadline: Instant
-    ) {
+    private func readNext(_ read: ReadChunk, _ attempt: ReadAttempt, _ deadline: Instant) {
         guard let node = attempt.next() else { return }
-        Task(executorPreference: lane) {
-            await self.read(id, range, byteCount, at: node, attempt, deadline)
-        }
+        Task(executorPreference: lane) { await self.read(read, at: node, attempt, deadline) }
         // Busy nodes send chunks for upkeep slowly on purpose.
-        ring(at: now + Self.patience * (isForUpkeep && isBusy ? 8 : 1)) { [self] in
-            if attempt.isLast(node) { readNext(id, range, byteCount, attempt, deadline) }
+        ring(at: now + Self.patience * (read.purpose == .upkeep && isBusy ? 8 : 1)) { [self] in
+            if attempt.isLast(node) { readNext(read, attempt, deadline) }
         }
     }
 
     private func read(
-        _ id: Digest, _ range: Range<Int>, _ byteCount: Int, at node: UInt64,
-        _ attempt: ReadAttempt, _ deadline: Instant
+        _ read: ReadChunk, at node: UInt64, _ attempt: ReadAttempt, _ deadline: Instant
     ) async {
         do throws(StorageError) {
-            attempt.succeeded(try await read(id, range, byteCount, at: node, deadline))
+            attempt.succeeded(try await self.read(read, at: node, deadline))
         } catch {
             attempt.failed(error)
-            readNext(id, range, byteCount, attempt, deadline)
+            readNext(read, attempt, deadline)
         }
     }
 
     private func read(
-        _ id: Digest, _ range: Range<Int>, _ byteCount: Int, at node: UInt64, _ deadline: Instant
+        _ read: ReadChunk, at node: UInt64, _ deadline: Instant
     ) async throws(StorageError) -> ChunkBytes {
+        let (id, range) = (Digest(read.chunk), read.range)
         if node == own, let local {
-            let chunk = try await local.read(id, isForUpkeep: isForUpkeep)
+            let chunk = try await local.read(id, for: read.purpose)
             guard range.upperBound <= chunk.byteCount else { throw .malformed }
             let (buffer, place) = chunk.storage
             let start = place.lowerBound + range.lowerBound
             return ChunkBytes(buffer: buffer, range: start..<start + range.count)
         }
-        let read = ReadChunk(
-            chunk: id.fixed, offset: UInt32(range.lowerBound), byteCount: UInt32(range.count),
-            forUpkeep: isForUpkeep)
         let reply = try await ask(node, .read(read), receiving: range.count, until: deadline)
         guard case .piece(let piece) = reply.body, let bytes = reply.bytes else { throw .malformed }
         if let checksum = piece.checksum {
@@ -213,10 +208,12 @@ extension StorageClient {
 
     /// Reads a whole chunk into a buffer that can be stored.
     func copy(
-        of id: Digest, _ byteCount: Int, until deadline: Instant, fromOthers: Bool = false
+        of id: Digest, _ byteCount: Int, until deadline: Instant, fromOthers: Bool = false,
+        isLastCopy: Bool = false
     ) async throws(StorageError) -> ChunkBuffer {
         let bytes = try await read(
-            id, 0..<byteCount, of: byteCount, until: deadline, fromOthers: fromOthers)
+            id, 0..<byteCount, until: deadline, fromOthers: fromOthers,
+            isLastCopy: isLastCopy)
         let capacity = ChunkBuffer.capacity(for: byteCount)
         // The pool bounds these copies anyway, through the buffers that were read into.
         let buffer = pool.buffer(capacity: capacity) ?? AlignedBuffer(capacity: capacity)

@@ -33,4 +33,15 @@ package final class Demand: Sendable {
     }
 
     var isBusy: Bool { clock.now() < state.withLock { $0.busyUntil } }
+
+    func slowsDown(_ purpose: ReadPurpose) -> Bool { purpose == .upkeep && isBusy }
+}
+
+/// The reason for reading a chunk. It decides whether the read gives way to people's requests.
+enum ReadPurpose {
+    case request
+    /// Repair, verification or a move: slow while the node is busy.
+    case upkeep
+    /// Repair of a chunk with one copy left: never slowed down.
+    case lastCopy
 }

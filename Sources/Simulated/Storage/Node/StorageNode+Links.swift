@@ -94,13 +94,11 @@ extension StorageNode {
         case .store(let piece): take(piece, bytes, ticket, caller)
         case .read(let read):
             answer(ticket, caller) { (node) throws(StorageError) in
-                let chunk = try await node.read(
-                    Digest(read.chunk), isForUpkeep: read.forUpkeep)
-                let range = Int(read.offset)..<Int(read.offset) + Int(read.byteCount)
-                guard range.upperBound <= chunk.byteCount else { throw .malformed }
-                let givesWay = read.forUpkeep && node.demand.isBusy
+                let chunk = try await node.read(Digest(read.chunk), for: read.purpose)
+                guard read.range.upperBound <= chunk.byteCount else { throw .malformed }
+                let givesWay = node.demand.slowsDown(read.purpose)
                 caller.leaving.append(
-                    .init(ticket: ticket, chunk: chunk, range: range, givesWay: givesWay))
+                    .init(ticket: ticket, chunk: chunk, range: read.range, givesWay: givesWay))
                 node.sendPieces(to: caller)
                 return nil
             }
@@ -264,6 +262,11 @@ extension StorageNode {
             (0..<8).reduce(0) { $0 | UInt64(bytes[start + $1]) << (8 * UInt64($1)) }
         }
     }
+}
+
+extension ReadChunk {
+    var range: Range<Int> { Int(offset)..<Int(offset) + Int(byteCount) }
+    var purpose: ReadPurpose { isLastCopy == true ? .lastCopy : forUpkeep ? .upkeep : .request }
 }
 
 extension ChunkState {

@@ -179,11 +179,11 @@ package actor StorageNode {
     /// With its checksum verified. With `revives`, a chunk that was deleted, and is still kept, comes back:
     /// after a restore or a recovery, files may refer to it again.
     func read(
-        _ id: Digest, revives: Bool = true, isForUpkeep: Bool
+        _ id: Digest, revives: Bool = true, for purpose: ReadPurpose
     ) async throws(StorageError) -> ChunkBuffer {
-        if !isForUpkeep { demand.countRequest() }
-        let reader = isForUpkeep ? upkeepReader : reader
-        let inSlices = isForUpkeep && demand.isBusy
+        if purpose == .request { demand.countRequest() }
+        let reader = purpose == .request ? reader : upkeepReader
+        let inSlices = demand.slowsDown(purpose)
         do throws(ChunkError) {
             if let chunk = try await reader.read(id, pool, inSlices: inSlices) { return chunk }
             if revives, let chunk = try await reader.read(id, pool, evenIfDeleted: true) {

@@ -183,7 +183,7 @@ extension StorageUpkeep {
                 for (id, isReferenced) in zip(part, areReferenced) {
                     if isReferenced {
                         // Reading stores the chunk again. That may fail, as on a full disk.
-                        guard (try? await node.read(id, isForUpkeep: true)) != nil,
+                        guard (try? await node.read(id, for: .upkeep)) != nil,
                             (try? await node.state(of: id))?.byteCount != nil
                         else { continue }
                     }

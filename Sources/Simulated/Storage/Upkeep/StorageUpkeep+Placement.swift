@@ -90,7 +90,7 @@ extension StorageUpkeep {
             let isOwner = view.owners(of: chunk.partition).joined().contains(other)
             do throws(StorageError) {
                 if isOwner {
-                    let copy = try await node.read(chunk, revives: false, isForUpkeep: true)
+                    let copy = try await node.read(chunk, revives: false, for: .upkeep)
                     let deadline = await client.now + Self.answerTime
                     try await client.store(copy, at: other, view.epoch, until: deadline)
                     await pace(copy.byteCount, givesWay: client.isBusy)
@@ -145,7 +145,7 @@ extension StorageUpkeep {
                 let known = try await client.byteCounts(of: [id], at: owner, view.epoch, deadline)
                 if known != [nil] { continue }
                 try await client.store(
-                    node.read(id, revives: false, isForUpkeep: true), at: owner, view.epoch,
+                    node.read(id, revives: false, for: .upkeep), at: owner, view.epoch,
                     until: deadline)
                 figures.repairedCount += 1
             } catch {

@@ -54,7 +54,7 @@ extension StorageUpkeep {
     private func verify(_ id: Digest) async {
         figures.verifiedCount += 1
         do throws(StorageError) {
-            _ = try await node.read(id, revives: false, isForUpkeep: true)
+            _ = try await node.read(id, revives: false, for: .upkeep)
         } catch {
             guard error.kind == .refused(.damaged), let view = await client.view else { return }
             figures.damagedCount += 1

@@ -121,6 +121,7 @@ package actor StorageUpkeep {
         self.client = client
         self.groups = groups
         self.settings = settings
+        figures.started = client.lane.time
     }
 
     package func follow(_ view: PlacementView) async { await client.follow(view) }
@@ -276,7 +277,9 @@ package actor StorageUpkeep {
             }
             let tasks = part.map { chunk in
                 Task(executorPreference: client.lane) {
-                    await self.fetch(chunk.id, chunk.byteCount, view, givesWay: givesWay)
+                    await self.fetch(
+                        chunk.id, chunk.byteCount, view, givesWay: givesWay,
+                        isLastCopy: chunk.copyCount == 1)
                 }
             }
             for (chunk, task) in zip(part, tasks) {
@@ -309,12 +312,12 @@ package actor StorageUpkeep {
     /// Gets a good copy from another node.
     func fetch(
         _ id: Digest, _ byteCount: Int, _ view: PlacementView, replacing: Bool = false,
-        givesWay: Bool = false
+        givesWay: Bool = false, isLastCopy: Bool = false
     ) async -> Outcome {
         do throws(StorageError) {
             let deadline = await client.now + Self.answerTime
             let copy = try await client.copy(
-                of: id, byteCount, until: deadline, fromOthers: replacing)
+                of: id, byteCount, until: deadline, fromOthers: replacing, isLastCopy: isLastCopy)
             if replacing {
                 try await node.replace(copy)
             } else {
