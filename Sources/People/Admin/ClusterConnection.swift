@@ -166,6 +166,7 @@ final class ClusterConnection: ControlAsking {
 
     /// Asks a node about itself, even if it is cut off from all others.
     func look(at endpoint: Endpoint, _ body: ClientRequestBody) async throws -> ClientAnswerBody {
+        // Try an open connection first: a node that has refused the other kind would do so again.
         let usual = Route(endpoint: endpoint, isAlone: false)
         if idle.clients.withLock({ $0[usual] != nil }), let answer = try? await ask(usual, body) {
             return answer
@@ -179,8 +180,11 @@ final class ClusterConnection: ControlAsking {
     }
 
     private func ask(_ route: Route, _ body: ClientRequestBody) async throws -> ClientAnswerBody {
+        var known = idle.clients.withLock { $0.removeValue(forKey: route) }
+        // If the node is down, a new client fails at once, and the old one only after its timeout.
+        if await known?.isConnected == false { await known.take()?.close() }
         let client =
-            try idle.clients.withLock { $0.removeValue(forKey: route) }
+            try known
             ?? ClusterClient(
                 [route.endpoint], token: token, timeout: .seconds(2), isRecovering: route.isAlone,
                 on: loop)
@@ -189,7 +193,6 @@ final class ClusterConnection: ControlAsking {
             await idle.clients.withLock { $0.updateValue(client, forKey: route) }?.close()
             return answer
         } catch {
-            // If the node is down, a new client fails at once, and this one only after its timeout.
             await client.close()
             throw error
         }

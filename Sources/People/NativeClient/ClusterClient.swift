@@ -93,6 +93,8 @@ package actor ClusterClient {
         (requestTimer, silenceTimer, raceTimer) = (nil, nil, nil)
     }
 
+    package var isConnected: Bool { connection != nil }
+
     /// How often a request was sent again.
     package var retryCount: Int { requests.retryCount }
 

@@ -38,11 +38,12 @@ struct ChunkMoves {
         let count = gains.values.reduce(0, +)
         let byteCountMost = byteCountEach * Double(most.value)
         let rates = try await repairRates(cluster)
+        let quiet = roughTime(byteCountMost / rates.quiet)
+        let busy = roughTime(byteCountMost / rates.busy)
         return
             "about \(shortByteCount(Int(byteCountEach * Double(count)))) of chunks are copied to other "
-            + "nodes, \(100 * most.value / count) % of it to node \(most.key), which takes "
-            + "\(roughTime(byteCountMost / rates.quiet)), or \(roughTime(byteCountMost / rates.busy)) while "
-            + "people keep the nodes busy"
+            + "nodes, \(100 * most.value / count) % of it to node \(most.key), which takes \(quiet)"
+            + (busy == quiet ? "" : ", or \(busy) while people keep the nodes busy")
     }
 
     /// Bytes a second for each node.

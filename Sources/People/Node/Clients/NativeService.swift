@@ -151,8 +151,9 @@ package final class NativeService: Sendable {
             if let reason = await absence() {
                 return .notDone(.drained, reason, retryAfter: .milliseconds(200))
             }
+            let cause = (error as? Schema.Failure)?.message ?? "\(error)"
             return .notDone(
-                .noLeader, "the control group has no leader that answers (\(error))",
+                .noLeader, "the control group has no leader that answers (\(cause))",
                 retryAfter: .milliseconds(200))
         }
     }
