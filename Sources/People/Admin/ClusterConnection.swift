@@ -166,7 +166,8 @@ final class ClusterConnection: ControlAsking {
 
     /// Asks a node about itself, even if it is cut off from all others.
     func look(at endpoint: Endpoint, _ body: ClientRequestBody) async throws -> ClientAnswerBody {
-        // Try an open connection first: a node that has refused the other kind would do so again.
+        // A node without a control replica refuses to answer alone, and each refusal costs a
+        // handshake. So an open connection is tried first.
         let usual = Route(endpoint: endpoint, isAlone: false)
         if idle.clients.withLock({ $0[usual] != nil }), let answer = try? await ask(usual, body) {
             return answer

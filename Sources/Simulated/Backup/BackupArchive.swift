@@ -199,8 +199,8 @@ package struct BackupArchive: Sendable {
         return found
     }
 
-    /// Checks a blob that was just stored. A damaged one is set aside, so that the next backup stores
-    /// it again.
+    /// Checks a blob that was just stored. If the blob is damaged, it is set aside, and the next
+    /// backup stores it again.
     package func readBack(_ sum: [UInt8]) throws(BackupError) {
         do throws(BackupError) { _ = try blob(sum) } catch {
             if case .damaged = error { try? setAside(sum) }

@@ -264,6 +264,7 @@ struct StorageCommands {
         while last.verified == before.verified {
             try await Task.sleep(for: .seconds(1))
             last = try await report(attemptCount: 60)
+            // Older releases don't report `started`, but their `verified` goes back to zero.
             guard last.started == before.started, last.verified >= before.verified else {
                 throw AdminCommands.Refused(
                     description: "node \(node.node) has restarted meanwhile; verify again")
