@@ -31,12 +31,10 @@ import World
                 try nobody.ask("POST", path, object(fields.map { ($0.0, .string($0.1)) }))
             }
             func refusal(_ code: String) throws -> String? {
-                do { _ = try ask("login/link", [("code", code)]) } catch let error
-                    as CloudClient.Refused
-                {
-                    return "\(error.status) \(error)"
-                }
-                return nil
+                let result = Result { try ask("login/link", [("code", code)]) }
+                guard case .failure(let error) = result else { return nil }
+                guard let refused = error as? CloudClient.Refused else { throw error }
+                return "\(refused.status) \(refused)"
             }
 
             let made = try server.cairn(
