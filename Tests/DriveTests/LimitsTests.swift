@@ -39,6 +39,7 @@ import Testing
         ("comments on a node", UInt64(limits.commentCountMax), code(.tooManyComments)),
         ("bytes of a chunk", Limits.chunkByteCountMax, code(.chunksMalformed)),
         ("bytes of a file", Limits.fileByteCountMax, code(.fileTooLarge)),
+        ("bytes of a drive, whatever its quota", Limits.driveByteCountMax, code(.quotaExceeded)),
         ("uploads under way", UInt64(limits.uploadCountMax), code(.tooManyUploads)),
         (
             "versions of a file that are kept for ever", UInt64(limits.keptVersionCountMax),
@@ -47,6 +48,10 @@ import Testing
         (
             "rows that a transaction changes", UInt64(limits.changedRowCountMax),
             code(.transactionTooLarge)
+        ),
+        (
+            "folders and grants that one request's permission checks look up",
+            UInt64(limits.lookupCountMax), code(.transactionTooLarge)
         ),
         ("changes that the feed keeps", limits.changeCountMax, code(.resync)),
         (

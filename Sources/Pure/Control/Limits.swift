@@ -70,6 +70,9 @@ package struct ControlLimits: Sendable {
 
     // MARK: Commands and answers
 
+    /// The latest time of a command, in the year 2262. A later time counts as this one, so adding a
+    /// duration to a time can't overflow. The caller of a dry run chooses its time.
+    static let timeMax = UInt64(Int64.max)
     /// Items of one page. Larger requests are capped.
     package var pageCountMax = 1_000
     /// What one sweep removes: tokens, and rows of the audit trail.

@@ -12,6 +12,8 @@ package import Schema
 /// 2. A command is done completely, or refused with a reason and without effect. Any bytes may
 ///    arrive as a command.
 /// 3. If the store fails, the command ends with an error and has changed nothing.
+/// 4. No command or query traps, and each does a bounded amount of work. Users choose the stored
+///    rows too, and a trap would end every replica at every start.
 ///
 /// Each idea has a folder and an extension of `Transaction`. `DriveKeys` says where rows are, and
 /// `Limits` has the limits.
@@ -155,6 +157,7 @@ package struct Drive: Sendable {
         let transaction = try Transaction(
             drive: drive, actor: Actor(user: 0), time: time, limits, on: state, ancestors,
             even: .deleted)
+        transaction.hasBudget = false
         if transaction.drive.deleted == nil {
             try transaction.sweep()
         } else {

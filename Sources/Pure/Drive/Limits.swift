@@ -8,6 +8,8 @@ package struct Limits: Sendable {
 
     /// Bytes of a normalised name in UTF-8, as the file systems of clients allow. `nameTooLong`.
     package static let nameByteCountMax = 255
+    /// Bytes of a name before it is normalised, as the schema allows in commands.
+    static let rawNameByteCountMax = 1 << 10
     /// Newer characters are refused, because replicas of different versions might normalise them
     /// differently. `nameTooNew`.
     package static let unicodeVersionMax = (major: 16, minor: 0)
@@ -90,6 +92,9 @@ package struct Limits: Sendable {
     package var clockSkewMax: UInt64 = Limits.hour / 4
     /// Bytes of one file. `fileTooLarge`.
     package static let fileByteCountMax: UInt64 = 16 << 40
+    /// Bytes of one drive, whatever its quota says. Sums of sizes then fit into a signed 64-bit
+    /// integer. `quotaExceeded`.
+    package static let driveByteCountMax: UInt64 = 1 << 62
     /// Pages, of up to 1,024 chunks, that a manifest has. `uploadPage`.
     package var pageCountOfManifestMax: UInt32 = 65_536
     /// Uploads under way in one drive. `tooManyUploads`.
@@ -146,6 +151,13 @@ package struct Limits: Sendable {
     /// Rows that one transaction changes. `transactionTooLarge`. The longest operations (a copy, a
     /// folder that gets its order rows) make up to four thousand.
     package var changedRowCountMax = 20_000
+    /// Folders and grants that the permission checks of one command or query look up. Users choose
+    /// the depth, the grants and the operations, and the cost is their product.
+    /// `transactionTooLarge`.
+    package var lookupCountMax = 5_000_000
+    /// The latest time of a command or query, in the year 2262. A later time counts as this one,
+    /// so adding a duration to a time can't overflow.
+    static let timeMax = UInt64(Int64.max)
     /// Items of one page. Larger requests are capped.
     package var pageCountMax = 1_000
     /// Entries that one query skips before its page. This bounds how long other queries wait.

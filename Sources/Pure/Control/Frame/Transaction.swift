@@ -33,7 +33,7 @@ final class Transaction: TypedRows {
     ) throws(Failure) {
         self.actor = actor
         self.origin = origin
-        self.time = time
+        self.time = min(time, ControlLimits.timeMax)
         self.limits = limits
         self.state = state
         clusterBefore = nil
@@ -52,7 +52,7 @@ final class Transaction: TypedRows {
     ) throws(Failure) {
         actor = 0
         self.origin = origin
-        self.time = time
+        self.time = min(time, ControlLimits.timeMax)
         self.limits = limits
         self.state = state
         clusterBefore = nil

@@ -180,6 +180,7 @@ extension Transaction {
     }
 
     func liveGrant(to principal: Principal, on node: UInt64) throws(Failure) -> GrantRow? {
+        try countLookups(1)
         guard let grant = try knownRow(GrantRow.self, at: keys.grant(node, principal)),
             !isOver(grant.expires)
         else { return nil }

@@ -247,7 +247,8 @@ extension Transaction {
     ) throws(Failure) -> DriveResult {
         var node = walk.node
         let count = Int(node.grantCount ?? 0) + change
-        guard count <= limits.grantCountMax else {
+        // A copy takes over the denials of two nodes, so it may start above the limit.
+        guard count <= limits.grantCountMax || change < 0 else {
             throw refusal(
                 .tooManyGrants, node: walk.number, limit: UInt64(limits.grantCountMax))
         }

@@ -74,12 +74,16 @@ package final class Auditor {
     }
 
     private init(_ rows: Transaction, drive: UInt64) {
+        rows.hasBudget = false
         self.rows = rows
         self.drive = drive
     }
 
     private func audit() throws(Failure) {
         guard rows.drive.isMade else { return try auditUnmade() }
+        // The last sweeps of a deleted drive remove its rows in key order, beginning with the root.
+        // The caller still checks that no chunk is referenced.
+        if rows.drive.deleted != nil, try rows.node(WellKnown.root) == nil { return }
         try auditTree()
         try auditDetails()
         try auditFeed()

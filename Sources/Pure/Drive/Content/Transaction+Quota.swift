@@ -7,30 +7,28 @@ internal import Schema
 // can recover files that were overwritten until the drive was full.
 extension Transaction {
     func charge(_ byteCount: UInt64) throws(Failure) {
-        try requireRoom(for: byteCount)
+        try requireRoom(for: byteCount, below: drive.byteCountMax)
         drive.byteCountUsed += byteCount
     }
 
     func chargeRestored(_ byteCount: UInt64) throws(Failure) {
         guard isOwner else { return try charge(byteCount) }
-        // No quota bounds this sum, and an overflow would crash every replica.
-        guard drive.byteCountUsed < 1 << 62 else {
-            throw refusal(.quotaExceeded, value: byteCount, limit: 0)
-        }
+        try requireRoom(for: byteCount, below: Limits.driveByteCountMax)
         drive.byteCountUsed += byteCount
     }
 
     func reserve(_ byteCount: UInt64) throws(Failure) {
-        try requireRoom(for: byteCount)
+        try requireRoom(for: byteCount, below: drive.byteCountMax)
         drive.byteCountReserved += byteCount
     }
 
-    private func requireRoom(for byteCount: UInt64) throws(Failure) {
+    private func requireRoom(for byteCount: UInt64, below quota: UInt64) throws(Failure) {
         guard byteCount <= Limits.fileByteCountMax else {
             throw refusal(.fileTooLarge, value: byteCount, limit: Limits.fileByteCountMax)
         }
         let taken = drive.byteCountUsed + drive.byteCountReserved
-        let free = drive.byteCountMax > taken ? drive.byteCountMax - taken : 0
+        let quota = min(quota, Limits.driveByteCountMax)
+        let free = quota > taken ? quota - taken : 0
         guard byteCount <= free else {
             throw refusal(.quotaExceeded, value: byteCount, limit: free)
         }

@@ -62,6 +62,9 @@ extension Transaction {
             guard mark.isOpen == true else {
                 throw refusal(.uploadTooLong, value: byteCount, limit: mark.byteCountReserved)
             }
+            guard byteCount <= Limits.fileByteCountMax else {
+                throw refusal(.fileTooLarge, value: byteCount, limit: Limits.fileByteCountMax)
+            }
             try reserve(byteCount - mark.byteCountReserved)
             mark.byteCountReserved = byteCount
         }
@@ -254,17 +257,21 @@ extension Transaction {
             throw refusal(.chunksMalformed)
         }
         var known: [UInt8] = []
+        var rowCountLeft = limits.searchedRowCountMax
         for start in stride(from: 0, to: query.chunks.count, by: ChunkList.idByteCount) {
             let id = query.chunks[start..<(start + ChunkList.idByteCount)]
-            let isKnown = isOwner ? try isSaved(id) : false
+            let isKnown = isOwner ? try isSaved(id, &rowCountLeft) : false
             known.append(isKnown ? 1 : 0)
         }
         return KnownChunksAnswer(areKnown: known)
     }
 
     /// Whether a saved file has the chunk. Incomplete uploads don't count, because anybody can name
-    /// any chunk in one.
-    private func isSaved(_ chunk: ArraySlice<UInt8>) throws(Failure) -> Bool {
+    /// any chunk in one. Past the budget of rows a chunk may count as unknown, and the client sends
+    /// it again.
+    private func isSaved(
+        _ chunk: ArraySlice<UInt8>, _ rowCountLeft: inout Int
+    ) throws(Failure) -> Bool {
         var prefix = DriveKeys.references(to: chunk)
         prefix.append(fixed: keys.id)
         var isSaved = false
@@ -277,7 +284,8 @@ extension Transaction {
                 isSaved = try manifest(number).versionCount > 0
             default: break
             }
-            return !isSaved
+            rowCountLeft -= 1
+            return !isSaved && rowCountLeft > 0
         }
         return isSaved
     }

@@ -23,6 +23,9 @@ final class Transaction: TypedRows {
     /// Grants examined so far. Moves count those above the old and new places, and copies those on
     /// the copied nodes.
     var comparedGrantCount = 0
+    /// Whether the limits on changed rows and on lookups apply. Sweeps and auditors are exempt: a
+    /// sweep limits its own work, and a refused one would block all later sweeps of the shard.
+    var hasBudget = true
     /// When the gateway found the command's chunks stored.
     var checked: UInt64?
     /// The earliest time at which this command needs a sweep.
@@ -38,6 +41,7 @@ final class Transaction: TypedRows {
     let state: any StoreReader
     private let workspace: Workspace
     private var changedRowCount = 0
+    private var lookupCount = 0
 
     /// States of a drive that most commands refuse.
     struct Unusual: OptionSet {
@@ -60,7 +64,7 @@ final class Transaction: TypedRows {
             ? .served : try servedSlot(Slots.slot(of: id), in: state, ancestors)
         keys = DriveKeys(drive: id)
         self.actor = actor
-        self.time = time
+        self.time = min(time, Limits.timeMax)
         self.limits = limits
         self.state = state
         workspace = ancestors?.takeWorkspace() ?? Workspace()
@@ -87,7 +91,7 @@ final class Transaction: TypedRows {
         slot = try servedSlot(Slots.slot(of: id), in: state, ancestors)
         keys = DriveKeys(drive: id)
         actor = Actor(user: drive.owner)
-        self.time = time
+        self.time = min(time, Limits.timeMax)
         self.limits = limits
         self.drive = drive
         self.state = state
@@ -295,8 +299,17 @@ final class Transaction: TypedRows {
     private func countChange(at key: [UInt8]) throws(Failure) {
         changedRowCount += 1
         if Ancestors.mayKnow(key) { workspace.knownKeys.append(key) }
-        guard changedRowCount <= limits.changedRowCountMax else {
+        guard changedRowCount <= limits.changedRowCountMax || !hasBudget else {
             throw refusal(.transactionTooLarge, limit: UInt64(limits.changedRowCountMax))
+        }
+    }
+
+    /// Counts lookups against the budget. Cached rows count too, because all replicas must refuse
+    /// the same commands.
+    func countLookups(_ count: Int) throws(Failure) {
+        lookupCount += count
+        guard lookupCount <= limits.lookupCountMax || !hasBudget else {
+            throw refusal(.transactionTooLarge, limit: UInt64(limits.lookupCountMax))
         }
     }
 

@@ -69,12 +69,10 @@ extension Transaction {
             throw refusal(.nameTooNew, name: tag)
         }
         // Two spellings of a tag that fold to the same are one tag.
-        var tags = before.tags
-        for tag in set.tags + set.tagsRemoved {
-            tags.removeAll { Folding.folded($0) == Folding.folded(tag) }
-        }
-        for tag in set.tags
-        where !tags.contains(where: { Folding.folded($0) == Folding.folded(tag) }) {
+        let replaced = Set((set.tags + set.tagsRemoved).map(Folding.folded))
+        var tags = before.tags.filter { !replaced.contains(Folding.folded($0)) }
+        var added: Set<String> = []
+        for tag in set.tags where added.insert(Folding.folded(tag)).inserted {
             tags.append(Folding.normalised(tag))
         }
         after.tags = tags.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }

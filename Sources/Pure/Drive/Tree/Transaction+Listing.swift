@@ -69,6 +69,10 @@ extension Transaction {
         }
         var found: Found?
         for name in rest.utf8.split(separator: slash) {
+            // Normalising a run of combining marks takes quadratic time.
+            guard name.count <= Limits.rawNameByteCountMax else {
+                throw refusal(.noNode, node: start)
+            }
             let name = Folding.normalised(String(Substring(name)))
             guard let child = try child(of: number, named: name) else {
                 throw refusal(.noNode, node: start)

@@ -56,6 +56,7 @@ extension Transaction {
             next = node.parent
         }
         guard !steps.isEmpty else { throw refusal(.noNode, node: number) }
+        try countLookups(steps.count)
         return Walk(steps: steps)
     }
 

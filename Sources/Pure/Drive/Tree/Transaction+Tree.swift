@@ -163,13 +163,21 @@ extension Transaction {
         // Exponential search, then bisection: the thousandth clash costs twenty lookups. A free
         // number between taken ones may be skipped.
         var (taken, free) = (0 as UInt64, 1 as UInt64)
-        while try !isFree(Names.numbered(name, free)) { (taken, free) = (free, 2 * free) }
+        while try !isFree(Names.numbered(name, free)) {
+            guard free <= Self.doubledNumberMax else { throw refusal(.nameTaken, name: name) }
+            // A user can take every power of two in advance, but can't predict the nanosecond of
+            // a command. So the last attempt uses the time, and a retry gets another one.
+            (taken, free) = (free, free < Self.doubledNumberMax ? 2 * free : free + 1 + time)
+        }
         while taken + 1 < free {
-            let middle = (taken + free) / 2
+            let middle = taken + (free - taken) / 2
             if try isFree(Names.numbered(name, middle)) { free = middle } else { taken = middle }
         }
         return Names.numbered(name, free)
     }
+
+    /// The search for a free number doubles up to here, which is more than a folder has children.
+    private static let doubledNumberMax: UInt64 = 1 << 22
 }
 
 extension FolderShape {
