@@ -25,6 +25,7 @@ extension Model {
     }
 
     func requireRoom(_ byteCount: UInt64) throws(Refusal) {
+        if byteCount > 16 << 40 { throw Refusal(code: .fileTooLarge) }
         if byteCount > 0, byteCountUsed + byteCountReserved + byteCount > byteCountMax {
             throw Refusal(code: .quotaExceeded)
         }

@@ -312,10 +312,18 @@ package struct Model {
         if onClash == .refuse { throw Refusal(code: .nameTaken) }
         // Any free name that says where it comes from.
         guard made.count < answered.count, let chosen = answered[made.count].name else {
-            // A refused transaction answers with no names. The drive takes the first number that is
-            // free, and with that perhaps the name that the node has already.
-            let numbered = (1...).lazy.map { Self.marked(name, "\($0)") }
-            return numbered.first { isFree($0, in: folder, for: number) } ?? name
+            // A refused transaction answers with no names. The drive doubles the number until it is
+            // free and then bisects, and so may arrive at the name that the node has already.
+            func isTaken(_ count: Int) -> Bool {
+                !isFree(Self.marked(name, "\(count)"), in: folder, for: number)
+            }
+            var (low, high) = (0, 1)
+            while isTaken(high) { (low, high) = (high, 2 * high) }
+            while low + 1 < high {
+                let middle = (low + high) / 2
+                if isTaken(middle) { low = middle } else { high = middle }
+            }
+            return Self.marked(name, "\(high)")
         }
         let isNumbered = chosen.contains(/\s\(\d+\)/) && chosen.prefix(1) == name.prefix(1)
         return isNumbered && isFree(chosen, in: folder, for: number) ? chosen : name
@@ -324,7 +332,10 @@ package struct Model {
     /// With a mark before its extension.
     static func marked(_ name: String, _ mark: String) -> String {
         let dot = name.lastIndex(of: ".") ?? name.endIndex
-        return name[..<dot] + " (\(mark))" + name[dot...]
+        let tail = " (\(mark))" + name[dot...]
+        var stem = String(name[..<dot])
+        while stem.utf8.count + tail.utf8.count > 255 { stem.unicodeScalars.removeLast() }
+        return stem + tail
     }
 
     func checkDepth(_ folder: UInt64, _ height: Int) throws(Refusal) {

@@ -23,6 +23,12 @@ package struct Workload {
         names.first { $0 == name } ?? name
     }
 
+    /// Numbered names and conflict names, as a drive generates them, and a name at the limit.
+    private static let generatedNames = [
+        "a (1)", "a (2)", "a (4)", "a (4194304)", "a (9223372036854775808)", "x (1).txt",
+        "x (2).txt", "a (conflicted copy, unknown device, 1970-01-01)",
+        String(repeating: "y", count: 251) + ".txt",
+    ]
     private static let badNames = [
         "", ".", "..", "a/b", String(repeating: "x", count: 256), "\u{378}",
     ]
@@ -95,7 +101,7 @@ package struct Workload {
         case 0..<35:
             var create = CreateNode(
                 parent: folder(model), name: name(), kind: draws.chance(50) ? .folder : .file,
-                onClash: onClash(), modified: draws.chance(50) ? UInt64(draws.below(9)) : nil,
+                onClash: onClash(), modified: draws.chance(50) ? modified() : nil,
                 type: draws.chance(30) ? draws.pick(["t/0", "image/1", "video/2"]) : nil)
             if create.kind == .file, draws.chance(60) { create.content = content(model) }
             return .create(create)
@@ -202,7 +208,9 @@ package struct Workload {
     }
 
     private mutating func expires(_ model: Model) -> UInt64? {
-        draws.chance(30) ? model.time + UInt64(draws.below(40)) * 1_000_000_000 : nil
+        guard draws.chance(30) else { return nil }
+        let seconds = UInt64(draws.below(40))
+        return seconds < 38 ? model.time + seconds * 1_000_000_000 : seconds == 38 ? 1 << 63 : .max
     }
 
     private mutating func contentAction(_ model: Model) -> DriveOperationAction {
@@ -211,7 +219,7 @@ package struct Workload {
         case 0..<7:
             return .beginUpload(
                 BeginUpload(
-                    byteCount: draws.chance(70) ? UInt64(draws.below(900)) : nil,
+                    byteCount: draws.chance(70) ? uploadSize() : nil,
                     node: reference(model), label: draws.chance(30) ? "photo" : nil))
         case 7..<14:
             let upload = upload(model)
@@ -237,7 +245,7 @@ package struct Workload {
                 SaveFile(
                     node: node, baseVersion: draws.chance(80) ? current : version,
                     content: content(model),
-                    modified: draws.chance(50) ? UInt64(draws.below(9)) : nil))
+                    modified: draws.chance(50) ? modified() : nil))
         case 32..<36:
             return .restoreVersion(RestoreVersion(node: reference(model), version: version))
         case 36..<40:
@@ -261,7 +269,7 @@ package struct Workload {
         let uploads = model.uploads.filter { $0.value.user == 0 }.keys.sorted()
         guard !uploads.isEmpty, draws.chance(70) else {
             return .beginUpload(
-                BeginUpload(byteCount: UInt64(draws.below(900)), node: reference(model)))
+                BeginUpload(byteCount: uploadSize(), node: reference(model)))
         }
         let upload = draws.pick(uploads)
         let page = model.uploads[upload]?.pages.count ?? 0
@@ -308,7 +316,7 @@ package struct Workload {
         if draws.chance(20) { set.propertiesRemoved = ["p\(draws.below(4))"] }
         if draws.chance(40) { set.tags = [draws.pick(["red", "Red", "blue", "x"])] }
         if draws.chance(20) { set.tagsRemoved = [draws.pick(["red", "BLUE", "y"])] }
-        if draws.chance(30) { set.modified = UInt64(draws.below(9)) }
+        if draws.chance(30) { set.modified = modified() }
         if draws.chance(20) { set.type = draws.pick(["", "image/1", "t/2"]) }
         return set
     }
@@ -316,7 +324,22 @@ package struct Workload {
     private mutating func onClash() -> OnClash { draws.chance(60) ? .refuse : .rename }
 
     private mutating func name() -> String {
-        draws.chance(95) ? draws.pick(Self.names) : draws.pick(Self.badNames)
+        switch draws.below(100) {
+        case 0..<83: draws.pick(Self.names)
+        case 83..<95: draws.pick(Self.generatedNames)
+        default: draws.pick(Self.badNames)
+        }
+    }
+
+    /// Few times, so that they repeat. Some are at the limits of integer types.
+    private mutating func modified() -> UInt64 {
+        draws.pick([0, 1, 2, 3, 4, 1 << 32, 1 << 63 - 1, 1 << 63, .max])
+    }
+
+    private mutating func uploadSize() -> UInt64 {
+        let size = UInt64(draws.below(900))
+        let huge: [UInt64] = [1 << 32, 1 << 44, 1 << 44 + 1, 1 << 63, .max]
+        return size < 870 ? size : huge[Int(size) % huge.count]
     }
 
     private mutating func node(_ model: Model) -> UInt64 {
