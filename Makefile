@@ -64,11 +64,13 @@ SECONDS = 60
 FUZZ_TARGETS = $(notdir $(wildcard Tests/Fuzz/Corpus/*))
 # lld, because gold refuses libFuzzer. Assertions stay on. No Swift backtrace: under ASan it hangs,
 # and libFuzzer prints one of its own.
+# Drive and Control have little unsafe code, and run faster with FUZZ_SANITIZERS=fuzzer.
+FUZZ_SANITIZERS = fuzzer,address
 FUZZ_FLAGS = -c release --scratch-path .build/fuzz -Xswiftc -use-ld=lld \
-	-Xswiftc -sanitize=fuzzer,address -Xswiftc -parse-as-library \
-	-Xswiftc -assert-config -Xswiftc Debug -Xcc -fsanitize=fuzzer-no-link,address
+	-Xswiftc -sanitize=$(FUZZ_SANITIZERS) -Xswiftc -parse-as-library \
+	-Xswiftc -assert-config -Xswiftc Debug -Xcc -fsanitize=$(FUZZ_SANITIZERS:fuzzer%=fuzzer-no-link%)
 
-fuzz: deps ## Feed damaged input to every decoder (SECONDS=60 for each)
+fuzz: deps ## Fuzz decoders and state machines (SECONDS=60 for each; FUZZ_TARGETS="Drive Control")
 	@for name in $(FUZZ_TARGETS); do \
 	    CAIRN_FUZZ=1 swift build $(FUZZ_FLAGS) --product $${name}Fuzz || exit 1; \
 	    mkdir -p .build/fuzz-corpus/$$name; \

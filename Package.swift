@@ -242,6 +242,12 @@ let package = Package(
             ]),
         support(
             "TestCertificates", at: "Tests/Certificates", uses: ["Crypto", "Platform", "World"]),
+        support(
+            "CommandSequences", at: "Tests/Fuzz/Sequences",
+            uses: [
+                "Control", "ControlModel", "Drive", "KeyValue", "Placement", "RandomDraws",
+                "Schema",
+            ]),
         support("TestSupport", at: "Tests/TestSupport", uses: ["World"]),
         program(
             "victim", at: "Tests/Victim",
@@ -275,9 +281,10 @@ let package = Package(
         tests(of: "Coding"),
         tests(
             of: "Control",
-            uses: ["ControlModel", "KeyValue", "RocksDB", "Schema"]),
+            uses: ["CommandSequences", "ControlModel", "KeyValue", "RocksDB", "Schema"]),
         tests(of: "Crypto", uses: ["COpenSSL", "World"]),
-        tests(of: "Drive", uses: ["DriveModel", "KeyValue", "RocksDB", "Schema"]),
+        tests(
+            of: "Drive", uses: ["CommandSequences", "DriveModel", "KeyValue", "RocksDB", "Schema"]),
         tests(of: "Histories"),
         tests(of: "HTTP", uses: ["COpenSSL", "Platform", "World"]),
         tests(of: "Journal", uses: ["World"], rules: rules),
@@ -328,8 +335,8 @@ if Context.environment["CAIRN_FUZZ"] != nil {
     package.targets += [
         .systemLibrary(name: "CLibFuzzer", path: "Tests/Fuzz/CLibFuzzer"),
         support("FuzzDriver", at: "Tests/Fuzz/Driver", uses: ["CLibFuzzer"]),
-        fuzz("Control", uses: ["Control", "ControlModel", "KeyValue", "RandomDraws", "Schema"]),
-        fuzz("Drive", uses: ["Drive", "DriveModel", "KeyValue", "Schema"]),
+        fuzz("Control", uses: ["CommandSequences"]),
+        fuzz("Drive", uses: ["CommandSequences"]),
         fuzz("Frames", uses: ["Platform"]),
         fuzz("Schema", uses: ["Schema"]),
         fuzz("WebSocket", uses: ["HTTP"]),

@@ -1,0 +1,156 @@
+internal import Drive
+internal import KeyValue
+internal import Schema
+
+/// Runs a fuzzer's input as commands and queries on a new shard, and checks that:
+///
+/// 1. Nothing traps, and nothing reports damaged rows.
+/// 2. A refused command changes nothing.
+/// 3. A replica without a cache gives the same answers.
+/// 4. No sweep is refused, because that would block all later sweeps.
+/// 5. The auditor finds no problem at the end.
+///
+/// The first byte chooses the limits and the quota, and the rest are `Step`s. Steps refer to the
+/// items, names and cursors that the shard has returned so far.
+package struct DriveSequence {
+    static let drive: UInt64 = 1
+    static let owner: UInt64 = 7
+    static let second: UInt64 = 1_000_000_000
+
+    private let machine: Drive
+    private let cache = Ancestors(byteCountMax: 320 << 10)
+    private var rows = PendingWrites(on: MemoryStore(on: MemoryDevice()))
+    /// The replica for (3). Only some inputs have one, because it halves the speed.
+    private var uncachedRows: PendingWrites?
+    private(set) var time = 1_000 * second
+
+    /// The latest result for each item, in the order of creation.
+    private(set) var items = [DriveResult(node: WellKnown.root, name: "a")]
+    private(set) var folders = [WellKnown.root]
+    /// The number of items and folders before the current step's first repetition.
+    private(set) var countsBefore = (items: 1, folders: 1)
+    private(set) var uploads: [UInt64] = [0]
+    private(set) var pageCounts: [UInt64: UInt32] = [:]
+    private(set) var comment: UInt64 = 0
+    private(set) var cursor: [UInt8]?
+
+    package static func run(_ input: [UInt8]) throws {
+        let options = input.first ?? 0
+        var sequence = DriveSequence(
+            machine: Drive(limits: options & 1 == 0 ? Limits() : lowLimits))
+        if options & 6 == 6 {
+            sequence.uncachedRows = PendingWrites(on: MemoryStore(on: MemoryDevice()))
+        }
+        let quota: UInt64 = options & 8 == 0 ? .max : 1 << 20
+        try sequence.apply(.openSlots(OpenSlots(first: 0, slotCount: 1)))
+        try sequence.apply(
+            .createDrive(CreateDrive(drive: drive, owner: owner, byteCountMax: quota)))
+        for var step in Step.all(in: input.dropFirst()) { try sequence.take(&step) }
+        let problems = try Auditor.problems(in: sequence.rows, limits: sequence.machine.limits)
+        try require(problems.isEmpty, "\(problems)")
+    }
+
+    private init(machine: Drive) {
+        self.machine = machine
+    }
+
+    /// Limits that a short sequence reaches.
+    private static var lowLimits: Limits {
+        var limits = Limits()
+        limits.depthMax = 5
+        limits.childCountMax = 12
+        limits.copiedCountMax = 12
+        limits.unorderedCountMax = 3
+        limits.changeCountMax = 20
+        limits.raisedChangeCount = 5
+        limits.grantCountMax = 3
+        limits.versionCount = 3
+        limits.sweptNodeCount = 3
+        limits.sweptPageCount = 1
+        limits.auditCountMax = 5
+        limits.noticeCountMax = 3
+        limits.requestCountMax = 3
+        limits.searchedRowCountMax = 4
+        limits.changedRowCountMax = 100
+        limits.lookupCountMax = 60
+        return limits
+    }
+
+    private mutating func take(_ step: inout Step) throws {
+        if step.repetition == 0 { countsBefore = (items.count, folders.count) }
+        time += Self.second
+        let mutation = Mutation(&step)
+        switch step.below(32) {
+        case 0..<22: try apply(.transaction(transaction(&step)), mutation)
+        case 22..<28: try ask(.drive(query(&step)), mutation)
+        case 28: try ask(shardQuestion(&step), mutation)
+        case 29: try apply(shardCommand(&step), mutation)
+        default:
+            time += step.pick([0, 25, 31 * 24, 366 * 24]) * 3_600 * Self.second
+            time = min(time, 1 << 62)
+            for _ in 0..<step.pick([1, 8]) {
+                let refused = try apply(.sweep(SweepDrives()))?.refused
+                try require(refused == nil, "a sweep is refused: \(String(describing: refused))")
+            }
+        }
+    }
+
+    /// Returns nil if the command exceeds the schema's limits, and so can't be sent.
+    @discardableResult
+    private mutating func apply(
+        _ body: DriveCommandBody, _ mutation: Mutation? = nil
+    ) throws -> DriveAnswer? {
+        guard let original = try? DriveCommand(body: body).encoded() else { return nil }
+        let bytes = mutation?.applied(to: original) ?? original
+        let byteCountBefore = rows.byteCount
+        let answer = try DriveAnswer(
+            decoding: machine.apply(bytes[...], time: time, to: &rows, cache))
+        if var uncached = uncachedRows.take() {
+            let other = try DriveAnswer(
+                decoding: machine.apply(bytes[...], time: time, to: &uncached))
+            try require(other == answer, "the cache changes the answer to \(body)")
+            uncachedRows = uncached
+        }
+        if let refused = answer.refused {
+            try require(rows.byteCount == byteCountBefore, "\(refused), but rows have changed")
+        } else if case .transaction(let transaction) = body {
+            for (operation, result) in zip(transaction.operations, answer.results) {
+                remember(result, of: operation.action)
+            }
+        }
+        return answer
+    }
+
+    private mutating func remember(_ result: DriveResult, of action: DriveOperationAction) {
+        if let number = result.comment { comment = number }
+        if let upload = result.upload {
+            if !uploads.contains(upload) { uploads.append(upload) }
+            if case .addChunks = action { pageCounts[upload, default: 0] += 1 }
+        }
+        guard let node = result.node, result.name != nil else { return }
+        if let place = items.firstIndex(where: { $0.node == node }) {
+            items[place] = result
+            return
+        }
+        items.append(result)
+        switch action {
+        case .create(let create) where create.kind == .folder: folders.append(node)
+        case .copy(let copy) where folders.contains(copy.node.number ?? 0): folders.append(node)
+        default: break
+        }
+    }
+
+    private mutating func ask(_ question: ShardQueryQuestion, _ mutation: Mutation) throws {
+        guard let original = try? ShardQuery(question: question).encoded() else { return }
+        let bytes = mutation.applied(to: original)
+        let answer = try machine.answer(bytes, from: rows, cache)
+        guard case .drive(let page) = try ShardQueryAnswer(decoding: answer).answer else { return }
+        switch page.answer {
+        case .list(let list): cursor = list.cursor ?? cursor
+        case .found(let found): cursor = found.cursor ?? cursor
+        case .uploads(let uploads): cursor = uploads.cursor ?? cursor
+        case .shared(let shared): cursor = shared.cursor ?? cursor
+        default: break
+        }
+    }
+}
