@@ -71,6 +71,8 @@ let package = Package(
                 "NativeClient", "Node", "Platform", "Replication", "Schema", "Telemetry", "World",
             ]),
         program("schema-generator", at: "Sources/Program/SchemaGenerator"),
+        .plugin(
+            name: "EmbedWebPage", capability: .buildTool(), path: "Sources/Program/EmbedWebPage"),
 
         module(
             "Accounts", in: "People", uses: ["CArgon2", "Coding", "Crypto", "Schema"]),
@@ -101,23 +103,9 @@ let package = Package(
                 "Requests", "RocksDB", "Schema", "Storage", "Telemetry", "World",
             ]),
 
-        // The files of the web page.
         .target(
-            name: "Web", path: "Sources/People/Web",
-            exclude: [
-                "index.html", "page.css", "access.js", "admin.js", "answers.js", "api.js",
-                "blur.js", "blurred-picture.js", "changes.js", "choosing.js", "commands.js",
-                "connection.js", "details.js", "dialogs.js", "dom.js", "dropping.js",
-                "file-commands.js", "files.js", "first.js", "folders.js", "format.js",
-                "gathering.js", "grid-input.js", "grid.js", "guest.js", "highlighting.js",
-                "layouts.js", "listing.js", "live.js", "login.js", "main.js", "markdown.js",
-                "menus.js", "notices.js", "notifications.js", "panels.js", "photo-time.js",
-                "photos.js", "pictures.js", "places.js", "qr.js", "renaming.js", "routes.js",
-                "rows.js", "searching.js", "selection.js", "service-worker.js", "session.js",
-                "settings.js", "sharing.js", "sidebar.js", "state.js", "transfers.js",
-                "upload-files.js", "upload-folders.js", "upload-memory.js", "uploads-worker.js",
-                "uploads.js", "viewer.js", "viewing.js", "years.js",
-            ]),
+            name: "Web", path: "Sources/People/Web", exclude: ["Page"], swiftSettings: outerRules,
+            plugins: ["EmbedWebPage"]),
 
         module(
             "Backup", in: "Simulated",
@@ -348,10 +336,12 @@ if let name = Context.environment["CAIRN_TESTED_MODULE"] {
     var needed = ["\(name)Tests"]
     var place = 0
     while place < needed.count {
-        let uses = package.targets.first { $0.name == needed[place] }?.dependencies ?? []
-        for case .byNameItem(let name, _) in uses where !needed.contains(name) {
+        let target = package.targets.first { $0.name == needed[place] }
+        for case .byNameItem(let name, _) in target?.dependencies ?? []
+        where !needed.contains(name) {
             needed.append(name)
         }
+        for case .plugin(let name, _) in target?.plugins ?? [] { needed.append(name) }
         place += 1
     }
     package.targets.removeAll { !needed.contains($0.name) }

@@ -1,42 +1,41 @@
-"""Rules for the page's sources, which the server joins into one file."""
+"""Rules for the page's sources, which the server bundles (see Bundler.swift)."""
 
 import os
 import re
 import subprocess
 import sys
-from collections import Counter
+from graphlib import TopologicalSorter
+from pathlib import Path
 
 import pytest
 from conftest import ROOT
 
-FOLDER = f"{ROOT}/Sources/People/Web"
-SOURCES = {
-    name: open(f"{FOLDER}/{name}", encoding="utf-8").read()
-    for name in sorted(os.listdir(FOLDER)) if name.endswith((".html", ".css", ".js"))
-}
+FOLDER = Path(ROOT, "Sources/People/Web/Page").resolve()
+SOURCES = {path: path.read_text() for path in sorted(FOLDER.rglob("*")) if path.is_file()}
+IMPORT = re.compile(r'^import \{([\w,\s]+)\} from "(\.\.?/[\w./-]+\.js)";$', re.MULTILINE)
+EXPORT = re.compile(r"^export (?:const|class|function|async function) (\w+)", re.MULTILINE)
 
 
-def test_every_file_is_in_the_program():
-    table, package = open(f"{FOLDER}/Web.c").read(), open(f"{ROOT}/Package.swift").read()
-    for name in SOURCES:
-        assert f'#embed "{name}"' in table and f'{{"{name}", ' in table, f"Web.c lacks {name}"
-        assert f'"{name}"' in package, f"Package.swift lacks {name} among what `Web` excludes"
+def imports(path):
+    """Returns the module and the names of each import statement."""
+    found = IMPORT.findall(SOURCES[path])
+    return [((path.parent / source).resolve(), re.findall(r"\w+", names)) for names, source in found]
 
 
-def test_names_at_the_top_of_modules_differ():
-    pattern = re.compile(r"^(?:export )?(?:async )?(?:const|let|class|function\*?) (\w+)", re.MULTILINE)
-    found = Counter(name for text in SOURCES.values() for name in pattern.findall(text))
-    assert [name for name, count in found.items() if count > 1] == []
+def test_imports_and_exports_have_the_forms_that_the_bundler_understands():
+    for path, text in SOURCES.items():
+        for keyword, pattern in ("import", IMPORT), ("export", EXPORT):
+            assert len(re.findall(rf"^{keyword} ", text, re.MULTILINE)) == len(pattern.findall(text)), path
 
 
-def test_imports_are_lines_of_their_own_and_name_what_is_exported():
-    for name, text in SOURCES.items():
-        for line in re.findall(r"^import .*", text, re.MULTILINE):
-            imported, source = re.fullmatch(r'import \{ ([\w, ]+) \} from "\./([\w-]+\.js)";', line).groups()
-            for one in imported.split(", "):
-                assert re.search(rf"^export .*\b{one}\b", SOURCES[source], re.MULTILINE), (name, one, source)
-                rest = text.replace(line, "")
-                assert re.search(rf"\b{one}\b", rest), f"{name} imports {one} and doesn't use it"
+def test_every_imported_name_is_exported():
+    for path in SOURCES:
+        for source, names in imports(path):
+            assert set(names) <= set(EXPORT.findall(SOURCES[source])), (path, source)
+
+
+def test_imports_have_no_cycles():
+    TopologicalSorter({path: [source for source, _ in imports(path)] for path in SOURCES}).prepare()
 
 
 def test_no_text_becomes_markup_or_code():
@@ -47,7 +46,7 @@ def test_no_text_becomes_markup_or_code():
 @pytest.mark.parametrize("words", [["fmt", "--check"], ["lint"], ["test", "--no-check", "--quiet"]], ids=lambda words: words[0])
 def test_deno_has_nothing_to_say(words):
     tests = f"{os.path.dirname(__file__)}/units.js"
-    files = [f"{FOLDER}/{name}" for name in SOURCES if name.endswith(".js")]
+    files = [path for path in SOURCES if path.suffix == ".js"]
     config = ["--config", f"{os.path.dirname(__file__)}/deno.json"]
     run = subprocess.run(
         [f"{sys.prefix}/bin/deno", *words, *config, *([tests] if words[0] == "test" else [*files, tests])],

@@ -1,15 +1,15 @@
 // What needs no browser. Run by test_sources.py.
-import { isToBeKept } from "../../Sources/People/Web/answers.js";
-import { accessText } from "../../Sources/People/Web/access.js";
-import { pixelsOf } from "../../Sources/People/Web/blur.js";
-import { countText, kindOf, sizeText } from "../../Sources/People/Web/format.js";
-import { MonthLayout } from "../../Sources/People/Web/layouts.js";
-import { Listing } from "../../Sources/People/Web/listing.js";
-import { Selection } from "../../Sources/People/Web/selection.js";
-import { timeInPhoto, timeOfFile } from "../../Sources/People/Web/photo-time.js";
-import { PhotoListing } from "../../Sources/People/Web/photos.js";
-import { packFiles } from "../../Sources/People/Web/upload-files.js";
-import { freeName } from "../../Sources/People/Web/upload-folders.js";
+import { isToBeKept } from "../../Sources/People/Web/Page/answers.js";
+import { accessText } from "../../Sources/People/Web/Page/access.js";
+import { pixelsOf } from "../../Sources/People/Web/Page/blur.js";
+import { countText, kindOf, sizeText } from "../../Sources/People/Web/Page/format.js";
+import { MonthLayout } from "../../Sources/People/Web/Page/layouts.js";
+import { Listing } from "../../Sources/People/Web/Page/listing.js";
+import { Selection } from "../../Sources/People/Web/Page/selection.js";
+import { timeInPhoto, timeOfFile } from "../../Sources/People/Web/Page/photo-time.js";
+import { PhotoListing } from "../../Sources/People/Web/Page/photos.js";
+import { packFiles } from "../../Sources/People/Web/Page/upload-files.js";
+import { freeName } from "../../Sources/People/Web/Page/upload-folders.js";
 
 function expectSame(found, wanted) {
     const [one, other] = [JSON.stringify(found), JSON.stringify(wanted)];
@@ -273,7 +273,7 @@ Deno.test("without a connection the latest page opens, and files of older ones a
         Object.defineProperty(globalThis, name, { value, configurable: true, writable: true });
     }
     try {
-        await import("../../Sources/People/Web/service-worker.js");
+        await import("../../Sources/People/Web/Page/service-worker.js");
         const dispatch = async (name, event) => {
             const promises = [];
             let answer;

@@ -1,18 +1,9 @@
 internal import Coding
-internal import Crypto
 package import HTTP
 internal import Platform
 internal import Web
 
 /// The web page at `/`: one HTML, one CSS and one JavaScript file, and what they load when it is needed.
-///
-/// The sources are ES modules, one for each part of the page. Joining them saves a browser dozens of
-/// requests:
-/// 1. A module's `import` lines are replaced by the modules that they name, each once. So names at the top
-///    of modules have to differ from each other. Comments and indentation go, so no text may span lines.
-/// 2. Any other `"./name.js"` names a file that the page loads later. The bundle contains copies of
-///    the imported modules, which must not have state.
-/// 3. File names contain the hash, and browsers cache the files forever.
 package struct WebPage: Sendable {
     private struct Item {
         var type: String
@@ -23,37 +14,32 @@ package struct WebPage: Sendable {
     private var items: [String: Item] = [:]
     private var index: Item
 
-    /// As the program was built.
-    package static let builtIn = WebPage(builtInSources())
+    /// The page that was embedded when the program was built.
+    package static let builtIn = WebPage(WebFiles.all)
 
-    /// From a folder with sources, for whoever works on the page. Blocks.
+    /// Reads the page from a folder of sources, for development. Blocks.
     package init(folder: String) throws {
         var sources: [String: String] = [:]
-        for name in try SystemFiles(root: folder).list(".")
-        where [".html", ".css", ".js"].contains(where: name.hasSuffix) {
-            sources[name] = try SmallFile.text(at: folder + "/" + name)
+        var prefixes = [""]
+        while let prefix = prefixes.popLast() {
+            for name in try SmallFile.names(in: "\(folder)/\(prefix)") {
+                let path = prefix + name
+                if [".html", ".css", ".js"].contains(where: name.hasSuffix) {
+                    sources[path] = try SmallFile.text(at: "\(folder)/\(path)")
+                } else if !name.contains(".") {
+                    prefixes.append(path + "/")
+                }
+            }
         }
         self.init(sources)
     }
 
-    private static func builtInSources() -> [String: String] {
-        var sources: [String: String] = [:]
-        for place in 0... {
-            let file = unsafe web_file_at(Int32(place))
-            guard let name = unsafe file.name else { break }
-            let bytes = unsafe UnsafeBufferPointer(start: file.bytes, count: file.byte_count)
-            unsafe sources[String(cString: name)] = String(decoding: bytes, as: UTF8.self)
-        }
-        return sources
-    }
-
     private init(_ sources: [String: String]) {
-        var joiner = ModuleJoiner(sources: sources)
-        let html = joiner.resolve(sources["index.html"] ?? "", quote: "/web/")
-        index = Self.item("text/html; charset=utf-8", html)
-        for (name, text) in joiner.files {
-            let type = name.hasSuffix(".css") ? "text/css" : "text/javascript"
-            items["/web/" + name] = Self.item(type + "; charset=utf-8", text)
+        var bundler = Bundler(sources: sources)
+        index = Self.item("text/html; charset=utf-8", bundler.html("index.html"))
+        for (url, text) in bundler.files {
+            let type = url.hasSuffix(".css") ? "text/css" : "text/javascript"
+            items[url] = Self.item(type + "; charset=utf-8", text)
         }
     }
 
@@ -126,58 +112,4 @@ package struct WebPage: Sendable {
         "manifest-src 'self'", "base-uri 'none'", "form-action 'none'", "frame-ancestors 'none'",
         "require-trusted-types-for 'script'",
     ].joined(separator: "; ")
-}
-
-/// (1) to (3) of `WebPage`.
-private struct ModuleJoiner {
-    let sources: [String: String]
-    /// By their names with hashes.
-    private(set) var files: [String: String] = [:]
-    private var names: [String: String] = [:]
-
-    init(sources: [String: String]) { self.sources = sources }
-
-    /// The text, with the names of other files replaced by those with hashes.
-    mutating func resolve(_ text: String, quote prefix: String) -> String {
-        var parts = text.split(separator: "\"", omittingEmptySubsequences: false).map(String.init)
-        for place in parts.indices where parts[place].hasPrefix(prefix) {
-            let name = String(parts[place].dropFirst(prefix.count))
-            if sources[name] != nil { parts[place] = "/web/" + file(name) }
-        }
-        return parts.joined(separator: "\"")
-    }
-
-    private mutating func file(_ name: String) -> String {
-        if let known = names[name] { return known }
-        var included: Set<String> = []
-        let isScript = name.hasSuffix(".js")
-        let joined = isScript ? join(name, &included) : sources[name] ?? ""
-        let text = isScript ? resolve(joined, quote: "./") : joined
-        let digest = unsafe SHA256.digest(of: Array(text.utf8).span.bytes)
-        let parts = name.split(separator: ".")
-        let hashed = "\(parts[0])-\(digest.description.prefix(16)).\(parts[1])"
-        names[name] = hashed
-        files[hashed] = text
-        return hashed
-    }
-
-    private func join(_ name: String, _ included: inout Set<String>) -> String {
-        guard included.insert(name).inserted else { return "" }
-        guard let source = sources[name] else {
-            // For whoever works on the page; tests look for it in the program's own.
-            return "throw new Error('The module \(name) is missing.')\n"
-        }
-        var text = ""
-        for line in source.split(separator: "\n", omittingEmptySubsequences: false) {
-            if line.hasPrefix("import "), let part = line.split(separator: "\"").dropFirst().first {
-                text += join(String(part.dropFirst(2)), &included)
-            } else if line.hasPrefix("export ") {
-                text += line.dropFirst("export ".count) + "\n"
-            } else {
-                let code = line.drop(while: { $0 == " " })
-                if !code.hasPrefix("//") { text += code + "\n" }
-            }
-        }
-        return text
-    }
 }

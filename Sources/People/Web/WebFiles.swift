@@ -1,0 +1,8 @@
+/// The web page's source files, as they were when the program was built.
+///
+/// The `EmbedWebPage` plugin generates `embedded()` from everything in `Page/`, so a new file needs
+/// no entry anywhere.
+package enum WebFiles {
+    /// The text of each file, by its path below `Page/`.
+    package static var all: [String: String] { embedded() }
+}
