@@ -1,15 +1,15 @@
 // What needs no browser. Run by test_sources.py.
-import { isToBeKept } from "../../Sources/People/Web/Page/answers.js";
-import { accessText } from "../../Sources/People/Web/Page/access.js";
-import { pixelsOf } from "../../Sources/People/Web/Page/blur.js";
-import { countText, kindOf, sizeText } from "../../Sources/People/Web/Page/format.js";
-import { MonthLayout } from "../../Sources/People/Web/Page/layouts.js";
-import { Listing } from "../../Sources/People/Web/Page/listing.js";
-import { Selection } from "../../Sources/People/Web/Page/selection.js";
-import { timeInPhoto, timeOfFile } from "../../Sources/People/Web/Page/photo-time.js";
-import { PhotoListing } from "../../Sources/People/Web/Page/photos.js";
-import { packFiles } from "../../Sources/People/Web/Page/upload-files.js";
-import { freeName } from "../../Sources/People/Web/Page/upload-folders.js";
+import { isToBeKept } from "../../Sources/People/Web/Page/api/offline-cache.js";
+import { accessText } from "../../Sources/People/Web/Page/sharing/access.js";
+import { pixelsOf } from "../../Sources/People/Web/Page/photos/blurhash.js";
+import { countText, kindOf, sizeText } from "../../Sources/People/Web/Page/base/format.js";
+import { MonthLayout } from "../../Sources/People/Web/Page/list/layouts.js";
+import { Listing } from "../../Sources/People/Web/Page/list/listing.js";
+import { Selection } from "../../Sources/People/Web/Page/list/selection.js";
+import { timeInPhoto, timeOfFile } from "../../Sources/People/Web/Page/uploads/exif.js";
+import { PhotoListing } from "../../Sources/People/Web/Page/photos/photo-listing.js";
+import { packFiles } from "../../Sources/People/Web/Page/uploads/send-files.js";
+import { freeName } from "../../Sources/People/Web/Page/uploads/remote-folders.js";
 
 function expectSame(found, wanted) {
     const [one, other] = [JSON.stringify(found), JSON.stringify(wanted)];

@@ -1,30 +1,36 @@
 // The page: what it consists of, and how it goes from place to place.
-import { firstList, firstPerson, firstPlace } from "./first.js";
-import { forgetSession, watchAccount } from "./answers.js";
-import { request } from "./api.js";
-import { cairnMark, h, iconButton } from "./dom.js";
-import { canWriteHere } from "./file-commands.js";
-import { listenToKeys, run } from "./commands.js";
-import { connectionNote, notifyNotLoaded, watchConnection } from "./connection.js";
-import { detailsPane, setUpDetails } from "./details.js";
-import { listenToDrops } from "./dropping.js";
-import { crumbs, filesView, leaveFiles, setUpFiles, showFiles } from "./files.js";
-import { refreshFolders } from "./folders.js";
-import { gatherFiles } from "./gathering.js";
-import { openLink, showLetterbox, showSharedFile } from "./guest.js";
-import { followPlace, refreshWhenSeen } from "./live.js";
-import { noticeArea } from "./notices.js";
-import { isPanel, panelView, setUpPanels, showPanel } from "./panels.js";
-import { addressOf, hasLoginLink, placeOf } from "./places.js";
-import { refreshRoutes } from "./routes.js";
-import { searchFilters, searchForm, setUpSearch, showSearch } from "./searching.js";
-import { setUpSharing } from "./sharing.js";
-import { ask } from "./session.js";
-import { applyTheme, refreshSpace, showAccount, showPlaces, sidebar } from "./sidebar.js";
-import { remember, state, update, watch } from "./state.js";
-import { drawer, showInterrupted, showTransfers } from "./transfers.js";
-import { isFinished, offerInterrupted, startUpload, watchUploads } from "./uploads.js";
-import { closeViewer, viewFromAddress } from "./viewing.js";
+import { firstList, firstPerson, firstPlace } from "./navigation/preload.js";
+import { forgetSession, watchAccount } from "./api/offline-cache.js";
+import { request } from "./api/request.js";
+import { cairnMark, h, iconButton } from "./base/dom.js";
+import { canWriteHere } from "./actions/file-commands.js";
+import { listenToKeys, run } from "./base/commands.js";
+import { connectionNote, notifyNotLoaded, watchConnection } from "./api/connection.js";
+import { detailsPane, setUpDetails } from "./list/details.js";
+import { listenToDrops } from "./actions/drag-and-drop.js";
+import { crumbs, filesView, leaveFiles, setUpFiles, showFiles } from "./list/file-browser.js";
+import { refreshFolders } from "./list/folder-cache.js";
+import { gatherFiles } from "./uploads/collect-files.js";
+import { openLink, showLetterbox, showSharedFile } from "./sharing/guest.js";
+import { followPlace, refreshWhenSeen } from "./api/live-updates.js";
+import { noticeArea } from "./base/toasts.js";
+import { isPanel, panelView, setUpPanels, showPanel } from "./navigation/panels.js";
+import { addressOf, hasLoginLink, placeOf } from "./navigation/places.js";
+import { refreshRoutes } from "./api/routes.js";
+import { searchFilters, searchForm, setUpSearch, showSearch } from "./navigation/search.js";
+import { setUpSharing } from "./sharing/share-dialog.js";
+import { ask } from "./api/client.js";
+import {
+    applyTheme,
+    refreshSpace,
+    showAccount,
+    showPlaces,
+    sidebar,
+} from "./navigation/sidebar.js";
+import { remember, state, update, watch } from "./base/state.js";
+import { drawer, showInterrupted, showTransfers } from "./uploads/upload-panel.js";
+import { isFinished, offerInterrupted, startUpload, watchUploads } from "./uploads/uploads.js";
+import { closeViewer, viewFromAddress } from "./viewer/open-viewer.js";
 
 const mainView = h(
     "main",
@@ -179,7 +185,7 @@ async function askForPerson() {
     forgetSession();
     document.body.classList.add("logged-out");
     try {
-        await import("./login.js");
+        await import("./account/login.js");
     } catch {
         return notifyNotLoaded("The log-in can't be shown.");
     }

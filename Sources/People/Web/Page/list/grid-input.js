@@ -1,0 +1,132 @@
+// Keyboard, mouse and touch on the grid: they move the cursor and select.
+import { state } from "../base/state.js";
+
+const jumpMilliseconds = 900;
+
+// `run` does a command by its name; `openMenu` opens that of an item, or of the folder.
+export function listenToGrid(grid, run, openMenu) {
+    const { element } = grid;
+    element.addEventListener("keydown", (event) => {
+        if (event.target !== element) return;
+        element.classList.add("by-keyboard");
+        if (moveByKey(grid, event) || jump(grid, event)) {
+            event.preventDefault();
+            event.stopPropagation();
+        }
+    });
+    element.addEventListener("keyup", ({ key }) => {
+        if (key === "Tab") element.classList.add("by-keyboard");
+    });
+    element.addEventListener("pointerdown", () => element.classList.remove("by-keyboard"));
+    element.addEventListener("click", (event) => click(grid, event, run, openMenu));
+    element.addEventListener("dblclick", (event) => {
+        if (itemElement(event) && !event.target.closest("button, input, .pick")) run("open");
+    });
+    element.addEventListener("contextmenu", (event) => {
+        if (event.target.closest("input")) return;
+        event.preventDefault();
+        const found = itemElement(event);
+        const { selection, listing } = state;
+        if (isMenuKey(event)) {
+            if (selection.count === 0 && selection.cursor >= 0) selection.only(selection.cursor);
+            return openMenu(event, selection.count > 0);
+        }
+        if (found) {
+            const index = Number(found.dataset.index);
+            if (!selection.has(listing.items[index])) selection.only(index);
+        } else selection.clear();
+        openMenu(event, Boolean(found));
+    });
+}
+
+// It tells of the element that has the focus, which is the whole grid.
+export function isMenuKey(event) {
+    return event.type === "contextmenu" && event.button !== 2 &&
+        event.target.getAttribute("role") === "grid";
+}
+
+function itemElement(event) {
+    return event.target.closest("[data-index]");
+}
+
+// With the mouse alone, several are selected by the boxes that appear under it.
+function isPick(event) {
+    return event.pointerType !== "touch" && Boolean(event.target.closest(".pick"));
+}
+
+function click(grid, event, run, openMenu) {
+    const { selection } = state;
+    const found = itemElement(event);
+    if (event.target.closest(".head, input")) return;
+    if (!found) return selection.clear();
+    const index = Number(found.dataset.index);
+    if (event.target.closest(".more-button")) {
+        if (!selection.has(state.listing.items[index])) selection.only(index);
+        grid.element.focus({ preventScroll: true }); // where the focus goes when the menu closes
+        return openMenu(event, true);
+    }
+    if (event.shiftKey) selection.extend(index);
+    else if (event.ctrlKey || event.metaKey || isPick(event)) selection.toggle(index);
+    // A finger opens; once something is selected (by a long press), it selects.
+    else if (event.pointerType === "touch") {
+        if (selection.count > 0) selection.toggle(index);
+        else {
+            selection.only(index);
+            run("open");
+        }
+    } else selection.only(index);
+}
+
+function moveByKey(grid, event) {
+    const { selection, listing } = state;
+    const { key } = event;
+    if (event.altKey || listing.count === 0) return false;
+    if (key === " " && !jumpText) {
+        if (selection.cursor >= 0) selection.toggle(selection.cursor);
+        return true;
+    }
+    const { layout, linesInSight } = grid;
+    const lineSteps = { ArrowUp: -1, ArrowDown: 1, PageUp: -linesInSight, PageDown: linesInSight };
+    const steps = { Home: -Infinity, End: Infinity };
+    if (layout.perLine > 1) Object.assign(steps, { ArrowLeft: -1, ArrowRight: 1 });
+    if (!(key in steps) && !(key in lineSteps)) return false;
+    let next = selection.cursor + steps[key];
+    if (selection.cursor < 0) next = key === "End" ? Infinity : 0;
+    else if (key in lineSteps) next = layout.move(selection.cursor, lineSteps[key]);
+    const index = Math.max(0, Math.min(listing.count - 1, next));
+    if (event.shiftKey) selection.extend(index);
+    else if (event.ctrlKey || event.metaKey) selection.move(index);
+    else selection.only(index);
+    grid.reveal(index);
+    return true;
+}
+
+let jumpText = "";
+let jumpTimer = 0;
+
+// Typed letters jump to the next item whose name begins with them; in a timeline, "2019" to that year.
+function jump(grid, event) {
+    const { key } = event;
+    const isText = key.length === 1 && !event.ctrlKey && !event.metaKey && !event.altKey;
+    if (!isText || (!jumpText && ["/", "?", " "].includes(key))) return false;
+    clearTimeout(jumpTimer);
+    jumpTimer = setTimeout(() => {
+        jumpText = "";
+    }, jumpMilliseconds);
+    const { selection, listing } = state;
+    // The same letter again goes to the next one.
+    const isNext = jumpText === "" || jumpText === key.toLowerCase();
+    jumpText = isNext ? key.toLowerCase() : jumpText + key.toLowerCase();
+    const start = Math.max(0, selection.cursor) + (isNext && selection.cursor >= 0 ? 1 : 0);
+    for (let step = 0; step < listing.count; step += 1) {
+        const index = (start + step) % listing.count;
+        const item = listing.items[index];
+        const isYear = state.view === "timeline" && item?.modified_at.startsWith(jumpText);
+        if (isYear || item?.name.toLowerCase().startsWith(jumpText)) {
+            selection.only(index);
+            grid.reveal(index);
+            break;
+        }
+    }
+    return true;
+}

@@ -1,0 +1,313 @@
+// A list of any length, with some 60 rows in the document.
+//
+// 1. The focus stays on the grid. `aria-activedescendant` names the row of the cursor, which is always in the
+//    document, wherever one has scrolled to.
+// 2. Browsers limit the height of an element. In a longer list, a pixel of the scrollbar stands for several.
+// 3. When the list changes, the first row in sight stays where it is.
+// 4. Sizes are read when they change. A read between two changes of the document would lay it out each time,
+//    which took most of the time of opening a folder.
+// 5. Where lines are and what they hold is for a layout to say.
+import { h, icon, refill, setAttributes } from "../base/dom.js";
+import { fullTimeText } from "../base/format.js";
+import { EvenLayout, MonthLayout } from "./layouts.js";
+import { heading, listRow, photo, tile } from "./rows.js";
+
+const bodyHeightMax = 8_000_000;
+const spareRowCount = 4;
+const spareTileLineCount = 1;
+const headHeight = 33;
+// Of a timeline: above each month, above the pictures of a line, and beside them. `page.css` knows them too.
+const monthHeight = 48;
+const dayHeight = 24;
+const yearsWidth = 60;
+const touchScreen = matchMedia("(max-width: 719px), (pointer: coarse)");
+
+export class Grid {
+    // Of what is shown: { listing, selection, view, time, timeTitle }
+    #shown = null;
+    #lines = new Map();
+    #layout = new EvenLayout(0, 1, 36); // (5)
+    #top = null; // of the first row in sight: { id, offset }
+    #isPlanned = false;
+    #isHeld = false;
+    #size = { width: 0, height: 0 }; // (4)
+    #scrollTop = 0;
+
+    constructor(onsort) {
+        this.body = h("div.lines", { role: "rowgroup" });
+        this.head = h("div.head", { role: "rowgroup" });
+        this.element = h(
+            "div.grid",
+            { role: "grid", tabindex: "0", "aria-multiselectable": "true" },
+            this.head,
+            this.body,
+        );
+        this.onsort = onsort;
+        this.onscroll = () => {}; // after other lines have come into sight
+        this.element.addEventListener("scroll", () => {
+            this.#scrollTop = this.element.scrollTop;
+            this.#plan();
+        }, { passive: true });
+        new ResizeObserver(() => {
+            const { width, height } = this.#size;
+            this.#readSize();
+            if (width !== this.#size.width || height !== this.#size.height) this.render();
+        }).observe(this.element);
+        this.element.addEventListener("pointerover", ({ target }) => this.#explainTime(target));
+        touchScreen.addEventListener("change", () => this.render());
+    }
+
+    get layout() {
+        return this.#layout;
+    }
+    get linesInSight() {
+        return Math.max(1, Math.floor(this.#viewHeight / this.#layout.lineHeight));
+    }
+    get height() {
+        return this.#size.height;
+    }
+    get #viewHeight() {
+        return this.#size.height - (this.#shown.view === "list" ? headHeight : 0);
+    }
+
+    // Where one has scrolled to: the first line in sight, and the share of the way to the end.
+    get position() {
+        const way = this.#layout.height - this.#viewHeight;
+        const top = this.#scrollTop * this.#scale;
+        return { line: this.#layout.lineAt(top + 1), share: way > 0 ? Math.min(1, top / way) : 0 };
+    }
+
+    scrollToShare(share) {
+        this.#scrollTo(share * (this.#layout.height - this.#viewHeight) / this.#scale);
+        this.#update();
+    }
+
+    showLine(line) {
+        this.#scrollTo(Math.ceil(this.#layout.topOf(line) / this.#scale));
+        this.#update();
+    }
+
+    #readSize() {
+        this.#size = { width: this.element.clientWidth, height: this.element.clientHeight };
+    }
+
+    #scrollTo(top) {
+        this.element.scrollTop = top;
+        this.#scrollTop = this.element.scrollTop;
+    }
+
+    show(shown, label, scrollTop = 0) {
+        this.#shown = shown;
+        this.#top = null;
+        this.element.classList.toggle("tiles", shown.view === "tiles");
+        this.element.classList.toggle("timeline", shown.view === "timeline");
+        setAttributes(this.element, { "aria-label": label });
+        this.#showHead();
+        if (this.#size.height === 0) this.#readSize();
+        this.#layOut();
+        if (scrollTop !== this.#scrollTop) this.#scrollTo(scrollTop);
+        this.#update();
+    }
+
+    // The exact time is a tooltip, made when somebody points at it.
+    #explainTime(cell) {
+        if (!cell.matches(".lines .time") || cell.title) return;
+        const item = this.#shown.listing.items[cell.parentElement.dataset.index];
+        if (item) cell.title = fullTimeText(item[this.#shown.time]);
+    }
+
+    #showHead() {
+        const { listing, view, timeTitle } = this.#shown;
+        if (view !== "list") return this.head.replaceChildren();
+        const titles = { name: "Name", time: timeTitle, size: "Size" };
+        const cells = Object.entries(titles).map(([by, title]) => {
+            const { order } = listing;
+            const isSorted = order?.by === by;
+            const direction = isSorted && (order.isDescending ? "descending" : "ascending");
+            return h(
+                `div.${by}`,
+                { role: "columnheader", "aria-sort": direction || null },
+                order
+                    ? h(
+                        "button",
+                        { type: "button", onclick: () => this.onsort(by) },
+                        title,
+                        isSorted && icon(order.isDescending ? "down" : "up"),
+                    )
+                    : title,
+            );
+        });
+        const row = h(
+            "div.row",
+            { role: "row", "aria-rowindex": 1 },
+            cells,
+            h("div.row-end", { role: "columnheader" }, h("span.unseen", {}, "More")),
+        );
+        refill(this.head, [row]);
+    }
+
+    #plan() {
+        if (this.#isPlanned) return;
+        this.#isPlanned = true;
+        requestAnimationFrame(() => {
+            this.#isPlanned = false;
+            this.#update();
+        });
+    }
+
+    #measure() {
+        const isTouch = touchScreen.matches;
+        const { listing, view, time } = this.#shown;
+        if (view === "timeline") {
+            const width = this.#size.width - yearsWidth;
+            const perLine = Math.max(3, Math.floor(width / (isTouch ? 120 : 156)));
+            const lineHeight = Math.round(width / perLine) + dayHeight;
+            this.#layout = new MonthLayout(listing.items, time, perLine, lineHeight, monthHeight);
+        } else if (view === "tiles") {
+            const width = this.#size.width - 24;
+            const perLine = Math.max(2, Math.floor(width / (isTouch ? 168 : 196)));
+            const lineHeight = Math.round(width / perLine * 0.72) + 44;
+            this.#layout = new EvenLayout(listing.count, perLine, lineHeight);
+        } else this.#layout = new EvenLayout(listing.count, 1, isTouch ? 56 : 36);
+        const { lineCount, lineHeight, perLine } = this.#layout;
+        setAttributes(this.element, {
+            "aria-rowcount": lineCount + 1,
+            style: { "--line-height": `${lineHeight}px`, "--per-line": perLine },
+        });
+    }
+
+    // How many pixels of the list a pixel of the scrollbar stands for (2).
+    get #scale() {
+        const view = this.#viewHeight;
+        const { height } = this.#layout;
+        return height <= bodyHeightMax ? 1 : (height - view) / (bodyHeightMax - view);
+    }
+
+    // After the list has changed, or how it is shown.
+    render() {
+        if (!this.#shown || this.#isHeld) return;
+        this.#layOut();
+        this.#update();
+    }
+
+    #layOut() {
+        this.#measure();
+        const layout = this.#layout;
+        this.body.style.height = `${Math.min(layout.height, bodyHeightMax)}px`;
+        if (this.#top) {
+            const index = this.#shown.listing.indexOf(this.#top.id);
+            const top = (layout.topOf(layout.lineOf(index)) + this.#top.offset) / this.#scale;
+            if (index >= 0 && Math.abs(top - this.#scrollTop) >= 1) this.#scrollTo(top);
+        }
+        for (const element of this.#lines.values()) element.remove();
+        this.#lines.clear();
+    }
+
+    // Brings the lines into the document that are in sight.
+    #update() {
+        if (!this.#shown) return;
+        const { listing, selection } = this.#shown;
+        const layout = this.#layout;
+        const { lineCount } = layout;
+        const scrollTop = this.#scrollTop;
+        const top = scrollTop * this.#scale;
+        const spareCount = layout.perLine > 1 ? spareTileLineCount : spareRowCount;
+        const first = Math.max(0, layout.lineAt(top) - spareCount);
+        const last = Math.min(
+            lineCount - 1,
+            layout.lineAt(top + this.#viewHeight) + 1 + spareCount,
+        );
+        const wanted = new Set();
+        const cursorLine = selection.cursor < 0 ? -1 : layout.lineOf(selection.cursor);
+        if (cursorLine >= 0 && cursorLine < first) wanted.add(cursorLine);
+        for (let line = first; line <= last; line += 1) wanted.add(line);
+        if (cursorLine > last && cursorLine < lineCount) wanted.add(cursorLine);
+
+        for (const [line, element] of this.#lines) {
+            if (wanted.has(line)) continue;
+            element.remove();
+            this.#lines.delete(line);
+        }
+        let next = this.body.firstChild;
+        for (const line of wanted) {
+            let element = this.#lines.get(line);
+            if (!element) this.#lines.set(line, element = this.#makeLine(line));
+            if (element === next) next = next.nextSibling;
+            else this.body.insertBefore(element, next);
+            element.style.transform = `translateY(${scrollTop + layout.topOf(line) - top}px)`;
+        }
+        this.#rememberTop(top);
+        this.showSelection();
+        if (last >= first) listing.loadSight(layout.startOf(first), layout.startOf(last + 1) - 1);
+        this.onscroll();
+    }
+
+    #rememberTop(top) {
+        const layout = this.#layout;
+        const index = layout.startOf(layout.lineAt(top));
+        const item = this.#shown.listing.items[index];
+        this.#top = item && top > 0
+            ? { id: item.file_id, offset: top - layout.topOf(layout.lineOf(index)) }
+            : null;
+    }
+
+    #makeLine(line) {
+        const { listing, selection, view, time } = this.#shown;
+        const { items } = listing;
+        if (view === "list") return listRow(items[line], line, selection.has(items[line]), time);
+        const title = this.#layout.titleOf(line);
+        if (title) return heading(title, line);
+        const end = Math.min(this.#layout.startOf(line + 1), listing.count);
+        const tiles = [];
+        for (let index = this.#layout.startOf(line); index < end; index += 1) {
+            const isSelected = selection.has(items[index]);
+            tiles.push(
+                view === "tiles"
+                    ? tile(items[index], index, isSelected)
+                    : photo(items[index], index, isSelected, time, items[index - 1]),
+            );
+        }
+        return h("div.tile-line", { role: "row", "aria-rowindex": line + 2 }, tiles);
+    }
+
+    // After another row has been selected. Costs nothing for rows that stay as they are.
+    showSelection() {
+        const { listing, selection } = this.#shown;
+        for (const element of this.body.querySelectorAll("[data-index]")) {
+            const index = Number(element.dataset.index);
+            const isSelected = String(selection.has(listing.items[index]));
+            if (element.ariaSelected !== isSelected) element.ariaSelected = isSelected;
+            element.classList.toggle("cursor", index === selection.cursor);
+        }
+        const isKnown = selection.cursor >= 0 && selection.cursor < listing.count;
+        setAttributes(this.element, {
+            "aria-activedescendant": isKnown ? `item-${selection.cursor}` : null,
+        });
+    }
+
+    // Scrolls as little as needed, then shows the selection.
+    reveal(index) {
+        const layout = this.#layout;
+        const line = layout.lineOf(index);
+        const scale = this.#scale;
+        const top = this.#scrollTop * scale;
+        const lineTop = layout.topOf(line);
+        const view = this.#viewHeight;
+        if (lineTop < top) {
+            this.#scrollTo(layout.topOf(layout.titleOf(line - 1) ? line - 1 : line) / scale);
+        } else if (lineTop + layout.lineHeight > top + view) {
+            this.#scrollTo((lineTop + layout.lineHeight - view) / scale);
+        }
+        this.#update();
+    }
+
+    // While a name is edited, its row must not be made anew.
+    hold(isHeld) {
+        this.#isHeld = isHeld;
+        this.render();
+    }
+
+    elementAt(index) {
+        return this.body.querySelector(`[data-index="${index}"]`);
+    }
+}

@@ -1,0 +1,136 @@
+// Where the lines of a grid are, and which items each has. Pure, so that lists of any length can be tested
+// without a browser.
+import { monthText } from "../base/format.js";
+
+// Lines of one height: the rows of a list, or tiles side by side.
+export class EvenLayout {
+    constructor(count, perLine, lineHeight) {
+        Object.assign(this, { count, perLine, lineHeight });
+        this.lineCount = Math.ceil(count / perLine);
+        this.height = this.lineCount * lineHeight;
+    }
+
+    topOf(line) {
+        return line * this.lineHeight;
+    }
+    lineAt(top) {
+        return Math.floor(top / this.lineHeight);
+    }
+    lineOf(index) {
+        return Math.floor(index / this.perLine);
+    }
+    startOf(line) {
+        return line * this.perLine;
+    }
+    titleOf() {
+        return null;
+    }
+
+    // The item that is so many lines further down, in the same column.
+    move(index, lineCount) {
+        return Math.max(0, Math.min(this.count - 1, index + lineCount * this.perLine));
+    }
+}
+
+// Photos, the latest first, with a heading above each month. Folders come before them.
+//
+// `items` may have holes, and items of another order while a new one is loaded: both belong to the month
+// before them.
+export class MonthLayout {
+    // Of each line: its first item, and where it begins. Both end with what is behind the last line.
+    #starts = [];
+    #tops = [];
+    #titles = new Map();
+    // { year, line } of the first line of each year
+    years = [];
+
+    constructor(items, time, perLine, lineHeight, headingHeight) {
+        Object.assign(this, { count: items.length, perLine, lineHeight, headingHeight });
+        let top = 0;
+        const add = (start, height) => {
+            this.#starts.push(start);
+            this.#tops.push(top);
+            top += height;
+        };
+        for (const { start, end, title, year } of monthsOf(items, time)) {
+            const line = this.#starts.length;
+            if (year && this.years.at(-1)?.year !== year) this.years.push({ year, line });
+            this.#titles.set(line, title);
+            add(start, headingHeight);
+            for (let index = start; index < end; index += perLine) add(index, lineHeight);
+        }
+        this.lineCount = this.#starts.length;
+        this.height = top;
+        add(items.length, 0);
+    }
+
+    topOf(line) {
+        return this.#tops[line];
+    }
+    lineAt(top) {
+        return lastAtMost(this.#tops, top, this.lineCount);
+    }
+    // A heading has the same first item as the line below it.
+    lineOf(index) {
+        return lastAtMost(this.#starts, index, this.lineCount);
+    }
+    startOf(line) {
+        return this.#starts[line];
+    }
+    titleOf(line) {
+        return this.#titles.get(line) ?? null;
+    }
+
+    get titleLines() {
+        return [...this.#titles.keys()];
+    }
+
+    // Of the month that a line belongs to.
+    titleAbove(line) {
+        return this.titleOf(this.titleLines.findLast((title) => title <= line)) ?? "";
+    }
+
+    move(index, lineCount) {
+        const step = Math.sign(lineCount);
+        let line = this.lineOf(index);
+        const column = index - this.#starts[line];
+        for (let left = Math.abs(lineCount); left > 0; left -= 1) {
+            let next = line + step;
+            if (this.#titles.has(next)) next += step;
+            if (next < 0 || next >= this.lineCount) break;
+            line = next;
+        }
+        return Math.min(this.#starts[line] + column, this.#starts[line + 1] - 1);
+    }
+}
+
+// The last place before `count` whose number isn't larger. The numbers go up.
+function lastAtMost(numbers, wanted, count) {
+    let [low, high] = [0, count - 1];
+    while (low < high) {
+        const middle = Math.ceil((low + high) / 2);
+        if (numbers[middle] <= wanted) low = middle;
+        else high = middle - 1;
+    }
+    return low;
+}
+
+function monthsOf(items, time) {
+    const months = [];
+    let monthStart = null; // as the items have their times, so that texts can be compared
+    const begin = (start, title, year) => {
+        if (months.length > 0) months.at(-1).end = start;
+        months.push({ start, end: items.length, title, year });
+    };
+    for (let index = 0; index < items.length; index += 1) {
+        const item = items[index];
+        if (item?.type === "folder") {
+            if (months.length === 0) begin(index, "Folders", null);
+        } else if (months.length === 0 || (item && (!monthStart || item[time] < monthStart))) {
+            const date = new Date(item?.[time] ?? Date.now());
+            monthStart = new Date(date.getFullYear(), date.getMonth()).toISOString();
+            begin(index, monthText(date), date.getFullYear());
+        }
+    }
+    return months;
+}

@@ -1,0 +1,309 @@
+// Shows a file over the list. Loaded with the first file that is opened.
+//
+// `viewer.host` is what the page hands in: { items, start, ask, isConnected(), addressOf(item),
+// pictureOf(item), canWrite, announce(text), onchange(item), onsaved(item), save(item, body, tag),
+// download(item), remove(item) }; `remove` is null where nothing may be deleted.
+import { problemText } from "../api/request.js";
+import { h, icon, iconButton } from "../base/dom.js";
+import { extensionOf, kindOf, sizeText } from "../base/format.js";
+import { highlighted } from "./highlighting.js";
+import { markdownElement } from "./markdown.js";
+
+const swipeMin = 60; // pixels
+const shownTextByteCountMax = 1_000_000;
+const textKinds = new Set(["text", "code"]);
+const otherDocuments = new Set("doc docx epub odp odt pages pdf ppt pptx rtf key".split(" "));
+
+function isShownAsText(item) {
+    const extension = extensionOf(item.name);
+    const isText = textKinds.has(kindOf(item)) || item.mime_type?.startsWith("text/") ||
+        ["csv", "tsv", "svg", ""].includes(extension);
+    return isText && !otherDocuments.has(extension);
+}
+
+customElements.define(
+    "cairn-viewer",
+    class extends HTMLElement {
+        #place = 0;
+        #isDirty = false;
+
+        connectedCallback() {
+            this.#place = this.host.start;
+            this.name = h("h2", {});
+            this.position = h("span.viewer-position", {});
+            this.actions = h("div.viewer-actions", {});
+            this.stage = h("div.viewer-stage", {
+                tabindex: "0",
+                "aria-label": "Content",
+                role: "region",
+            });
+            const back = iconButton("left", "Previous", () => this.#go(-1));
+            const next = iconButton("right", "Next", () => this.#go(1));
+            back.classList.add("viewer-back");
+            next.classList.add("viewer-next");
+            back.hidden = next.hidden = this.host.items.length < 2;
+            this.dialog = h(
+                "dialog.viewer",
+                { "aria-label": this.item.name },
+                h(
+                    "header",
+                    {},
+                    iconButton("close", "Close", () => this.mayLeave() && this.dialog.close()),
+                    this.name,
+                    this.position,
+                    this.actions,
+                ),
+                this.stage,
+                back,
+                next,
+            );
+            this.dialog.addEventListener("keydown", (event) => this.#press(event));
+            this.#listenToSwipes();
+            this.dialog.addEventListener("cancel", (event) => {
+                if (!this.mayLeave()) event.preventDefault();
+            });
+            this.dialog.addEventListener("close", () => this.remove());
+            addEventListener("beforeunload", this.#warn);
+            this.append(this.dialog);
+            this.dialog.showModal();
+            this.stage.focus();
+            this.#show();
+        }
+
+        disconnectedCallback() {
+            removeEventListener("beforeunload", this.#warn);
+        }
+
+        #warn = (event) => {
+            if (this.#isDirty) event.preventDefault();
+        };
+
+        #listenToSwipes() {
+            let start = null;
+            this.stage.addEventListener("touchstart", ({ touches }) => {
+                start = touches.length === 1 ? touches[0] : null;
+            }, { passive: true });
+            this.stage.addEventListener("touchend", ({ target, changedTouches: [end] }) => {
+                if (!start || visualViewport.scale > 1) return;
+                const [x, y] = [end.clientX - start.clientX, end.clientY - start.clientY];
+                start = null;
+                const isSwipe = Math.abs(x) > swipeMin && Math.abs(x) > 2 * Math.abs(y);
+                const isForStage = !target.closest("textarea, video, audio, .enlarged");
+                if (isSwipe && isForStage && this.host.items.length > 1) this.#go(x < 0 ? 1 : -1);
+            });
+        }
+
+        get item() {
+            return this.host.items[this.#place];
+        }
+
+        mayLeave() {
+            if (!this.#isDirty) return true;
+            this.notice.textContent = "Save or discard your changes first.";
+            return false;
+        }
+
+        #go(step) {
+            const { items } = this.host;
+            if (!this.mayLeave()) return;
+            this.#place = (this.#place + step + items.length) % items.length;
+            this.#show();
+            this.host.announce(`${this.item.name}, ${this.position.textContent}`);
+            this.host.onchange(this.item);
+        }
+
+        #press(event) {
+            event.stopPropagation();
+            // Browsers close a dialog when Escape is pressed twice, whatever `cancel` says.
+            if (event.key === "Escape" && !this.mayLeave()) event.preventDefault();
+            if (event.target.matches("textarea, video, audio, input")) return;
+            if (event.key === "Delete" && this.host.remove) this.#remove();
+            const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+            if (step && this.host.items.length > 1) this.#go(step);
+        }
+
+        // Goes on to the next file.
+        #remove() {
+            const { host, item } = this;
+            if (!this.mayLeave()) return;
+            host.remove(item);
+            host.items.splice(this.#place, 1);
+            if (host.items.length === 0) return this.dialog.close();
+            this.#place %= host.items.length;
+            this.#show();
+            host.onchange(this.item);
+        }
+
+        async #show() {
+            const { item, host } = this;
+            this.#isDirty = false;
+            this.name.textContent = this.dialog.ariaLabel = item.name;
+            this.position.textContent = host.items.length > 1
+                ? `${(this.#place + 1).toLocaleString("en")} of ${
+                    host.items.length.toLocaleString("en")
+                }`
+                : "";
+            this.notice = h("span.viewer-notice", { role: "alert" });
+            this.actions.replaceChildren(
+                this.notice,
+                iconButton("download", "Download", () => host.download(item)),
+                ...(host.remove ? [iconButton("trash", "Delete", () => this.#remove())] : []),
+            );
+            const kind = kindOf(item);
+            const source = host.addressOf(item);
+            if (kind === "image" && item.mime_type !== "image/svg+xml") {
+                const image = h("img", {
+                    src: source,
+                    alt: item.name,
+                    onerror: () => this.#explain(),
+                    onclick: () => this.stage.classList.toggle("enlarged"),
+                });
+                this.#fill(image);
+            } else if (kind === "video") {
+                this.#fill(h("video", {
+                    src: source,
+                    controls: true,
+                    autoplay: true,
+                    onerror: () => this.#explain(),
+                }));
+            } else if (kind === "audio") {
+                this.#fill(
+                    icon("audio"),
+                    h("audio", {
+                        src: source,
+                        controls: true,
+                        autoplay: true,
+                        onerror: () => this.#explain(),
+                    }),
+                );
+            } else if (extensionOf(item.name) === "pdf" && host.pictureOf) {
+                this.#fill(h("img", {
+                    src: host.pictureOf(item),
+                    alt: `The first page of ${item.name}`,
+                    onerror: () => this.#explain(),
+                    onclick: () => this.stage.classList.toggle("enlarged"),
+                }));
+                this.position.textContent = [this.position.textContent, "first page"]
+                    .filter(Boolean).join(" · ");
+            } else if (isShownAsText(item)) await this.#showText(item, source);
+            else this.#refuse();
+        }
+
+        #fill(...parts) {
+            this.stage.className = `viewer-stage is-${kindOf(this.item)}`;
+            this.stage.replaceChildren(...parts);
+            // What had the focus may be gone.
+            if (!this.contains(document.activeElement)) this.stage.focus();
+        }
+
+        // Why a file can't be shown: its kind, or the connection.
+        async #explain() {
+            const { item } = this;
+            const isConnected = await this.host.isConnected();
+            if (this.item !== item) return;
+            this.#refuse(
+                isConnected ? undefined : "The server doesn't answer, and files aren't kept here.",
+            );
+        }
+
+        #refuse(reason = "This kind of file has no preview.") {
+            const { item } = this;
+            this.#fill(
+                h(
+                    "div.viewer-none",
+                    {},
+                    icon(kindOf(item)),
+                    h("p", {}, reason),
+                    h(
+                        "button.primary",
+                        { type: "button", onclick: () => this.host.download(item) },
+                        icon("download"),
+                        `Download ${sizeText(item.size)}`,
+                    ),
+                ),
+            );
+        }
+
+        async #showText(item, source) {
+            if (item.size > shownTextByteCountMax) {
+                return this.#refuse(
+                    "The text is too long to be shown here.",
+                );
+            }
+            try {
+                const answer = await fetch(source);
+                if (!answer.ok) throw { message: "The file can't be read now. Try again." };
+                const bytes = await answer.arrayBuffer();
+                if (this.item !== item) return;
+                const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+                this.#fillText(item, text, answer.headers.get("ETag"));
+            } catch (problem) {
+                if (this.item !== item) return;
+                if (problem instanceof TypeError) this.#explain(); // no text, or no answer
+                else this.#refuse(problemText(problem));
+            }
+        }
+
+        #fillText(item, text, tag) {
+            const extension = extensionOf(item.name);
+            const isMarkdown = ["md", "markdown"].includes(extension);
+            this.#fill(
+                isMarkdown
+                    ? markdownElement(text)
+                    : h("pre.text", {}, highlighted(text, extension)),
+            );
+            if (this.host.canWrite) {
+                this.actions.prepend(
+                    h(
+                        "button.command",
+                        { type: "button", onclick: () => this.#edit(item, text, tag) },
+                        icon("pencil"),
+                        h("span", {}, "Edit"),
+                    ),
+                );
+            }
+        }
+
+        // Saving is refused if somebody else has saved meanwhile.
+        #edit(item, text, tag) {
+            const editor = h("textarea.editor", {
+                value: text,
+                "aria-label": item.name,
+                spellcheck: "false",
+            });
+            const leave = () => this.#show();
+            const save = async () => {
+                this.notice.textContent = "";
+                try {
+                    const body = new Blob([editor.value], { type: item.mime_type });
+                    const saved = await this.host.save(item, body, tag);
+                    this.host.items[this.#place] = saved;
+                    this.host.onsaved(saved);
+                    leave();
+                    this.host.announce("Saved.");
+                } catch (problem) {
+                    this.notice.textContent = problem.code === "changed"
+                        ? "Somebody else has saved it meanwhile. Save again to replace that; it stays as an older version."
+                        : problemText(problem);
+                    if (problem.code === "changed") tag = null;
+                }
+            };
+            editor.addEventListener("input", () => {
+                this.#isDirty = editor.value !== text;
+            });
+            editor.addEventListener("keydown", (event) => {
+                if (event.key.toLowerCase() !== "s" || !(event.ctrlKey || event.metaKey)) return;
+                event.preventDefault();
+                save();
+            });
+            this.actions.replaceChildren(
+                this.notice,
+                h("button.command", { type: "button", onclick: leave }, "Discard"),
+                h("button.primary", { type: "button", onclick: save }, "Save"),
+            );
+            this.#fill(editor);
+            editor.focus();
+            editor.setSelectionRange(0, 0);
+        }
+    },
+);
