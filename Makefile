@@ -3,7 +3,7 @@
 # What the C libraries and tools are called in Debian.
 PACKAGES = libargon2-dev libcurl4-openssl-dev libevent-dev libisal-dev libmicrohttpd-dev libprotobuf-c-dev libprotobuf-dev \
 	librocksdb-dev libssl-dev libwslay-dev libzstd-dev protobuf-c-compiler \
-	iproute2 nftables
+	libjs-marked node-dompurify node-prismjs iproute2 nftables
 SWIFT_VERSION_MIN = 6.2
 
 # An import that Package.swift does not list for its target is an error.

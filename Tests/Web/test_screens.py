@@ -51,7 +51,7 @@ SCREENS = {
     "move": ("/drive/folder/{}", press("ArrowDown", "Alt+m"), ".option"),
     "keys": ("/drive/folder/{}", press("?"), ".keys"),
     "Markdown": ("/drive/folder/{}", open_file("text.md"), ".markdown"),
-    "code": ("/drive/folder/{}", open_file("code.swift"), "pre.text"),
+    "code": ("/drive/folder/{}", open_file("code.swift"), "pre.text [data-token]"),
     "image": ("/drive/folder/{}", open_file("picture.gif"), ".viewer img"),
     "other file": ("/drive/folder/{}", open_file("data.bin"), ".viewer-none"),
     "photos": ("/drive/photos", None, ".photo"),
@@ -120,9 +120,9 @@ def test_all_files_of_the_page_take_150_kilobytes(open_page):
         answer = request.get(url() + path, headers={"Accept-Encoding": "gzip"})
         assert answer.ok, path
         sizes[path] = int(answer.headers["content-length"])
-        named = {f"/web/{name}" for name in re.findall(r"[\w-]+[.-][0-9a-f]{8,}\.(?:js|css)", answer.text())}
+        named = set(re.findall(r"/web/[\w-]+\.(?:js|css)", answer.text()))
         waiting += named - set(sizes) - set(waiting)
-    print(f"\n{len(sizes)} files, viewers included: {sum(sizes.values())} bytes (budget 150,000 without them)")
+    print(f"\n{len(sizes)} files without the viewer's libraries: {sum(sizes.values())} bytes (budget 150,000)")
     assert len(sizes) > 6 and sum(sizes.values()) < 150_000, sizes
 
 
@@ -158,8 +158,9 @@ def test_script_in_names_never_runs(open_page, anna):
     for name in (f"{MARKUP}.md", "page.html", "picture.svg"):
         anna.put(folder, name, f"{MARKUP}{SCRIPT}[x](javascript:alert(3))<svg onload=alert(4)>".encode(), "text/html")
     page = open_page(f"/drive/folder/{folder}")
-    for name in (f"{MARKUP}.md", "page.html", "picture.svg"):
+    for name, content in (f"{MARKUP}.md", ".markdown"), ("page.html", "pre [data-token]"), ("picture.svg", "pre"):
         row(page, name).dblclick()
+        expect(page.get_by_role("dialog").locator(content).first).to_be_visible()
         expect(page.get_by_role("dialog").get_by_text("alert(1)").last).to_be_visible()
         page.keyboard.press("Escape")
     row(page, MARKUP).click()

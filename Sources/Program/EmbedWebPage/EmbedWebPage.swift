@@ -2,7 +2,29 @@ import Foundation
 import PackagePlugin
 
 /// A build plugin that turns the files in the target's `Page` folder into Swift string literals.
+/// It adds the JavaScript libraries from Debian's packages, which the page imports from `vendor/`.
 @main struct EmbedWebPage: BuildToolPlugin {
+    /// Each language follows the languages that it extends.
+    private static let prismComponents = """
+        core markup css clike javascript typescript jsx tsx c cpp csharp go java kotlin swift rust \
+        python ruby perl markup-templating php lua haskell sql bash json yaml toml ini makefile \
+        protobuf diff docker
+        """.split(separator: " ")
+
+    /// Files with the same name are concatenated.
+    private static let libraries =
+        [
+            ("marked.js", "libjs-marked", "javascript/marked/marked.umd.min.js"),
+            ("purify.js", "node-dompurify", "nodejs/dompurify/dist/purify.min.js"),
+        ]
+        + prismComponents.map {
+            ("prism.js", "node-prismjs", "nodejs/prismjs/components/prism-\($0).min.js")
+        }
+
+    private struct MissingLibrary: Error, CustomStringConvertible {
+        let description: String
+    }
+
     /// The arguments are the output file, then a name and a path for each embedded file.
     private static let script = #"""
         set -eu
@@ -24,9 +46,17 @@ import PackagePlugin
 
     func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
         let page = target.directoryURL.appending(path: "Page")
-        let files = try FileManager.default.subpathsOfDirectory(atPath: page.path).sorted()
+        var files = try FileManager.default.subpathsOfDirectory(atPath: page.path).sorted()
             .filter { [".html", ".css", ".js"].contains(where: $0.hasSuffix) }
             .map { (name: $0, url: page.appending(path: $0)) }
+        for (name, package, path) in Self.libraries {
+            let url = URL(filePath: "/usr/share/" + path)
+            guard FileManager.default.fileExists(atPath: url.path) else {
+                throw MissingLibrary(
+                    description: "\(url.path) is missing; run `make deps` to install \(package)")
+            }
+            files.append((name: "vendor/" + name, url: url))
+        }
         let output = context.pluginWorkDirectoryURL.appending(path: "Embedded.swift")
         return [
             .buildCommand(

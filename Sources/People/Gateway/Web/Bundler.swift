@@ -10,6 +10,7 @@ internal import Crypto
 /// 4. Any other relative path in double quotes names a file that the page loads later. That bundle
 ///    has its own copies of the modules that it imports, so these must not have state.
 /// 5. URLs contain a hash of the content, so browsers can cache the files forever.
+/// 6. Libraries are served unchanged, with their licence notices.
 struct Bundler {
     private let sources: [String: String]
     /// The bundles and style sheets, by their URLs.
@@ -17,6 +18,8 @@ struct Bundler {
     private var urls: [String: String] = [:]
 
     init(sources: [String: String]) { self.sources = sources }
+
+    static func isLibrary(_ path: String) -> Bool { path.hasPrefix("vendor/") }
 
     /// Returns an HTML file with the URLs of the files that it refers to, and adds these to `files`.
     mutating func html(_ path: String) -> String {
@@ -26,14 +29,16 @@ struct Bundler {
     private mutating func url(of path: String) -> String {
         if let known = urls[path] { return known }
         var text = sources[path] ?? ""
-        if path.hasSuffix(".js") {
+        let isLibrary = Self.isLibrary(path)
+        if path.hasSuffix(".js"), !isLibrary {
             var bundle = Bundle()
             _ = add(path, to: &bundle)
             text = bundle.text
         }
         let digest = unsafe SHA256.digest(of: Array(text.utf8).span.bytes)
         let name = (path.split(separator: "/").last ?? "").split(separator: ".")
-        let url = "/web/\(name[0])-\(digest.description.prefix(16)).\(name[name.count - 1])"
+        let folder = isLibrary ? "/web/vendor" : "/web"
+        let url = "\(folder)/\(name[0])-\(digest.description.prefix(16)).\(name[name.count - 1])"
         urls[path] = url
         files[url] = text
         return url

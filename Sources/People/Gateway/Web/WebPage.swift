@@ -19,7 +19,7 @@ package struct WebPage: Sendable {
 
     /// Reads the page from a folder of sources, for development. Blocks.
     package init(folder: String) throws {
-        var sources: [String: String] = [:]
+        var sources = WebFiles.all.filter { Bundler.isLibrary($0.key) }
         var prefixes = [""]
         while let prefix = prefixes.popLast() {
             for name in try SmallFile.names(in: "\(folder)/\(prefix)") {

@@ -2,7 +2,7 @@
 import { firstList, firstPerson, firstPlace } from "./navigation/preload.js";
 import { forgetSession, watchAccount } from "./api/offline-cache.js";
 import { request } from "./api/request.js";
-import { cairnMark, h, iconButton } from "./base/dom.js";
+import { cairnMark, h, iconButton, trustedScriptURL } from "./base/dom.js";
 import { canWriteHere } from "./actions/file-commands.js";
 import { listenToKeys, run } from "./base/commands.js";
 import { connectionNote, notifyNotLoaded, watchConnection } from "./api/connection.js";
@@ -147,11 +147,7 @@ async function start() {
 
 // Browsers refuse this where the server's certificate isn't trusted; then the page needs the connection to open.
 function openWithoutConnection() {
-    const policy = globalThis.trustedTypes?.createPolicy("offline", {
-        createScriptURL: (address) => address,
-    });
-    const address = "./service-worker.js";
-    navigator.serviceWorker?.register(policy?.createScriptURL(address) ?? address, { scope: "/" })
+    navigator.serviceWorker?.register(trustedScriptURL("./service-worker.js"), { scope: "/" })
         .catch(() => {});
 }
 

@@ -34,6 +34,16 @@ export function setAttributes(element, attributes) {
     }
 }
 
+let scriptPolicy;
+
+// Trusted Types require a policy for the URL of a worker. Pass only string literals.
+export function trustedScriptURL(url) {
+    scriptPolicy ??= globalThis.trustedTypes?.createPolicy("workers", {
+        createScriptURL: (trusted) => trusted,
+    });
+    return scriptPolicy?.createScriptURL(url) ?? url;
+}
+
 const focusable = "button, a[href], input, select, textarea";
 
 // Gives an element other children. The focus goes to what stands where it was, or to `otherwise`.

@@ -79,8 +79,8 @@ export function durationText(seconds) {
 }
 
 const codeExtensions = new Set(
-    ("c cc cpp cs css go h hs html java js json jsx kt lua mjs php pl proto py rb rs sh sql " +
-        "swift toml ts tsx xml yaml yml").split(" "),
+    ("c cc cfg cpp cs css diff go h hs html ini java js json jsx kt lua mjs mk php pl proto py " +
+        "rb rs sh sql swift toml ts tsx xml yaml yml").split(" "),
 );
 const archiveExtensions = new Set("7z bz2 deb gz rar rpm tar tgz xz zip zst".split(" "));
 const sheetExtensions = new Set("csv numbers ods tsv xls xlsx".split(" "));

@@ -1,5 +1,6 @@
 // Uploads as the page sees them: the worker sends, this module keeps what it reports.
 import { notifyNotLoaded } from "../api/connection.js";
+import { trustedScriptURL } from "../base/dom.js";
 import { state } from "../base/state.js";
 import { forgetUpload, interruptedUploads, keepUpload, openHandles } from "./upload-store.js";
 
@@ -19,12 +20,7 @@ export function watchUploads(onchange, onsaved) {
 
 function tellWorker(message) {
     if (!worker) {
-        // The page's policy wants to see where the address of a script comes from.
-        const policy = globalThis.trustedTypes?.createPolicy("uploads", {
-            createScriptURL: (address) => address,
-        });
-        const address = "./upload-worker.js";
-        worker = new Worker(policy?.createScriptURL(address) ?? address, { type: "module" });
+        worker = new Worker(trustedScriptURL("./upload-worker.js"), { type: "module" });
         worker.addEventListener("message", ({ data }) => receiveProgress(data));
         worker.addEventListener("error", cancelWithoutWorker);
     }

@@ -6,8 +6,7 @@
 import { problemText } from "../api/request.js";
 import { h, icon, iconButton } from "../base/dom.js";
 import { extensionOf, kindOf, sizeText } from "../base/format.js";
-import { highlighted } from "./highlighting.js";
-import { markdownElement } from "./markdown.js";
+import { highlightCode, renderMarkdown } from "./render-text.js";
 
 const swipeMin = 60; // pixels
 const shownTextByteCountMax = 1_000_000;
@@ -26,6 +25,7 @@ customElements.define(
     class extends HTMLElement {
         #place = 0;
         #isDirty = false;
+        #rendering = new AbortController();
 
         connectedCallback() {
             this.#place = this.host.start;
@@ -72,6 +72,7 @@ customElements.define(
 
         disconnectedCallback() {
             removeEventListener("beforeunload", this.#warn);
+            this.#rendering.abort();
         }
 
         #warn = (event) => {
@@ -137,6 +138,7 @@ customElements.define(
         async #show() {
             const { item, host } = this;
             this.#isDirty = false;
+            this.#rendering.abort();
             this.name.textContent = this.dialog.ariaLabel = item.name;
             this.position.textContent = host.items.length > 1
                 ? `${(this.#place + 1).toLocaleString("en")} of ${
@@ -245,13 +247,9 @@ customElements.define(
         }
 
         #fillText(item, text, tag) {
-            const extension = extensionOf(item.name);
-            const isMarkdown = ["md", "markdown"].includes(extension);
-            this.#fill(
-                isMarkdown
-                    ? markdownElement(text)
-                    : h("pre.text", {}, highlighted(text, extension)),
-            );
+            const plain = h("pre.text", {}, text);
+            this.#fill(plain);
+            this.#format(item, text, plain);
             if (this.host.canWrite) {
                 this.actions.prepend(
                     h(
@@ -264,6 +262,22 @@ customElements.define(
             }
         }
 
+        // The plain text stays on the screen until the formatted text is ready.
+        async #format(item, text, plain) {
+            const { signal } = this.#rendering = new AbortController();
+            const extension = extensionOf(item.name);
+            if (["md", "markdown"].includes(extension)) {
+                plain.classList.add("waiting");
+                const article = await renderMarkdown(text, signal);
+                if (signal.aborted) return;
+                if (article) plain.replaceWith(article);
+                else this.notice.textContent = "Couldn't format this file. Showing plain text.";
+            } else if (kindOf(item) === "code") {
+                const code = await highlightCode(text, extension, signal);
+                if (code && !signal.aborted) plain.replaceChildren(code);
+            }
+        }
+
         // Saving is refused if somebody else has saved meanwhile.
         #edit(item, text, tag) {
             const editor = h("textarea.editor", {
@@ -271,6 +285,7 @@ customElements.define(
                 "aria-label": item.name,
                 spellcheck: "false",
             });
+            this.#rendering.abort();
             const leave = () => this.#show();
             const save = async () => {
                 this.notice.textContent = "";
