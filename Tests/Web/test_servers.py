@@ -107,3 +107,15 @@ def test_a_socket_on_another_drive_hears_only_of_what_is_shared(open_page, anna,
     assert page.evaluate("messageCount") == 0
     anna.put(shared, "shared.txt", b"x")
     assert page.evaluate("Promise.race([firstMessage, new Promise((end) => setTimeout(end, 15000))])") == 1
+
+
+def test_a_browser_at_an_unknown_address_gets_a_page_and_programs_get_json(open_page):
+    page = open_page()
+    for path in "/nothing", "/drives", "/drive/nothing", "/s/", "/web/nothing.js":
+        assert page.goto(url() + path).status == 404
+        expect(page.get_by_role("heading", name="Page not found")).to_be_visible()
+        assert page.request.get(url() + path).json()["error"]["code"] == "not_found"
+    for path in "/api/v1/nothing", "/api/v2/me":
+        assert page.request.get(url() + path, headers={"Accept": "text/html"}).json()["error"]["code"] == "not_found"
+    page.get_by_role("link", name="Go to your files").click()
+    expect(page.get_by_role("heading", name="Files")).to_be_visible()

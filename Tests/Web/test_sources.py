@@ -52,3 +52,10 @@ def test_deno_has_nothing_to_say(words):
         [f"{sys.prefix}/bin/deno", *words, *config, *([tests] if words[0] == "test" else [*files, tests])],
         capture_output=True, text=True, env=os.environ | {"NO_COLOR": "1"})
     assert run.returncode == 0, run.stdout + run.stderr
+
+
+def test_the_server_knows_the_address_of_every_view():
+    kinds = re.findall(r"^    (\w+): \{", SOURCES[FOLDER / "navigation/places.js"], re.MULTILINE)
+    swift = Path(ROOT, "Sources/People/Gateway/Web/WebPage.swift").read_text()
+    views = re.findall(r'"(\w+)"', re.search(r"let views.*?= \[(.*?)\]", swift, re.DOTALL)[1])
+    assert sorted(kinds) == sorted([*views, "folder"])

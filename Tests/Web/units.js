@@ -254,6 +254,7 @@ Deno.test("without a connection the latest page opens, and files of older ones a
             "/drive": `<script src="/web/main-${version}.js">`,
             [`/web/main-${version}.js`]: `import("/web/viewer-${version}.js")`,
             [`/web/viewer-${version}.js`]: "view()",
+            "/metrics": "up 1",
         });
     };
     let isConnected = true;
@@ -264,8 +265,9 @@ Deno.test("without a connection the latest page opens, and files of older ones a
         skipWaiting: () => {},
         fetch: (address) => {
             const text = server[new URL(address, "https://cairn").pathname];
+            const headers = { "Content-Type": text?.startsWith("<") ? "text/html" : "text/plain" };
             if (!isConnected) return Promise.reject(new TypeError("no connection"));
-            return Promise.resolve(new Response(text, { status: text ? 200 : 404 }));
+            return Promise.resolve(new Response(text, { status: text ? 200 : 404, headers }));
         },
     };
     const own = Object.getOwnPropertyDescriptors(globalThis);
@@ -291,6 +293,7 @@ Deno.test("without a connection the latest page opens, and files of older ones a
 
         serve("one");
         await dispatch("install", {});
+        expectSame(await open("/metrics"), "up 1"); // must not replace the cached page
         isConnected = false;
         expectSame(await open("/drive/photos"), '<script src="/kept/main-one.js">');
         expectSame(await open("/kept/main-one.js", "cors"), 'import("/kept/viewer-one.js")');

@@ -3,7 +3,7 @@ package import HTTP
 internal import Platform
 internal import Web
 
-/// The web page at `/`: one HTML, one CSS and one JavaScript file, and what they load when it is needed.
+/// The web page at `/`: one HTML, one CSS and one JavaScript file, plus bundles that load on demand.
 package struct WebPage: Sendable {
     private struct Item {
         var type: String
@@ -12,7 +12,8 @@ package struct WebPage: Sendable {
     }
 
     private var items: [String: Item] = [:]
-    private var index: Item
+    private let index: Item
+    private let notFound: Item
 
     /// The page that was embedded when the program was built.
     package static let builtIn = WebPage(WebFiles.all)
@@ -37,6 +38,7 @@ package struct WebPage: Sendable {
     private init(_ sources: [String: String]) {
         var bundler = Bundler(sources: sources)
         index = Self.item("text/html; charset=utf-8", bundler.html("index.html"))
+        notFound = Self.item("text/html; charset=utf-8", bundler.html("not-found.html"))
         for (url, text) in bundler.files {
             let type = url.hasSuffix(".css") ? "text/css" : "text/javascript"
             items[url] = Self.item(type + "; charset=utf-8", text)
@@ -47,7 +49,7 @@ package struct WebPage: Sendable {
         let bytes = Array(text.utf8)
         var compressed = [(encoding: "gzip", bytes: Gzip.compressed(bytes))]
         if var compressor = try? Compressor(level: 15) {
-            // A fifth shorter, and browsers take it over TLS.
+            // zstd is a fifth smaller than gzip, and browsers accept it over TLS.
             compressed.insert(("zstd", unsafe compressor.compress(bytes.span.bytes)), at: 0)
         }
         return Item(type: type, bytes: bytes, compressed: compressed)
@@ -55,11 +57,34 @@ package struct WebPage: Sendable {
 
     // MARK: Requests
 
-    /// Whether the page answers requests for this path. The page itself is also at the addresses that it
-    /// shows for folders and links.
+    /// Whether the path is one of the page's files, or an address that the page shows for a view,
+    /// a folder or a link.
     package static func has(_ path: Substring) -> Bool {
-        path == "/" || path == "/welcome"
-            || ["/web/", "/drive", "/s/"].contains { path.hasPrefix($0) }
+        path.hasPrefix("/web/") || isView(path)
+    }
+
+    /// These are the kinds in `navigation/places.js`, other than folders.
+    private static let views: Set<Substring> = [
+        "photos", "recent", "starred", "shared", "shares", "trash", "search", "notifications",
+        "settings", "admin",
+    ]
+
+    private static func isView(_ path: Substring) -> Bool {
+        let names = path.split(separator: "/")
+        return switch (names.first ?? "", names.count) {
+        case (_, 0), ("welcome", 1), ("drive", 1), ("s", 2): true
+        case ("drive", 2): views.contains(names[1])
+        case ("drive", 3): names[1] == "folder"
+        case ("s", 4): names[2] == "folder"
+        default: false
+        }
+    }
+
+    /// Whether an unknown address gets the "Page not found" page. Programs and the API get JSON.
+    package static func wantsHTML(_ request: Request) -> Bool {
+        (request.method == "GET" || request.method == "HEAD")
+            && request.header("Accept")?.contains("text/html") == true
+            && !request.target.path.hasPrefix("/api/")
     }
 
     package func answer(_ request: Request) throws(HTTPError) -> Response {
@@ -68,30 +93,31 @@ package struct WebPage: Sendable {
                 status: 405, code: "method_not_allowed", message: "the web page takes GET and HEAD")
         }
         let path = request.target.path
-        guard path.hasPrefix("/web/") else {
-            let headers = [
-                HeaderField("Cache-Control", "no-cache"),
-                HeaderField("Content-Security-Policy", Self.policy),
-                HeaderField("Referrer-Policy", "no-referrer"),
-                HeaderField("X-Frame-Options", "DENY"),
-            ]
-            return response(index, headers, request)
-        }
-        guard let item = items[String(path)] else {
+        if Self.isView(path) { return response(index, Self.documentHeaders, request) }
+        if let item = items[String(path)] { return response(item, Self.assetHeaders, request) }
+        guard Self.wantsHTML(request) else {
             throw HTTPError(
                 status: 404, code: "not_found",
-                message: "this file of the web page is of another version; load the page again")
+                message: "this file belongs to another version of the web page; reload the page")
         }
-        let headers = [
-            HeaderField("Cache-Control", "public, max-age=31536000, immutable"),
-            // The service worker opens the whole page, and not only what is below `/web/`.
-            HeaderField("Service-Worker-Allowed", "/"),
-        ]
-        return response(item, headers, request)
+        return response(notFound, Self.documentHeaders, request, status: 404)
     }
 
+    private static let documentHeaders = [
+        HeaderField("Cache-Control", "no-cache"),
+        HeaderField("Content-Security-Policy", policy),
+        HeaderField("Referrer-Policy", "no-referrer"),
+        HeaderField("X-Frame-Options", "DENY"),
+    ]
+
+    private static let assetHeaders = [
+        HeaderField("Cache-Control", "public, max-age=31536000, immutable"),
+        // The service worker controls the whole site, and not only `/web/`.
+        HeaderField("Service-Worker-Allowed", "/"),
+    ]
+
     private func response(
-        _ item: Item, _ headers: [HeaderField], _ request: Request
+        _ item: Item, _ headers: [HeaderField], _ request: Request, status: Int = 200
     ) -> Response {
         let accepted = request.header("Accept-Encoding") ?? ""
         let compressed = item.compressed.first { accepted.contains($0.encoding) }
@@ -103,7 +129,8 @@ package struct WebPage: Sendable {
         if let compressed {
             headers.append(HeaderField("Content-Encoding", compressed.encoding))
         }
-        return Response(headers: headers, body: .bytes(compressed?.bytes ?? item.bytes))
+        return Response(
+            status: status, headers: headers, body: .bytes(compressed?.bytes ?? item.bytes))
     }
 
     private static let policy = [

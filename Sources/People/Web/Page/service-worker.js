@@ -40,7 +40,9 @@ async function openPage(event) {
         const answer = await fetch(event.request.url, {
             signal: AbortSignal.timeout(answerMilliseconds),
         });
-        if (answer.ok) event.waitUntil(keepPage(answer.clone()).catch(() => {}));
+        // Other addresses, such as /metrics, must not replace the cached page.
+        const isPage = answer.ok && answer.headers.get("Content-Type")?.startsWith("text/html");
+        if (isPage) event.waitUntil(keepPage(answer.clone()).catch(() => {}));
         return answer;
     } catch (problem) {
         const kept = await caches.match(pageAddress);

@@ -47,6 +47,7 @@ actor ClientHandler: RequestHandler {
         }
         guard Self.paths.contains(path) else {
             requests.child("other").add()
+            if WebPage.wantsHTML(request) { return try page.known?.answer(request) }
             throw HTTPError(
                 status: 404, code: "not_found", message: "there is nothing at \(path)")
         }
@@ -69,7 +70,9 @@ actor ClientHandler: RequestHandler {
     /// What has to be looked at.
     func respond(to request: Request) async throws -> Response {
         if request.target.path.hasPrefix(API.prefix) { return try await api.respond(to: request) }
-        if WebPage.has(request.target.path) { return try await page.read().answer(request) }
+        guard Self.paths.contains(String(request.target.path)) else {
+            return try await page.read().answer(request)
+        }
         if request.target.path == "/health/deep" {
             let health = await node.health()
             return Response(

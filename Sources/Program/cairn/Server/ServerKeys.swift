@@ -149,7 +149,7 @@ enum ServerKeys {
     static let web = Key(
         optional: "web", .path,
         help:
-            "Folder with the sources of the web page, read at each request, for whoever changes them.",
+            "Serve the web page from this source folder, read at each request. For development.",
         reach: .outsideFile)
 
     static let logLevel = Key(

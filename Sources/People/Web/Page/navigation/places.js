@@ -95,7 +95,7 @@ const linkAddress = /^\/s\/([^/]+)(?:\/folder\/([^/]+))?$/;
 
 // /drive/folder/ID → { kind: "folder", id: ID }; /s/CODE → { kind: "folder", id: null, code: CODE }
 export function placeOf(location) {
-    const path = location.pathname;
+    const path = `/${location.pathname.split("/").filter(Boolean).join("/")}`;
     const link = linkAddress.exec(path);
     if (link) return { kind: "folder", id: link[2] ?? null, code: link[1] };
     const folder = folderAddress.exec(path);
