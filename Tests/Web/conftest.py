@@ -1,4 +1,4 @@
-"""What the tests of the web page share: the cluster, people who use it, and a browser."""
+"""Fixtures and helpers for the web page's tests: the cluster, its users and a browser."""
 
 import functools
 import hashlib
@@ -23,7 +23,7 @@ TLS = ssl._create_unverified_context()
 
 
 def cluster(*words, **variables):
-    """Runs `cluster/local`, and gives what it prints."""
+    """Runs `cluster/local` and returns its output."""
     run = subprocess.run([f"{ROOT}/cluster/local", *words], capture_output=True, text=True, env=os.environ | variables)
     assert run.returncode == 0, run.stderr
     return run.stdout
@@ -34,7 +34,7 @@ def kill_and_restart(node):
     for attempt in range(30):
         try:
             return cluster("restart", node)
-        except AssertionError as error:  # a killed process keeps its ports until its memory is written off
+        except AssertionError as error:  # a killed process keeps its ports until the kernel has freed its memory
             if "listens at port" not in str(error) or attempt == 29:
                 raise
             time.sleep(0.5)
@@ -44,8 +44,8 @@ def url(node=1):
     return os.environ.get("WEB_URL") or f"https://127.0.0.1:{PORT + 10 * node}"
 
 
-class Person:
-    """Somebody with an account. Asks the API directly, beside the page."""
+class User:
+    """An account that calls the API directly, bypassing the page."""
 
     def __init__(self, name):
         lines = [line for line in cluster("user", name).splitlines() if line.startswith("export ")]
@@ -53,7 +53,7 @@ class Person:
         self.connections = {}
         self.name, self.password, self.token = name, words["CAIRN_PASSWORD"], words["CAIRN_TOKEN"]
 
-    def ask(self, method, path, body=None, node=1, headers={}):
+    def api(self, method, path, body=None, node=1, headers={}):
         if isinstance(body, dict):
             body = json.dumps(body)
         headers = {"Authorization": f"Bearer {self.token}", **headers}
@@ -63,49 +63,49 @@ class Person:
                 "127.0.0.1", PORT + 10 * node, context=TLS, timeout=30))
             try:
                 connection.request(method, f"/api/v1/{path}", body, headers)
-                answer = connection.getresponse()
-                content = answer.read()
+                response = connection.getresponse()
+                content = response.read()
                 break
-            except (OSError, http.client.HTTPException):  # the node was killed since
+            except (OSError, http.client.HTTPException):  # the node was killed after the last request
                 del self.connections[place]
                 if is_last:
                     raise
-        assert answer.status < 300, (method, path, answer.status, content[:500])
-        return json.loads(content) if "json" in (answer.getheader("Content-Type") or "") else content
+        assert response.status < 300, (method, path, response.status, content[:500])
+        return json.loads(content) if "json" in (response.getheader("Content-Type") or "") else content
 
-    def make_folder(self, name, parent="root"):
-        return self.ask("POST", "folders", {"name": name, "parent_folder_id": parent})["file_id"]
+    def create_folder(self, name, parent="root"):
+        return self.api("POST", "folders", {"name": name, "parent_folder_id": parent})["file_id"]
 
     def put(self, folder, name, content, kind="text/plain"):
         path = f"folders/{folder}/files/{urllib.parse.quote(name, safe='')}"
-        return self.ask("PUT", path, content, headers={"Content-Type": kind})["file_id"]
+        return self.api("PUT", path, content, headers={"Content-Type": kind})["file_id"]
 
     def put_many(self, folder, files):
-        """Small files: name → bytes."""
+        """Uploads small files, given as a map from name to bytes."""
         lines = [
             json.dumps({"name": name, "size": len(content), "parent_folder_id": folder}).encode() + b"\n" + content
             for name, content in files.items()
         ]
         for start in range(0, len(lines), 1000):
-            self.ask("POST", "files/batch", b"".join(lines[start:start + 1000]))
+            self.api("POST", "files/batch", b"".join(lines[start:start + 1000]))
 
     def items(self, folder):
         items, cursor = [], ""
         while cursor is not None:
-            answer = self.ask("GET", f"folders/{folder}/contents?limit=1000{cursor and f'&cursor={cursor}'}")
-            items += answer["items"]
-            cursor = answer["cursor"]
+            response = self.api("GET", f"folders/{folder}/contents?limit=1000{cursor and f'&cursor={cursor}'}")
+            items += response["items"]
+            cursor = response["cursor"]
         return items
 
     def names(self, folder):
         return sorted(item["name"] for item in self.items(folder))
 
     def hashes(self, folder):
-        """Of everything below a folder: its path → the hash of its content, or None for a folder."""
+        """Maps each path below a folder to its content's hash, or to None for a folder."""
         files = dict(self.walk(folder))
 
         def hash_of(file):
-            return file and hashlib.sha256(self.ask("GET", f"files/{file}/download")).hexdigest()
+            return file and hashlib.sha256(self.api("GET", f"files/{file}/download")).hexdigest()
 
         with ThreadPoolExecutor(8) as threads:
             return dict(zip(files, threads.map(hash_of, files.values())))
@@ -122,7 +122,7 @@ class Person:
 
 @pytest.fixture(scope="session")
 def anna():
-    return Person("anna")
+    return User("anna")
 
 
 @pytest.fixture(scope="session")
@@ -133,16 +133,16 @@ def browser():
 
 @pytest.fixture(scope="session")
 def bob():
-    return Person("bob")
+    return User("bob")
 
 
 @pytest.fixture(scope="session")
 def session_of(browser):
-    """Gives the cookie of somebody's log-in."""
+    """Returns a function that logs a user in and returns the session cookie."""
     @functools.cache
-    def session_of(person):
+    def session_of(user):
         context = browser.new_context(ignore_https_errors=True)
-        body = {"name": person.name, "password": person.password, "cookie": True, "program": "tests"}
+        body = {"name": user.name, "password": user.password, "cookie": True, "program": "tests"}
         assert context.request.post(f"{url()}/api/v1/login", data=body, headers={"Origin": url()}).ok
         return context.storage_state()
 
@@ -151,23 +151,23 @@ def session_of(browser):
 
 @pytest.fixture
 def open_page(browser, session_of, anna):
-    """Opens pages as Anna, as another `person`, or as a guest with None. A test fails if one of them has an error."""
+    """Opens pages as Anna, as another `user`, or as a guest with None. A test fails if one of them has an error."""
     contexts, problems = [], []
 
-    def answer(dialog):
-        if dialog.type != "beforeunload":  # the page asks that while it uploads
+    def accept(dialog):
+        if dialog.type != "beforeunload":  # the page shows this one during uploads
             problems.append(f"a script ran: {dialog.message}")
         dialog.accept()
 
-    def open_page(path="/drive", person=anna, **options):
+    def open_page(path="/drive", user=anna, **options):
         options = {"viewport": {"width": 1280, "height": 800}, "reduced_motion": "reduce"} | options
         context = browser.new_context(
-            ignore_https_errors=True, storage_state=person and session_of(person), **options)
+            ignore_https_errors=True, storage_state=user and session_of(user), **options)
         contexts.append(context)
         context.set_default_timeout(15_000)
         page = context.new_page()
         page.on("pageerror", lambda error: problems.append(str(error)))
-        page.on("dialog", answer)
+        page.on("dialog", accept)
         page.on("console", lambda line: "Content Security Policy" in line.text and problems.append(line.text))
         page.goto(path if path.startswith("https:") else url() + path)
         return page
@@ -181,7 +181,7 @@ def open_page(browser, session_of, anna):
 @pytest.fixture
 def folder(anna):
     """A new folder for one test."""
-    return anna.make_folder(f"Test {uuid.uuid4().hex[:8]}")
+    return anna.create_folder(f"Test {uuid.uuid4().hex[:8]}")
 
 
 def drop(page, paths):
@@ -200,8 +200,8 @@ def row(page, name):
     return page.locator(".grid [data-index]", has=page.get_by_text(name, exact=True))
 
 
-def wait_until_kept(page, path):
-    """The page is there for when the connection is gone, and the server's answer at this path."""
+def wait_until_cached(page, path):
+    """Waits until the page and the response for this API path are cached for offline use."""
     for _ in range(300):
         if page.evaluate("""async (path) => {
             const names = (await caches.keys()).filter((name) => name.startsWith("cairn-answers-"));
@@ -211,4 +211,4 @@ def wait_until_kept(page, path):
         }""", f"/api/v1/{path}"):
             return
         page.wait_for_timeout(50)
-    raise AssertionError(f"the browser doesn't keep {path}")
+    raise AssertionError(f"the browser didn't cache {path}")

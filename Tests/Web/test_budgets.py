@@ -1,4 +1,4 @@
-"""Times that people notice. `-s` prints them; they depend on the machine, so only the results are checked."""
+"""Latencies that users notice. `-s` prints them; they depend on the machine, so only the results are checked."""
 
 import json
 import os
@@ -9,11 +9,11 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 import pytest
-from conftest import Person, cluster, drop, kill_and_restart, row, url
+from conftest import User, cluster, drop, kill_and_restart, row, url
 from playwright.sync_api import expect
-from test_uploads import expect_safe, make_tree
+from test_uploads import expect_uploaded, make_tree
 
-# `shown(name)` gives the page's time at the frame after that name has appeared in the list.
+# `shown(name)` returns the page's time at the frame after that name has appeared in the list.
 WATCH = """globalThis.shown = (name) => new Promise((resolve, reject) => {
     setTimeout(() => reject(new Error(`${name} was not shown`)), 30_000);
     new MutationObserver((_, observer) => {
@@ -24,7 +24,7 @@ WATCH = """globalThis.shown = (name) => new Promise((resolve, reject) => {
 });
 globalThis.started = shown("Inner");"""
 
-# Notes the time of the last key, and for each key the time until the next frame has been drawn.
+# Records the time of the last key, and for each key the time until the next frame has been drawn.
 KEYS = """globalThis.paints = [];
 addEventListener("keydown", ({ timeStamp }) => {
     globalThis.pressed = timeStamp;
@@ -40,7 +40,7 @@ def report(name, times, budget="none"):
 
 @contextmanager
 def timed_page(browser, session, folder):
-    """A page with empty caches. The folder's first row has to be "Inner"."""
+    """Opens a page with empty caches. The folder's first row must be "Inner"."""
     with browser.new_context(ignore_https_errors=True, storage_state=session) as context:
         context.add_init_script(WATCH + KEYS)
         page = context.new_page()
@@ -50,8 +50,8 @@ def timed_page(browser, session, folder):
         yield page
 
 
-def test_a_cold_start_and_the_way_back_to_a_folder(browser, session_of, anna, folder):
-    anna.put(anna.make_folder("Inner", folder), "deep.txt", b"x")
+def test_a_cold_start_and_going_back_to_a_folder(browser, session_of, anna, folder):
+    anna.put(anna.create_folder("Inner", folder), "deep.txt", b"x")
     anna.put_many(folder, {f"z {number}": b"x" for number in range(100)})
     starts, returns = [], []
     for _ in range(9):
@@ -66,14 +66,14 @@ def test_a_cold_start_and_the_way_back_to_a_folder(browser, session_of, anna, fo
 
 
 def test_a_change_at_another_node_is_shown(browser, session_of, anna, folder):
-    anna.make_folder("Inner", folder)
+    anna.create_folder("Inner", folder)
     times = []
     with timed_page(browser, session_of(anna), folder) as page:
         for number in range(9):
             page.wait_for_timeout(1500)
             page.evaluate(f"() => {{ globalThis.seen = shown('new-{number}') }}")
             start = time.time() * 1000
-            anna.ask("PUT", f"folders/{folder}/files/new-{number}", b"x", node=2)
+            anna.api("PUT", f"folders/{folder}/files/new-{number}", b"x", node=2)
             times.append(page.evaluate("async () => performance.timeOrigin + await seen") - start)
     report("a change made elsewhere", times, 200)
 
@@ -97,33 +97,33 @@ def name_of(number):
 
 @pytest.fixture(scope="module")
 def archive():
-    """A person, and their folder of ENTRY_COUNT files."""
-    person = Person(f"archivist-{uuid.uuid4().hex[:8]}")
-    folder = person.make_folder("Archive")
-    person.make_folder("Inner", folder)
+    """Returns a user and their folder of ENTRY_COUNT files."""
+    user = User(f"archivist-{uuid.uuid4().hex[:8]}")
+    folder = user.create_folder("Archive")
+    user.create_folder("Inner", folder)
 
     def store(start):
-        person.put_many(folder, {name_of(number): b"x" for number in range(start, start + 1000)})
+        user.put_many(folder, {name_of(number): b"x" for number in range(start, start + 1000)})
 
     with ThreadPoolExecutor(2) as threads:
         list(threads.map(store, range(0, ENTRY_COUNT, 1000)))
     wait_for_idle_processors()
-    return person, folder
+    return user, folder
 
 
 def test_numbered_pages_of_a_huge_folder_begin_at_their_rows(archive):
-    person, folder = archive
+    user, folder = archive
     for limit, page in (7, 2), (1000, 11), (73, 138), (1000, ENTRY_COUNT // 1000 + 1), (1000, 10_000):
-        items = person.ask("GET", f"folders/{folder}/contents?limit={limit}&page={page}")["items"]
+        items = user.api("GET", f"folders/{folder}/contents?limit={limit}&page={page}")["items"]
         first = limit * (page - 1) - 1  # "Inner" comes before the files
         assert [item["name"] for item in items] == list(map(name_of, range(first, min(first + limit, ENTRY_COUNT))))
 
 
 def test_a_huge_folder_opens_and_follows_the_keys(browser, session_of, archive):
-    person, folder = archive
+    user, folder = archive
     starts, ends, paints = [], [], []
     for _ in range(5):
-        with timed_page(browser, session_of(person), folder) as page:
+        with timed_page(browser, session_of(user), folder) as page:
             starts.append(page.evaluate("started"))
             page.evaluate(f"() => {{ globalThis.seen = shown('{name_of(ENTRY_COUNT - 1)}') }}")
             page.keyboard.press("End")
@@ -138,9 +138,9 @@ def test_a_huge_folder_opens_and_follows_the_keys(browser, session_of, archive):
 
 
 def test_a_search_in_a_huge_drive_shows_hits_while_typing(browser, session_of, archive):
-    person, folder = archive
+    user, folder = archive
     times = []
-    with timed_page(browser, session_of(person), folder) as page:
+    with timed_page(browser, session_of(user), folder) as page:
         field = page.get_by_role("searchbox")
         for number in range(1234, ENTRY_COUNT, ENTRY_COUNT // 9):
             # Nothing is found until the last key has removed the typing error.
@@ -154,21 +154,21 @@ def test_a_search_in_a_huge_drive_shows_hits_while_typing(browser, session_of, a
 
 @pytest.mark.parametrize("leader_dies", [False, True])
 def test_ten_thousand_dropped_files_arrive(open_page, tmp_path, leader_dies):
-    person = Person(f"dropper-{uuid.uuid4().hex[:8]}")
+    user = User(f"dropper-{uuid.uuid4().hex[:8]}")
     tree = make_tree(tmp_path / "Many", 10_000, 4096)
     groups = json.loads(cluster("cairn", "admin", "group", "list", "--json"))
     leader = next(group["leader"] for group in groups if group["group"] == 1)
-    page = open_page(f"{url(leader % 3 + 1)}/drive", person=person)
-    expect(page.get_by_text("Nothing here yet")).to_be_visible()
+    page = open_page(f"{url(leader % 3 + 1)}/drive", user=user)
+    expect(page.get_by_text("This folder is empty")).to_be_visible()
     start = time.monotonic()
     drop(page, [tmp_path / "Many"])
-    while person.ask("GET", "me")["file_count"] < 1000:
+    while user.api("GET", "me")["file_count"] < 1000:
         assert time.monotonic() < start + 60
         page.wait_for_timeout(50)
     if leader_dies:
         kill_and_restart(str(leader))
     row(page, "Many").dblclick()
     expect(row(page, "part 0")).to_be_visible()
-    expect_safe(page, 10_000)
+    expect_uploaded(page, 10_000)
     print(f"\n10,000 files, leader dies: {leader_dies}: {time.monotonic() - start:.1f} s (budget 20)")
-    assert person.hashes("root") == tree
+    assert user.hashes("root") == tree

@@ -1,4 +1,4 @@
-"""What people do with files, by keyboard and mouse."""
+"""File operations by keyboard and mouse."""
 
 import io
 import re
@@ -11,18 +11,18 @@ from PIL import Image
 from playwright.sync_api import expect
 
 
-def test_somebody_new_chooses_a_password_and_makes_the_first_folder(open_page):
+def test_a_new_user_sets_a_password_and_creates_the_first_folder(open_page):
     name = f"newcomer-{uuid.uuid4().hex[:8]}"
     made = cluster("cairn", "admin", "user", "add", name, "--json")
     password = made.split('"password":"')[1].split('"')[0]
-    page = open_page(person=None)
-    page.get_by_label("Name").fill(name)
+    page = open_page(user=None)
+    page.get_by_label("Username").fill(name)
     page.get_by_label("Password").fill(password)
     page.keyboard.press("Enter")
     page.get_by_label("New password").fill("a much better one 7")
-    page.get_by_label("Once more").fill("a much better one 7")
+    page.get_by_label("Confirm password").fill("a much better one 7")
     page.keyboard.press("Enter")
-    expect(page.get_by_text("Nothing here yet")).to_be_visible()
+    expect(page.get_by_text("This folder is empty")).to_be_visible()
     page.keyboard.press("Alt+n")
     page.keyboard.type("My first folder\n")
     expect(row(page, "My first folder")).to_have_attribute("aria-selected", "true")
@@ -31,15 +31,15 @@ def test_somebody_new_chooses_a_password_and_makes_the_first_folder(open_page):
 
 
 def test_a_wrong_password_is_refused_in_plain_words(open_page):
-    page = open_page(person=None)
-    page.get_by_label("Name").fill("anna")
+    page = open_page(user=None)
+    page.get_by_label("Username").fill("anna")
     page.keyboard.type("\twrong\n")
-    expect(page.get_by_role("alert").get_by_text("don't fit together")).to_be_visible()
+    expect(page.get_by_role("alert").get_by_text("Incorrect username or password")).to_be_visible()
 
 
-def test_folders_are_made_renamed_moved_and_deleted_by_keyboard_alone(open_page, anna, folder):
+def test_folders_are_created_renamed_moved_and_deleted_by_keyboard_alone(open_page, anna, folder):
     page = open_page(f"/drive/folder/{folder}")
-    expect(page.get_by_text("Nothing here yet")).to_be_visible()
+    expect(page.get_by_text("This folder is empty")).to_be_visible()
     for name in ("Alpha", "Beta"):
         page.keyboard.press("Alt+n")
         page.keyboard.type(name + "\n")
@@ -59,7 +59,7 @@ def test_folders_are_made_renamed_moved_and_deleted_by_keyboard_alone(open_page,
     assert names(page) == ["Alpha"]
 
     page.keyboard.press("Delete")
-    expect(page.get_by_text("Nothing here yet")).to_be_visible()
+    expect(page.get_by_text("This folder is empty")).to_be_visible()
     page.keyboard.press("Control+z")
     expect(row(page, "Alpha")).to_be_visible()
     [alpha] = anna.items(folder)
@@ -76,19 +76,19 @@ def test_copies_stay_beside_their_originals(open_page, anna, folder):
     assert len(anna.names(folder)) == 2
 
 
-def test_a_taken_name_is_refused_and_what_was_typed_stays(open_page, anna, folder):
+def test_a_duplicate_name_is_rejected_and_the_input_is_kept(open_page, anna, folder):
     anna.put_many(folder, {"a.txt": b"a", "b.txt": b"b"})
     page = open_page(f"/drive/folder/{folder}")
     row(page, "a.txt").click()
     page.keyboard.press("F2")
-    page.keyboard.type("b\n")  # the ending isn't selected
-    expect(page.get_by_text("The name is taken; choose another.")).to_be_visible()
+    page.keyboard.type("b\n")  # the extension isn't selected
+    expect(page.get_by_text("This name is already in use.")).to_be_visible()
     expect(page.locator(".name-input")).to_have_value("b.txt")
     page.keyboard.press("Escape")
     expect(row(page, "a.txt")).to_be_visible()
 
 
-def test_a_range_is_selected_with_shift_and_deleted_for_good_from_the_trash(open_page, anna, folder):
+def test_a_range_is_selected_with_shift_and_deleted_forever_from_the_trash(open_page, anna, folder):
     anna.put_many(folder, {f"{number}.txt": b"x" for number in range(1, 13)})
     page = open_page(f"/drive/folder/{folder}")
     expect(row(page, "12.txt")).to_be_visible()
@@ -102,14 +102,14 @@ def test_a_range_is_selected_with_shift_and_deleted_for_good_from_the_trash(open
     expect(row(page, "3.txt").first).to_be_visible()
     page.keyboard.press("Control+a")
     page.keyboard.press("Delete")
-    page.get_by_role("button", name="Delete for good").last.click()
-    expect(page.get_by_text("The trash is empty")).to_be_visible()
-    while anna.ask("GET", "trash")["total"] > 0:  # the list is empty before the server has answered
+    page.get_by_role("button", name="Delete forever").last.click()
+    expect(page.get_by_text("Trash is empty")).to_be_visible()
+    while anna.api("GET", "trash")["total"] > 0:  # the list is empty before the server has answered
         page.wait_for_timeout(50)
 
 
 def test_files_are_dragged_into_a_folder(open_page, anna, folder):
-    inner = anna.make_folder("Inner", folder)
+    inner = anna.create_folder("Inner", folder)
     anna.put_many(folder, {"a.txt": b"a", "b.txt": b"b"})
     page = open_page(f"/drive/folder/{folder}")
     row(page, "a.txt").drag_to(row(page, "Inner"))
@@ -117,18 +117,18 @@ def test_files_are_dragged_into_a_folder(open_page, anna, folder):
     assert anna.names(inner) == ["a.txt"]
 
 
-def test_an_older_version_comes_back(open_page, anna, folder):
+def test_an_older_version_is_restored(open_page, anna, folder):
     for text in (b"first", b"second"):
         file = anna.put(folder, "minutes.txt", text)
     page = open_page(f"/drive/folder/{folder}")
     row(page, "minutes.txt").click()
     page.keyboard.press("Alt+Enter")
-    page.get_by_role("button", name="Restore the version of").click()
-    expect(page.get_by_text("is again as on")).to_be_visible()
-    assert anna.ask("GET", f"files/{file}/download") == b"first"
+    page.get_by_role("button", name="Restore version from").click()
+    expect(page.get_by_text("restored to the version from")).to_be_visible()
+    assert anna.api("GET", f"files/{file}/download") == b"first"
 
 
-def test_a_text_is_edited_and_not_over_what_somebody_else_has_saved(open_page, anna, folder):
+def test_editing_a_text_does_not_overwrite_a_concurrent_edit(open_page, anna, folder):
     file = anna.put(folder, "plan.md", b"# Plan")
     page = open_page(f"/drive/folder/{folder}")
     row(page, "plan.md").dblclick()
@@ -136,18 +136,18 @@ def test_a_text_is_edited_and_not_over_what_somebody_else_has_saved(open_page, a
     anna.put(folder, "plan.md", b"# Other plan")
     page.keyboard.type("My ")
     page.keyboard.press("Control+s")
-    expect(page.get_by_text("Somebody else has saved it meanwhile")).to_be_visible()
-    assert anna.ask("GET", f"files/{file}/download") == b"# Other plan"
+    expect(page.get_by_text("Someone else has changed this file")).to_be_visible()
+    assert anna.api("GET", f"files/{file}/download") == b"# Other plan"
     page.get_by_role("button", name="Discard").click()
     page.get_by_role("button", name="Edit").click()
     page.keyboard.type("My ")
     page.get_by_role("button", name="Save").click()
     expect(page.locator(".markdown")).to_be_visible()
-    assert anna.ask("GET", f"files/{file}/download") == b"My # Other plan"
+    assert anna.api("GET", f"files/{file}/download") == b"My # Other plan"
 
 
 def test_back_closes_the_viewer_and_then_leaves_the_folder(open_page, anna, folder):
-    inner = anna.make_folder("Inner", folder)
+    inner = anna.create_folder("Inner", folder)
     anna.put_many(inner, {"a.txt": b"first text", "b.txt": b"second text"})
     page = open_page(f"/drive/folder/{folder}")
     row(page, "Inner").dblclick()
@@ -187,21 +187,21 @@ def test_a_change_far_down_in_a_large_folder_appears(open_page, anna, folder):
     expect(row(page, "entry 0000.txt")).to_be_visible()
     page.keyboard.press("End")
     expect(row(page, "last.txt")).to_be_visible()
-    anna.ask("PATCH", f"files/{last}", {"name": "renamed.txt"})
+    anna.api("PATCH", f"files/{last}", {"name": "renamed.txt"})
     expect(row(page, "renamed.txt")).to_be_visible()
     page.keyboard.press("Control+a")
     expect(page.locator(".selected-count")).to_have_text(re.compile("2,?501 selected"))
 
 
-def test_changes_of_others_appear_by_themselves(open_page, anna, folder):
+def test_changes_of_others_appear_without_a_reload(open_page, anna, folder):
     page = open_page(f"/drive/folder/{folder}")
-    expect(page.get_by_text("Nothing here yet")).to_be_visible()
+    expect(page.get_by_text("This folder is empty")).to_be_visible()
     anna.put(folder, "new.txt", b"new")
     expect(row(page, "new.txt")).to_be_visible()
 
 
-def test_without_a_connection_seen_folders_open_and_the_page_says_so(open_page, anna, folder):
-    inner = anna.make_folder("Inner", folder)
+def test_visited_folders_open_offline_and_the_page_says_so(open_page, anna, folder):
+    inner = anna.create_folder("Inner", folder)
     anna.put(inner, "known.txt", b"x")
     page = open_page(f"/drive/folder/{folder}")
     row(page, "Inner").dblclick()
@@ -211,26 +211,26 @@ def test_without_a_connection_seen_folders_open_and_the_page_says_so(open_page, 
     page.context.set_offline(True)
     row(page, "Inner").dblclick()
     expect(row(page, "known.txt")).to_be_visible()
-    expect(page.get_by_text("The server doesn't answer.")).to_be_visible()
+    expect(page.get_by_text("Can't reach the server.")).to_be_visible()
     page.context.set_offline(False)
-    expect(page.get_by_text("The server doesn't answer.")).to_be_hidden()
+    expect(page.get_by_text("Can't reach the server.")).to_be_hidden()
 
 
-def test_tiles_show_small_pictures(open_page, anna, folder):
+def test_tiles_show_thumbnails(open_page, anna, folder):
     photo = io.BytesIO()
     Image.effect_noise((3000, 2000), 60).convert("RGB").save(photo, "JPEG", quality=95)
     assert photo.tell() > 4_000_000
-    anna.ask("PUT", f"folders/{folder}/files/photo.jpg", photo.getvalue())
-    anna.ask("PUT", f"folders/{folder}/files/broken.jpg", b"no picture at all")
+    anna.api("PUT", f"folders/{folder}/files/photo.jpg", photo.getvalue())
+    anna.api("PUT", f"folders/{folder}/files/broken.jpg", b"no picture at all")
     page = open_page(f"/drive/folder/{folder}")
-    page.get_by_role("button", name="Show as tiles").click()
+    page.get_by_role("button", name="Grid view").click()
     photos = page.locator(".tile img")
     expect(photos).to_have_count(1)
     page.wait_for_function("() => document.querySelector('.tile img').naturalWidth === 400")
-    expect(page.locator(".tile .sheet")).to_have_count(1)
+    expect(page.locator(".tile .file-icon")).to_have_count(1)
 
 
-def test_tiles_show_a_picture_of_a_video_of_any_size(open_page, anna, folder, tmp_path):
+def test_tiles_show_a_thumbnail_of_a_video_of_any_size(open_page, anna, folder, tmp_path):
     def film(name, seconds, *options):
         source = f"testsrc2=duration={seconds}:size=1280x720:rate=25"
         subprocess.run(["ffmpeg", "-loglevel", "error", "-f", "lavfi", "-i", source, *options, tmp_path / name], check=True)
@@ -238,10 +238,10 @@ def test_tiles_show_a_picture_of_a_video_of_any_size(open_page, anna, folder, tm
         return (tmp_path / name).stat().st_size
 
     assert film("short.mp4", 2) < 1_000_000
-    # Only parts of it are read. What a player needs first is at its end.
+    # The server reads only parts of this file, and its index is at the end.
     assert film("long.mov", 2, "-c:v", "rawvideo", "-pix_fmt", "uyvy422") > 50_000_000
     page = open_page(f"/drive/folder/{folder}")
-    page.get_by_role("button", name="Show as tiles").click()
+    page.get_by_role("button", name="Grid view").click()
     expect(page.locator(".tile img")).to_have_count(2)
     page.wait_for_function(
         "() => [...document.querySelectorAll('.tile img')].every((one) => one.naturalWidth === 400 && one.naturalHeight === 225)")
@@ -250,12 +250,12 @@ def test_tiles_show_a_picture_of_a_video_of_any_size(open_page, anna, folder, tm
 def test_several_are_selected_with_the_mouse_alone(open_page, anna, folder):
     anna.put_many(folder, {f"{name}.txt": b"x" for name in "abc"})
     page = open_page(f"/drive/folder/{folder}")
-    row(page, "a.txt").locator(".pick").click()
-    row(page, "c.txt").locator(".pick").click()
+    row(page, "a.txt").locator(".select-box").click()
+    row(page, "c.txt").locator(".select-box").click()
     expect(page.locator(".selected-count")).to_have_text("2 selected")
-    page.get_by_role("button", name="Show as tiles").click()
-    row(page, "a.txt").locator(".pick").click()
+    page.get_by_role("button", name="Grid view").click()
+    row(page, "a.txt").locator(".select-box").click()
     expect(page.locator(".selected-count")).to_have_text("1 selected")
-    page.get_by_role("button", name="Delete").click()
+    page.get_by_role("button", name="Move to trash").click()
     expect(row(page, "c.txt")).to_have_count(0)
     assert anna.names(folder) == ["a.txt", "b.txt"]

@@ -1,4 +1,4 @@
-"""Who waits for changes hears of them at once, and costs others nothing."""
+"""Subscribers learn of changes at once, and idle subscribers don't slow other users down."""
 
 import asyncio
 import os
@@ -65,7 +65,7 @@ async def watch(token, node, source=None, on_change=lambda: None):
 
 
 async def idle(token):
-    """Says when all are there, and holds them until its input ends."""
+    """Opens all connections, prints "open", and holds them until standard input is closed."""
     watchers = []
     for start in range(0, WATCHER_COUNT, 50):
         watchers += await asyncio.gather(*(
@@ -77,13 +77,13 @@ async def idle(token):
     os._exit(0)
 
 
-def puts_per_second(person, folder):
+def puts_per_second(user, folder):
     counts, end = [], time.monotonic() + 3
 
     def put(number):
         count = 0
         while time.monotonic() < end:
-            person.ask("PUT", f"folders/{folder}/files/{number}-{count}", b"x" * 1000, node=1 + number % 3)
+            user.api("PUT", f"folders/{folder}/files/{number}-{count}", b"x" * 1000, node=1 + number % 3)
             count += 1
         counts.append(count)
 
@@ -95,15 +95,15 @@ def puts_per_second(person, folder):
     return sum(counts) / 3
 
 
-def delays(person, folder):
-    """Milliseconds from a change at one node to its message at another."""
+def delays(user, folder):
+    """Returns the milliseconds from a change at one node to its message at another."""
     async def measure():
         loop, heard, delays = asyncio.get_running_loop(), asyncio.Event(), []
-        await watch(person.token, 2, on_change=heard.set)
+        await watch(user.token, 2, on_change=heard.set)
         for number in range(60):
             heard.clear()
             start = time.perf_counter()
-            made = loop.run_in_executor(None, person.make_folder, f"{start}", folder)
+            made = loop.run_in_executor(None, user.create_folder, f"{start}", folder)
             await asyncio.wait_for(heard.wait(), 10)
             delays.append(1000 * (time.perf_counter() - start))
             await made
@@ -124,7 +124,7 @@ def test_idle_watchers_cost_others_nothing(anna, bob, folder):
         [sys.executable, __file__, bob.token], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
     assert watchers.stdout.readline() == "open\n"
     beside = [puts_per_second(anna, folder), statistics.median(delays(anna, folder))]
-    assert watchers.communicate("")[0] == f"{WATCHER_COUNT}\n"  # none was sent away
+    assert watchers.communicate("")[0] == f"{WATCHER_COUNT}\n"  # none was disconnected
     alone[0] = (alone[0] + puts_per_second(anna, folder)) / 2
     print(f"puts a second: {alone[0]:.0f} alone, {beside[0]:.0f} beside {WATCHER_COUNT} watchers;",
           f"milliseconds until a change is seen: {alone[1]:.1f} alone, {beside[1]:.1f} beside them")

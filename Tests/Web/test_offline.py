@@ -1,39 +1,39 @@
-"""What the page can do without a connection, and what it forgets."""
+"""Offline use, and clearing the cache on logout."""
 
-from conftest import row, url, wait_until_kept
+from conftest import row, url, wait_until_cached
 from playwright.sync_api import expect
 
-STORES = "async () => (await caches.keys()).filter((name) => name.startsWith('cairn-answers-'))"
+CACHES = "async () => (await caches.keys()).filter((name) => name.startsWith('cairn-answers-'))"
 
 
-def test_the_page_opens_without_a_connection_with_folders_seen_before(open_page, anna, folder):
-    inner, new = anna.make_folder("Inner", folder), anna.make_folder("Never opened", folder)
+def test_the_page_opens_offline_with_visited_folders(open_page, anna, folder):
+    inner, new = anna.create_folder("Inner", folder), anna.create_folder("Never opened", folder)
     anna.put(inner, "known.txt", b"x")
     page = open_page(f"/drive/folder/{folder}")
     row(page, "Inner").dblclick()
     expect(row(page, "known.txt")).to_be_visible()
     page.keyboard.press("Alt+ArrowUp")
     expect(row(page, "Inner")).to_be_visible()
-    wait_until_kept(page, f"folders/{inner}/contents")
+    wait_until_cached(page, f"folders/{inner}/contents")
 
     page.context.set_offline(True)
     page.reload()
-    expect(page.get_by_text("The server doesn't answer. You can look at")).to_be_visible()
+    expect(page.get_by_text("Can't reach the server. You can browse")).to_be_visible()
     row(page, "Inner").dblclick()
     expect(row(page, "known.txt")).to_be_visible()
     expect(page.get_by_role("button", name="anna")).to_be_visible()
     row(page, "known.txt").dblclick()
-    expect(page.get_by_text("files aren't kept here")).to_be_visible()
+    expect(page.get_by_text("This file isn't available offline.")).to_be_visible()
     page.keyboard.press("Escape")
 
     page.keyboard.press("F2")
     page.keyboard.type("other\n")
-    expect(page.locator(".name-problem")).to_contain_text("The server doesn't answer")
+    expect(page.locator(".name-error")).to_contain_text("Can't reach the server")
     page.keyboard.press("Escape")
     expect(row(page, "known.txt")).to_be_visible()
     page.keyboard.press("Alt+ArrowUp")
     row(page, "Never opened").dblclick()
-    expect(page.get_by_text("You haven't opened it here before")).to_be_visible()
+    expect(page.get_by_text("This folder isn't available offline.")).to_be_visible()
 
     anna.put(new, "meanwhile.txt", b"x")
     page.context.set_offline(False)
@@ -41,40 +41,40 @@ def test_the_page_opens_without_a_connection_with_folders_seen_before(open_page,
     expect(page.locator(".offline")).to_be_hidden()
 
 
-def test_a_log_out_deletes_what_the_browser_has_kept(open_page, anna, bob, folder):
+def test_a_logout_clears_the_cache(open_page, anna, bob, folder):
     anna.put(folder, "secret.txt", b"x")
-    page = open_page(f"/drive/folder/{folder}", person=None)  # a session of its own, because it ends
-    page.get_by_label("Name").fill(anna.name)
+    page = open_page(f"/drive/folder/{folder}", user=None)  # a separate session, because the test logs out
+    page.get_by_label("Username").fill(anna.name)
     page.get_by_label("Password").fill(anna.password)
     page.keyboard.press("Enter")
     expect(row(page, "secret.txt")).to_be_visible()
     other = page.context.new_page()
     other.goto(f"{url()}/drive/folder/{folder}")
     expect(row(other, "secret.txt")).to_be_visible()
-    page.get_by_role("button", name="Show as tiles").click()
-    wait_until_kept(page, f"folders/{folder}/contents")
+    page.get_by_role("button", name="Grid view").click()
+    wait_until_cached(page, f"folders/{folder}/contents")
 
     page.get_by_role("button", name="anna").click()
     page.get_by_role("menuitem", name="Log out").click()
     for one in (page, other):
         expect(one.get_by_label("Password")).to_be_visible()
         assert "secret.txt" not in one.content()
-    assert page.evaluate(STORES) == []
+    assert page.evaluate(CACHES) == []
     assert folder not in page.evaluate("JSON.stringify(localStorage)")
     page.context.set_offline(True)
     page.goto(f"{url()}/drive/folder/{folder}")
-    expect(page.get_by_text("You haven't opened it here before")).to_be_visible()
+    expect(page.get_by_text("This folder isn't available offline.")).to_be_visible()
     page.context.set_offline(False)
 
     expect(page.get_by_label("Password")).to_be_visible()
-    page.get_by_label("Name").fill(bob.name)
+    page.get_by_label("Username").fill(bob.name)
     page.get_by_label("Password").fill(bob.password)
     page.keyboard.press("Enter")
-    expect(page.get_by_text("It isn't there any more, or not for you to see.")).to_be_visible()
+    expect(page.get_by_text("This item doesn't exist, or you don't have access to it.")).to_be_visible()
 
 
-def test_the_kept_page_has_the_same_policy(open_page):
+def test_the_cached_page_has_the_same_policy(open_page):
     page = open_page()
-    wait_until_kept(page, "me")
+    wait_until_cached(page, "me")
     policy = page.evaluate("async () => (await caches.match('/drive')).headers.get('Content-Security-Policy')")
     assert "default-src 'none'" in policy and "require-trusted-types-for 'script'" in policy

@@ -1,4 +1,4 @@
-"""Photos by the time when they were taken."""
+"""The photo timeline."""
 
 import io
 import json
@@ -6,13 +6,13 @@ import time
 import uuid
 
 import pytest
-from conftest import Person, drop, names, row, url, wait_until_kept
+from conftest import User, drop, names, row, url, wait_until_cached
 from PIL import Image
 from playwright.sync_api import expect
 
 
-def put_photos(person, folder, days):
-    """One for each day, named after it."""
+def put_photos(user, folder, days):
+    """Uploads one photo for each day, named after the day."""
     content = io.BytesIO()
     Image.new("RGB", (60, 40), "teal").save(content, "PNG")
     lines = []
@@ -20,22 +20,22 @@ def put_photos(person, folder, days):
         head = {"name": f"{day}.png", "size": content.tell(), "parent_folder_id": folder,
                 "modified_at": f"{day}T12:00:00Z", "mime_type": "image/png"}
         lines.append(json.dumps(head).encode() + b"\n" + content.getvalue())
-    person.ask("POST", "files/batch", b"".join(lines))
+    user.api("POST", "files/batch", b"".join(lines))
 
 
 @pytest.fixture(scope="module")
 def dora():
-    """Has photos of four years in two folders, uploaded in no order, and other files."""
-    dora = Person(f"dora-{uuid.uuid4().hex[:8]}")
-    trip, home = dora.make_folder("Trip"), dora.make_folder("Home")
+    """A user with photos from four years in two folders, uploaded out of order, and other files."""
+    dora = User(f"dora-{uuid.uuid4().hex[:8]}")
+    trip, home = dora.create_folder("Trip"), dora.create_folder("Home")
     put_photos(dora, trip, [f"{year}-07-{day:02}" for day in range(1, 29) for year in (2021, 2023)])
     put_photos(dora, home, [f"2022-{month:02}-15" for month in range(1, 13)] + ["2024-02-29"])
     dora.put(home, "notes.txt", b"no photo")
     return dora
 
 
-def test_photos_of_all_folders_stand_by_month_the_latest_first(open_page, dora):
-    page = open_page("/drive", person=dora)
+def test_photos_of_all_folders_are_grouped_by_month_newest_first(open_page, dora):
+    page = open_page("/drive", user=dora)
     page.get_by_role("link", name="Photos").click()
     expect(page.locator(".month").first).to_have_text("February 2024")
     expect(page.locator(".count")).to_have_text("69 items")
@@ -43,19 +43,19 @@ def test_photos_of_all_folders_stand_by_month_the_latest_first(open_page, dora):
     expect(page.locator(".photo .day").first).to_contain_text("29")
     expect(page.locator(".year-marks span")).to_have_text(["2024", "2023", "2022", "2021"])
 
-    put_photos(dora, "root", ["2025-01-01"])  # appears by itself
+    put_photos(dora, "root", ["2025-01-01"])  # appears without a reload
     expect(page.locator(".month").first).to_have_text("January 2025")
     row(page, "2025-01-01.png").click()
     page.keyboard.press("Delete")
     expect(page.locator(".month").first).to_have_text("February 2024")
     page.keyboard.press("Control+z")
     expect(page.locator(".month").first).to_have_text("January 2025")
-    dora.ask("DELETE", f"files/{dora.ask('GET', 'files?path=/2025-01-01.png')['file_id']}")
+    dora.api("DELETE", f"files/{dora.api('GET', 'files?path=/2025-01-01.png')['file_id']}")
     expect(page.locator(".month").first).to_have_text("February 2024")
 
 
-def test_photos_are_looked_through_by_keyboard_alone(open_page, dora):
-    page = open_page("/drive/photos", person=dora)
+def test_photos_are_browsed_by_keyboard_alone(open_page, dora):
+    page = open_page("/drive/photos", user=dora)
     expect(page.locator(".photo").first).to_be_visible()
     for key, name in (("ArrowDown", "2024-02-29"), ("ArrowDown", "2023-07-28"), ("ArrowRight", "2023-07-27"), ("ArrowUp", "2024-02-29"), ("End", "2021-07-01")):
         page.keyboard.press(key)
@@ -76,7 +76,7 @@ def test_photos_are_looked_through_by_keyboard_alone(open_page, dora):
 
 
 def test_a_slider_runs_through_the_years(open_page, dora):
-    page = open_page("/drive/photos", person=dora, viewport={"width": 900, "height": 500})
+    page = open_page("/drive/photos", user=dora, viewport={"width": 900, "height": 500})
     slider = page.get_by_role("slider", name="Month")
     expect(slider).to_have_attribute("aria-valuetext", "February 2024")
     slider.focus()
@@ -92,22 +92,22 @@ def test_a_slider_runs_through_the_years(open_page, dora):
 
 
 def test_a_folder_remembers_that_it_is_shown_by_month(open_page, dora):
-    home = dora.ask("GET", "files?path=/Home")["file_id"]
-    page = open_page(f"/drive/folder/{home}", person=dora)
+    home = dora.api("GET", "files?path=/Home")["file_id"]
+    page = open_page(f"/drive/folder/{home}", user=dora)
     expect(row(page, "notes.txt")).to_be_visible()
     assert names(page)[0] == "2022-01-15.png"
-    page.get_by_role("button", name="Show by month").click()
+    page.get_by_role("button", name="Timeline view").click()
     expect(page.locator(".month").nth(1)).to_have_text("February 2024")
     page.goto(f"{url()}/drive")
     row(page, "Home").dblclick()
     expect(page.locator(".month").nth(1)).to_have_text("February 2024")
-    page.get_by_role("button", name="Show as a list").click()
+    page.get_by_role("button", name="List view").click()
     expect(row(page, "notes.txt")).to_be_visible()
     assert names(page)[0] == "2022-01-15.png"
 
 
-def test_lists_open_while_the_server_draws_pictures(open_page, dora):
-    page = open_page("/drive", person=dora)
+def test_lists_open_while_the_server_renders_thumbnails(open_page, dora):
+    page = open_page("/drive", user=dora)
     expect(row(page, "Trip")).to_be_visible()
     asked = []
     page.route("**/thumbnail?*", lambda route: asked.append(route))  # none of them is answered
@@ -119,22 +119,22 @@ def test_lists_open_while_the_server_draws_pictures(open_page, dora):
     assert len(asked) == 4
 
 
-def test_a_photo_seen_before_shows_its_colours_until_it_has_come(open_page, anna, folder):
+def test_a_blurred_placeholder_shows_until_the_thumbnail_loads(open_page, anna, folder):
     flag = Image.new("RGB", (600, 400), "red")
     flag.paste("blue", (300, 0, 600, 400))
     content = io.BytesIO()
     flag.save(content, "PNG")
     file = anna.put(folder, "flag.png", content.getvalue(), "image/png")
-    anna.ask("GET", f"files/{file}/thumbnail?size=small")
+    anna.api("GET", f"files/{file}/thumbnail?size=small")
     for _ in range(50):
-        if "blur_hash" in anna.ask("GET", f"files/{file}"):
+        if "blur_hash" in anna.api("GET", f"files/{file}"):
             break
         time.sleep(0.1)
     page = open_page("/drive")
     expect(page.get_by_role("grid")).to_be_focused()
     page.route("**/thumbnail?*", lambda route: None)
     page.goto(f"{url()}/drive/folder/{folder}")
-    page.get_by_role("button", name="Show as tiles").click()
+    page.get_by_role("button", name="Grid view").click()
     left, right = row(page, "flag.png").locator("canvas").evaluate("""(canvas) => {
         const colours = canvas.getContext("2d");
         return [2, 13].map((x) => [...colours.getImageData(x, 8, 1, 1).data]);
@@ -142,22 +142,22 @@ def test_a_photo_seen_before_shows_its_colours_until_it_has_come(open_page, anna
     assert left[0] > 180 > 110 > left[2] and right[2] > 180 > 110 > right[0]
 
 
-def test_the_latest_photos_are_there_without_a_connection(open_page, dora):
-    page = open_page("/drive/photos", person=dora)
+def test_the_latest_photos_are_available_offline(open_page, dora):
+    page = open_page("/drive/photos", user=dora)
     expect(page.locator(".photo").first).to_be_visible()
-    wait_until_kept(page, "search?type=video")
+    wait_until_cached(page, "search?type=video")
     page.context.set_offline(True)
     page.reload()
-    expect(page.get_by_text("The server doesn't answer.")).to_be_visible()
+    expect(page.get_by_text("Can't reach the server.")).to_be_visible()
     expect(page.locator(".month").first).to_have_text("February 2024")
     page.keyboard.press("End")
     expect(row(page, "2021-07-01.png")).to_be_visible()
 
 
-def test_photos_are_sorted_out_in_the_viewer_with_a_finger(open_page, dora):
-    folder = dora.make_folder("Party")
+def test_photos_are_swiped_and_trashed_in_the_viewer(open_page, dora):
+    folder = dora.create_folder("Party")
     put_photos(dora, folder, ["2020-01-03", "2020-01-04", "2020-01-05"])
-    page = open_page(f"/drive/folder/{folder}", person=dora, viewport={"width": 400, "height": 700}, has_touch=True)
+    page = open_page(f"/drive/folder/{folder}", user=dora, viewport={"width": 400, "height": 700}, has_touch=True)
     row(page, "2020-01-03.png").tap()
     viewer = page.get_by_role("dialog")
     expect(viewer.get_by_role("heading", name="2020-01-03.png")).to_be_visible()
@@ -166,23 +166,23 @@ def test_photos_are_sorted_out_in_the_viewer_with_a_finger(open_page, dora):
         points = [{"x": x, "y": 400}] if x else []
         touch.send("Input.dispatchTouchEvent", {"type": kind, "touchPoints": points})
     expect(viewer.get_by_role("heading", name="2020-01-04.png")).to_be_visible()
-    viewer.get_by_role("button", name="Delete").tap()
+    viewer.get_by_role("button", name="Move to trash").tap()
     expect(viewer.get_by_role("heading", name="2020-01-05.png")).to_be_visible()
-    expect(page.get_by_text("“2020-01-04.png” moved to the trash.")).to_be_visible()
+    expect(page.get_by_text("“2020-01-04.png” moved to trash.")).to_be_visible()
     assert dora.names(folder) == ["2020-01-03.png", "2020-01-05.png"]
     page.get_by_role("button", name="Undo").tap()
     viewer.get_by_role("button", name="Close").first.tap()
     expect(row(page, "2020-01-04.png")).to_be_visible()
 
 
-def test_a_phone_s_photo_gets_the_time_when_it_was_taken(open_page, dora, tmp_path):
-    folder = dora.make_folder("Phone")
+def test_a_phone_s_photo_gets_its_capture_time(open_page, dora, tmp_path):
+    folder = dora.create_folder("Phone")
     picture = Image.new("RGB", (60, 40), "teal")
     exif = picture.getexif()
     exif.get_ifd(0x8769).update({0x9003: "2018:05:04 10:00:00", 0x9011: "+00:00"})
-    picture.save(tmp_path / "IMG_1.jpg", exif=exif)  # as new as all that a phone hands over
-    page = open_page(f"/drive/folder/{folder}", person=dora)
-    expect(page.get_by_text("Nothing here yet")).to_be_visible()
+    picture.save(tmp_path / "IMG_1.jpg", exif=exif)  # modified just now, like any photo from a phone
+    page = open_page(f"/drive/folder/{folder}", user=dora)
+    expect(page.get_by_text("This folder is empty")).to_be_visible()
     drop(page, [tmp_path / "IMG_1.jpg"])
     expect(row(page, "IMG_1.jpg")).to_be_visible()
     assert dora.items(folder)[0]["modified_at"] == "2018-05-04T10:00:00Z"

@@ -1,16 +1,16 @@
-"""A page whose server is upgraded or drained, or whose session ends."""
+"""An open page survives an upgrade, a drained node and a revoked session."""
 
 import shutil
 import uuid
 
 import pytest
-from conftest import PORT, ROOT, Person, cluster, drop, row, url, wait_until_kept
+from conftest import PORT, ROOT, User, cluster, drop, row, url, wait_until_cached
 from playwright.sync_api import expect
 
 
 @pytest.fixture
 def upgrade(tmp_path):
-    """Gives a function that restarts the first node with a release in which every script is different."""
+    """Returns a function that restarts the first node with a release in which every script is different."""
     release = shutil.copytree(f"{ROOT}/Sources/People/Web/Page", tmp_path / "release")
     for script in release.rglob("*.js"):
         script.write_text(script.read_text() + "globalThis.isNewRelease = true;\n")
@@ -18,7 +18,7 @@ def upgrade(tmp_path):
     cluster("restart", "1")
 
 
-def test_a_page_outlives_an_upgrade_and_says_what_needs_the_new_one(open_page, anna, folder, upgrade, tmp_path):
+def test_a_page_survives_an_upgrade_and_offers_a_reload(open_page, anna, folder, upgrade, tmp_path):
     anna.put(folder, "before.txt", b"old text")
     # The service worker would put all scripts into the browser's cache.
     page = open_page(f"/drive/folder/{folder}", service_workers="block")
@@ -32,7 +32,7 @@ def test_a_page_outlives_an_upgrade_and_says_what_needs_the_new_one(open_page, a
     page.keyboard.press("F2")
     page.keyboard.type("renamed\n")
     row(page, "before.txt").dblclick()
-    expect(page.get_by_text("The file can't be shown. Cairn was updated.")).to_be_visible()
+    expect(page.get_by_text("Couldn't open this file. Cairn was updated.")).to_be_visible()
     (tmp_path / "dropped.txt").write_text("x")
     drop(page, [tmp_path / "dropped.txt"])
     expect(page.get_by_text("Nothing was uploaded. Cairn was updated.")).to_be_visible()
@@ -51,7 +51,7 @@ def test_a_page_on_a_drained_node_leads_to_the_others(open_page, anna, folder):
     cluster("up", "4")
     try:
         page = open_page(f"{url(4)}/drive/folder/{folder}")
-        wait_until_kept(page, f"folders/{folder}/contents")
+        wait_until_cached(page, f"folders/{folder}/contents")
         cluster("cairn", "admin", "node", "drain", "node-4", "--detach")
         note = page.locator(".offline")
         expect(note).to_contain_text("This server is out of service.", timeout=120_000)
@@ -71,31 +71,31 @@ def test_a_page_on_a_drained_node_leads_to_the_others(open_page, anna, folder):
         cluster("remove", "4")
 
 
-def test_a_page_whose_session_was_revoked_asks_for_a_log_in_and_goes_on(open_page):
-    person = Person(f"revoked-{uuid.uuid4().hex[:8]}")
-    page = open_page(person=person)
-    expect(page.get_by_text("Nothing here yet")).to_be_visible()
+def test_a_page_whose_session_was_revoked_asks_for_a_login_and_continues(open_page):
+    user = User(f"revoked-{uuid.uuid4().hex[:8]}")
+    page = open_page(user=user)
+    expect(page.get_by_text("This folder is empty")).to_be_visible()
     page.wait_for_load_state("networkidle")
     page.evaluate("""() => new Promise((resolve) => {
         const socket = new WebSocket("/api/v1/events");
         socket.onopen = () => resolve();
         globalThis.firstEvent = new Promise((tell) => socket.onmessage = socket.onclose = ({ type }) => tell(type));
     })""")
-    session = next(token for token in person.ask("GET", "me/tokens")["items"] if token["name"] == "tests")
-    person.ask("DELETE", f"me/tokens/{session['token_id']}")
-    person.put("root", "secret.txt", b"x")
+    session = next(token for token in user.api("GET", "me/tokens")["items"] if token["name"] == "tests")
+    user.api("DELETE", f"me/tokens/{session['token_id']}")
+    user.put("root", "secret.txt", b"x")
     assert page.evaluate("firstEvent") == "close"
-    page.get_by_label("Password").fill(person.password)
+    page.get_by_label("Password").fill(user.password)
     assert "secret.txt" not in page.content()
-    page.get_by_label("Name", exact=True).fill(person.name)
+    page.get_by_label("Username").fill(user.name)
     page.keyboard.press("Enter")
     expect(row(page, "secret.txt")).to_be_visible()
 
 
-def test_a_socket_on_another_drive_hears_only_of_what_is_shared(open_page, anna, bob, folder):
-    shared = anna.make_folder("Shared", folder)
-    anna.ask("POST", "shares", {"resource_id": shared, "share_with": [bob.name]})
-    page = open_page(person=bob)
+def test_a_socket_on_another_drive_gets_events_only_for_shared_items(open_page, anna, bob, folder):
+    shared = anna.create_folder("Shared", folder)
+    anna.api("POST", "shares", {"resource_id": shared, "share_with": [bob.name]})
+    page = open_page(user=bob)
     page.evaluate("""(drive) => new Promise((resolve) => {
         const socket = new WebSocket(`/api/v1/events?drive=${drive}`);
         socket.onopen = () => resolve();

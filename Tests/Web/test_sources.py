@@ -44,7 +44,7 @@ def test_no_text_becomes_markup_or_code():
 
 
 @pytest.mark.parametrize("words", [["fmt", "--check"], ["lint"], ["test", "--no-check", "--quiet"]], ids=lambda words: words[0])
-def test_deno_has_nothing_to_say(words):
+def test_deno_finds_no_problems(words):
     tests = f"{os.path.dirname(__file__)}/units.js"
     files = [path for path in SOURCES if path.suffix == ".js"]
     config = ["--config", f"{os.path.dirname(__file__)}/deno.json"]

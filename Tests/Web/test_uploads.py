@@ -1,4 +1,4 @@
-"""Uploads arrive whole, whatever happens meanwhile."""
+"""Uploads complete despite conflicts, node failures, network loss and closed tabs."""
 
 import hashlib
 import os
@@ -10,12 +10,12 @@ from conftest import drop, kill_and_restart, row, url
 from playwright.sync_api import expect
 
 
-# What has changed a moment ago may still change in the same second.
+# A file that was modified just now would not count as unchanged on a second upload.
 YESTERDAY = time.time() - 86_400
 
 
 def make_tree(root, file_count, byte_count):
-    """Files in nested folders, one of them empty. Gives their paths and hashes."""
+    """Creates files in nested folders, and one empty folder. Returns their paths and hashes."""
     hashes = {}
     for number in range(file_count):
         folder = root / f"part {number % 4}" / f"{number % 12}"
@@ -29,9 +29,9 @@ def make_tree(root, file_count, byte_count):
     return hashes | folders | {f"{root.name}/": None}
 
 
-def expect_safe(page, file_count, timeout=60_000):
-    text = re.compile(rf"^{file_count:,} of {file_count:,} files? safe on the servers")
-    expect(page.locator(".upload.safe .upload-state").first).to_have_text(text, timeout=timeout)
+def expect_uploaded(page, file_count, timeout=60_000):
+    text = re.compile(rf"^{file_count:,} of {file_count:,} files? uploaded")
+    expect(page.locator(".upload.complete .upload-state").first).to_have_text(text, timeout=timeout)
 
 
 def test_a_dropped_folder_arrives_whole_and_is_not_sent_twice(open_page, anna, folder, tmp_path):
@@ -41,58 +41,58 @@ def test_a_dropped_folder_arrives_whole_and_is_not_sent_twice(open_page, anna, f
     os.utime(tmp_path / "Trip" / "large.bin", (YESTERDAY, YESTERDAY))
     tree["Trip/large.bin"] = hashlib.sha256(large).hexdigest()
     page = open_page(f"/drive/folder/{folder}")
-    expect(page.get_by_text("Nothing here yet")).to_be_visible()
+    expect(page.get_by_text("This folder is empty")).to_be_visible()
     drop(page, [tmp_path / "Trip"])
-    expect_safe(page, 1_201)
+    expect_uploaded(page, 1_201)
     expect(row(page, "Trip")).to_be_visible()
     assert anna.hashes(folder) == tree
 
     sent = []
     page.on("request", lambda request: request.method in ("PUT", "POST") and sent.append(request.url))
     drop(page, [tmp_path / "Trip"])
-    expect(page.get_by_text("1,201 of them were there already.")).to_be_visible()
+    expect(page.get_by_text("1,201 files unchanged.")).to_be_visible()
     assert sent == []
 
 
 @pytest.mark.parametrize("choice, texts", [
     ("Replace", {"a.txt": b"new"}), ("Keep both", {"a.txt": b"old", "a (2).txt": b"new"}), ("Skip", {"a.txt": b"old"}),
 ])
-def test_a_file_that_is_there_already_is_asked_about(open_page, anna, folder, tmp_path, choice, texts):
+def test_a_name_conflict_asks_what_to_do(open_page, anna, folder, tmp_path, choice, texts):
     anna.put(folder, "a.txt", b"old")
     (tmp_path / "a.txt").write_bytes(b"new")
     page = open_page(f"/drive/folder/{folder}")
     expect(row(page, "a.txt")).to_be_visible()
     drop(page, [tmp_path / "a.txt"])
     page.get_by_role("button", name=choice).click()
-    title = "Nothing uploaded" if choice == "Skip" else "Uploads are done"
+    title = "Nothing uploaded" if choice == "Skip" else "Upload complete"
     expect(page.get_by_role("heading", name=title)).to_be_visible()
-    items = {item["name"]: anna.ask("GET", f"files/{item['file_id']}/download") for item in anna.items(folder)}
+    items = {item["name"]: anna.api("GET", f"files/{item['file_id']}/download") for item in anna.items(folder)}
     assert items == texts
 
 
-def test_an_upload_outlives_any_server(open_page, anna, folder, tmp_path):
+def test_an_upload_survives_the_restart_of_any_node(open_page, anna, folder, tmp_path):
     tree = make_tree(tmp_path / "Big", 24, 12_000_000)
     page = open_page(f"/drive/folder/{folder}")
-    expect(page.get_by_text("Nothing here yet")).to_be_visible()
+    expect(page.get_by_text("This folder is empty")).to_be_visible()
     drop(page, [tmp_path / "Big"])
     expect(page.locator(".upload-state")).to_have_text(re.compile(r"· [1-9]\d+ MB of"), timeout=30_000)
-    # The one behind the page as well: it goes on when that is back.
+    # Node 1 serves the page. The upload resumes when it is back.
     for node in ("2", "1"):
         kill_and_restart(node)
-    expect_safe(page, 24)
+    expect_uploaded(page, 24)
     assert anna.hashes(folder) == tree
 
 
-def test_an_upload_goes_on_when_the_network_is_back(open_page, anna, folder, tmp_path):
+def test_an_upload_resumes_when_the_network_is_back(open_page, anna, folder, tmp_path):
     tree = make_tree(tmp_path / "Big", 12, 12_000_000)
     page = open_page(f"/drive/folder/{folder}")
-    expect(page.get_by_text("Nothing here yet")).to_be_visible()
+    expect(page.get_by_text("This folder is empty")).to_be_visible()
     drop(page, [tmp_path / "Big"])
     expect(page.locator(".upload-state")).to_have_text(re.compile(r"· [1-9]\d* MB of"), timeout=30_000)
     page.context.set_offline(True)
-    expect(page.locator(".upload-state")).to_contain_text("It goes on by itself.")
+    expect(page.locator(".upload-state")).to_contain_text("The upload will resume automatically.")
     page.context.set_offline(False)
-    expect_safe(page, 12)
+    expect_uploaded(page, 12)
     assert anna.hashes(folder) == tree
 
 
@@ -105,7 +105,7 @@ def test_after_a_closed_tab_only_what_is_missing_is_sent(open_page, anna, folder
         return re.search(r"/chunks/(\w+)$", request.url) if request.method == "PUT" else None
 
     page = open_page(f"/drive/folder/{folder}")
-    expect(page.get_by_text("Nothing here yet")).to_be_visible()
+    expect(page.get_by_text("This folder is empty")).to_be_visible()
     page.context.on("requestfinished", lambda request: chunk(request) and arrived.add(chunk(request)[1]))
     drop(page, [tmp_path / "film.bin"])
     while len(arrived) < 8:
@@ -116,10 +116,10 @@ def test_after_a_closed_tab_only_what_is_missing_is_sent(open_page, anna, folder
 
     page = memory.new_page()
     page.goto(f"{url()}/drive/folder/{folder}")
-    expect(page.get_by_text("Nothing here yet")).to_be_visible()
-    expect(page.get_by_text("The page was closed before this was done.")).to_be_visible()
+    expect(page.get_by_text("This folder is empty")).to_be_visible()
+    expect(page.get_by_text("The page was closed before this upload finished.")).to_be_visible()
     page.context.on("request", lambda request: chunk(request) and sent_again.append(chunk(request)[1]))
     drop(page, [tmp_path / "film.bin"])
-    expect_safe(page, 1)
+    expect_uploaded(page, 1)
     assert len(stored & set(sent_again)) <= 4
     assert anna.hashes(folder) == {"film.bin": hashlib.sha256(content).hexdigest()}

@@ -1,26 +1,26 @@
-// What needs no browser. Run by test_sources.py.
-import { isToBeKept } from "../../Sources/People/Web/Page/api/offline-cache.js";
+// Unit tests that need no browser. test_sources.py runs them.
+import { isCacheable } from "../../Sources/People/Web/Page/api/offline-cache.js";
 import { accessText } from "../../Sources/People/Web/Page/sharing/access.js";
-import { pixelsOf } from "../../Sources/People/Web/Page/photos/blurhash.js";
+import { decodeBlurHash } from "../../Sources/People/Web/Page/photos/blurhash.js";
 import { countText, kindOf, sizeText } from "../../Sources/People/Web/Page/base/format.js";
 import { MonthLayout } from "../../Sources/People/Web/Page/list/layouts.js";
 import { Listing } from "../../Sources/People/Web/Page/list/listing.js";
 import { Selection } from "../../Sources/People/Web/Page/list/selection.js";
-import { timeInPhoto, timeOfFile } from "../../Sources/People/Web/Page/uploads/exif.js";
+import { modificationTime, parseCaptureTime } from "../../Sources/People/Web/Page/uploads/exif.js";
 import { PhotoListing } from "../../Sources/People/Web/Page/photos/photo-listing.js";
-import { packFiles } from "../../Sources/People/Web/Page/uploads/send-files.js";
-import { freeName } from "../../Sources/People/Web/Page/uploads/remote-folders.js";
+import { batchFiles } from "../../Sources/People/Web/Page/uploads/send-files.js";
+import { uniqueName } from "../../Sources/People/Web/Page/uploads/remote-folders.js";
 
-function expectSame(found, wanted) {
-    const [one, other] = [JSON.stringify(found), JSON.stringify(wanted)];
-    if (one !== other) throw new Error(`${one} instead of ${other}`);
+function assertEqual(found, wanted) {
+    const [actualJSON, expectedJSON] = [JSON.stringify(found), JSON.stringify(wanted)];
+    if (actualJSON !== expectedJSON) throw new Error(`${actualJSON} instead of ${expectedJSON}`);
 }
 
 const file = (name, more = {}) => ({ type: "file", file_id: name, name, size: 1, ...more });
 const folder = (name) => ({ type: "folder", file_id: name, name });
 const byName = { by: "name", isDescending: false, time: "modified_at" };
 
-// Answers as a server with these items does, a thousand at a time.
+// Fakes a server that lists these items in pages of 1000.
 function serve(items) {
     return (query) => {
         const values = new URLSearchParams(query);
@@ -29,13 +29,13 @@ function serve(items) {
             : (Number(values.get("page") ?? 1) - 1) * 1000;
         const end = start + 1000;
         const hasMore = end < items.length;
-        const answer = {
+        const response = {
             items: items.slice(start, end),
             total: items.length,
             has_more: hasMore,
             cursor: hasMore ? String(end) : null,
         };
-        return Promise.resolve(structuredClone(answer));
+        return Promise.resolve(structuredClone(response));
     };
 }
 
@@ -55,23 +55,23 @@ Deno.test("folders come first, and 2 before 10", async () => {
         file("B"),
         file("a"),
     ]);
-    expectSame(namesOf(listing), ["z", "2.txt", "10.txt", "a", "B"]);
+    assertEqual(namesOf(listing), ["z", "2.txt", "10.txt", "a", "B"]);
 });
 
-Deno.test("a large folder loads the pages that are looked at", async () => {
+Deno.test("a large folder loads the visible pages", async () => {
     const listing = await listed(Array.from({ length: 3500 }, (_, number) => file(`f${number}`)));
-    expectSame([listing.count, listing.items[2500]], [3500, undefined]);
-    await listing.need(2500, 2520);
-    expectSame([listing.items[2500].name, listing.items[1500]], ["f2500", undefined]);
+    assertEqual([listing.count, listing.items[2500]], [3500, undefined]);
+    await listing.loadRange(2500, 2520);
+    assertEqual([listing.items[2500].name, listing.items[1500]], ["f2500", undefined]);
     listing.remove(new Set(["f0"]));
-    expectSame([listing.count, listing.items[2499].name], [3499, "f2500"]);
+    assertEqual([listing.count, listing.items[2499].name], [3499, "f2500"]);
 });
 
 Deno.test("dragging the scrollbar loads the pages at its start and its end", async () => {
     const listing = await listed(Array.from({ length: 9000 }, (_, number) => file(`f${number}`)));
     const rows = [2000, 3000, 4000, 8000];
-    await Promise.all(rows.map((row) => listing.loadSight(row, row + 20)));
-    expectSame(rows.filter((row) => listing.items[row]), [2000, 8000]);
+    await Promise.all(rows.map((row) => listing.loadVisibleRange(row, row + 20)));
+    assertEqual(rows.filter((row) => listing.items[row]), [2000, 8000]);
 });
 
 Deno.test("the selection and the cursor stay with their items when rows move", async () => {
@@ -79,11 +79,11 @@ Deno.test("the selection and the cursor stay with their items when rows move", a
     const selection = new Selection(listing);
     selection.only(1);
     listing.insert([file("a")]);
-    selection.follow();
-    expectSame([selection.cursor, selection.list.map((item) => item.name)], [2, ["c"]]);
+    selection.reconcile();
+    assertEqual([selection.cursor, selection.list.map((item) => item.name)], [2, ["c"]]);
     listing.remove(new Set(["c"]));
-    selection.follow();
-    expectSame([selection.cursor, selection.count], [2, 0]);
+    selection.reconcile();
+    assertEqual([selection.cursor, selection.count], [2, 0]);
 });
 
 Deno.test("a range begins where the selection began", async () => {
@@ -92,35 +92,35 @@ Deno.test("a range begins where the selection began", async () => {
     selection.only(2);
     await selection.extend(4);
     await selection.extend(1);
-    expectSame(selection.list.map((item) => item.name), ["b", "c"]);
+    assertEqual(selection.list.map((item) => item.name), ["b", "c"]);
 });
 
-Deno.test("small files are packed together, large ones go alone", () => {
+Deno.test("small files are batched, and large ones are sent separately", () => {
     const files = [100, 300_000, ...Array(40).fill(200_000)].map((size) => ({ file: { size } }));
-    const { packs, others } = packFiles(files);
-    expectSame([packs.map((pack) => pack.length), others.length], [[21, 20], 1]);
-    expectSame(packFiles([]), { packs: [], others: [] });
+    const { batches, others } = batchFiles(files);
+    assertEqual([batches.map((batch) => batch.length), others.length], [[21, 20], 1]);
+    assertEqual(batchFiles([]), { batches: [], others: [] });
 });
 
 Deno.test("a copy gets the first free number", () => {
-    expectSame(freeName("a.txt", new Map([["a (2).txt", 1]])), "a (3).txt");
-    expectSame(freeName(".profile", new Map()), ".profile (2)");
+    assertEqual(uniqueName("a.txt", new Map([["a (2).txt", 1]])), "a (3).txt");
+    assertEqual(uniqueName(".profile", new Map()), ".profile (2)");
 });
 
-Deno.test("who sees a file reads as a sentence", () => {
+Deno.test("a file's access is described in one sentence", () => {
     const share = (name, permission, more = {}) => ({ kind: "user", name, permission, ...more });
     const link = share("", "read", { kind: "link" });
-    expectSame(accessText({ items: [] }), "Only you can see this.");
-    expectSame(accessText({ items: [link] }), "Anyone with the link can look.");
+    assertEqual(accessText({ items: [] }), "Only you have access.");
+    assertEqual(accessText({ items: [link] }), "Anyone with the link can view.");
     const people = ["Bob", "Carla", "Dan", "Eva"].map((name) => share(name, "write"));
-    expectSame(
+    assertEqual(
         accessText({ items: [...people, link] }),
-        "Bob, Carla and 2 others can edit; anyone with the link can look.",
+        "Bob, Carla and 2 others can edit; anyone with the link can view.",
     );
 });
 
 Deno.test("sizes, counts and kinds have plain names", () => {
-    expectSame([0, 1, 999, 1000, 48_211, 1_234_567, 16e9].map(sizeText), [
+    assertEqual([0, 1, 999, 1000, 48_211, 1_234_567, 16e9].map(sizeText), [
         "0 bytes",
         "1 byte",
         "999 bytes",
@@ -129,30 +129,30 @@ Deno.test("sizes, counts and kinds have plain names", () => {
         "1.2 MB",
         "16 GB",
     ]);
-    expectSame([countText(1, "file"), countText(2481, "file")], ["1 file", "2,481 files"]);
-    expectSame([file("a.swift"), file("a", { mime_type: "image/png" }), folder("a")].map(kindOf), [
+    assertEqual([countText(1, "file"), countText(2481, "file")], ["1 file", "2,481 files"]);
+    assertEqual([file("a.swift"), file("a", { mime_type: "image/png" }), folder("a")].map(kindOf), [
         "code",
         "image",
         "folder",
     ]);
 });
 
-Deno.test("rows that are on their way arrive although the list is refreshed meanwhile", async () => {
-    const items = Array.from({ length: 2500 }, (_, place) => file(`entry ${place}`));
+Deno.test("requested rows arrive even if the listing is refreshed meanwhile", async () => {
+    const items = Array.from({ length: 2500 }, (_, index) => file(`entry ${index}`));
     const listing = await listed(items);
-    const asked = listing.need(2000, 2010);
+    const requests = listing.loadRange(2000, 2010);
     await listing.refresh();
-    await asked;
-    expectSame(listing.items[2000]?.name, "entry 2000");
+    await requests;
+    assertEqual(listing.items[2000]?.name, "entry 2000");
 });
 
 const taken = (name, time) => file(name, { modified_at: time, mime_type: "image/jpeg" });
 
-Deno.test("a timeline has a heading above each month, and its columns stay when one moves up or down", () => {
+Deno.test("a timeline has a heading above each month, and the cursor keeps its column when it moves up or down", () => {
     const items = [
         folder("z"),
         ...["c", "b", "a"].map((name) => taken(name, "2026-05-20T12:00:00Z")),
-        undefined, // is still on its way
+        undefined, // not loaded yet
         taken("old", "2024-12-31T12:00:00Z"),
     ];
     const layout = new MonthLayout(items, "modified_at", 2, 100, 40);
@@ -161,7 +161,7 @@ Deno.test("a timeline has a heading above each month, and its columns stay when 
         layout.startOf(line),
         layout.topOf(line),
     ]);
-    expectSame(lines, [
+    assertEqual(lines, [
         ["Folders", 0, 0],
         [null, 0, 40],
         ["May 2026", 1, 140],
@@ -170,17 +170,17 @@ Deno.test("a timeline has a heading above each month, and its columns stay when 
         ["December 2024", 5, 380],
         [null, 5, 420],
     ]);
-    expectSame([layout.height, layout.lineAt(279), layout.lineOf(4)], [520, 3, 4]);
-    expectSame([layout.move(2, 1), layout.move(4, 1), layout.move(5, -9)], [4, 5, 0]);
-    expectSame(layout.years.map(({ year, line }) => [year, line]), [[2026, 2], [2024, 5]]);
+    assertEqual([layout.height, layout.lineAt(279), layout.lineOf(4)], [520, 3, 4]);
+    assertEqual([layout.move(2, 1), layout.move(4, 1), layout.move(5, -9)], [4, 5, 0]);
+    assertEqual(layout.years.map(({ year, line }) => [year, line]), [[2026, 2], [2024, 5]]);
 });
 
-// As the search does: pages of 1000, in the order in which the files came.
+// Fakes the search API, which returns pages of 1000 in upload order.
 function servePhotos(photos) {
-    const asked = [];
+    const requests = [];
     const load = (query) => {
         const values = new URLSearchParams(query);
-        asked.push(query);
+        requests.push(query);
         const found = photos.filter((item) => item.mime_type.startsWith(values.get("type")));
         const start = Number(values.get("cursor") ?? 0);
         const cursor = start + 1000 < found.length ? String(start + 1000) : null;
@@ -189,35 +189,35 @@ function servePhotos(photos) {
             cursor,
         });
     };
-    return { asked, load };
+    return { requests, load };
 }
 
-Deno.test("all photos are put in the order of their time, and those that are gone disappear", async () => {
+Deno.test("photos are sorted by date, and deleted ones disappear", async () => {
     const photos = Array.from(
         { length: 2500 },
-        (_, place) => taken(`p${place}`, new Date(1e12 + (place * 7919 % 2500) * 1e9).toJSON()),
+        (_, index) => taken(`p${index}`, new Date(1e12 + (index * 7919 % 2500) * 1e9).toJSON()),
     );
-    const { asked, load } = servePhotos(photos);
+    const { requests, load } = servePhotos(photos);
     const listing = new PhotoListing(load);
     await listing.refresh();
-    expectSame(listing.isLoaded, true);
+    assertEqual(listing.isLoaded, true);
     await listing.loadAll();
     const times = listing.items.map((item) => item.modified_at);
-    expectSame([times.length, times], [2500, times.toSorted().reverse()]);
+    assertEqual([times.length, times], [2500, times.toSorted().reverse()]);
 
     photos.splice(2400, 1);
     await listing.refresh();
     await new Promise((resolve) => {
         listing.onchange = resolve;
     });
-    expectSame(listing.indexOf("p2400"), -1);
-    expectSame(asked.length <= 12, true);
+    assertEqual(listing.indexOf("p2400"), -1);
+    assertEqual(requests.length <= 12, true);
 });
 
-// A browser's stores of answers, as far as the service worker needs them.
-class Stores extends Map {
+// Fakes the parts of CacheStorage that the service worker uses.
+class FakeCacheStorage extends Map {
     open(name) {
-        if (!this.has(name)) this.set(name, new Store());
+        if (!this.has(name)) this.set(name, new FakeCache());
         return Promise.resolve(this.get(name));
     }
     async match(request) {
@@ -228,24 +228,24 @@ class Stores extends Map {
     }
 }
 
-class Store {
-    #answers = new Map();
-    #address = (request) => new URL(request.url ?? request, location.href).href;
+class FakeCache {
+    #responses = new Map();
+    #url = (request) => new URL(request.url ?? request, location.href).href;
     match(request) {
-        return Promise.resolve(this.#answers.get(this.#address(request))?.clone());
+        return Promise.resolve(this.#responses.get(this.#url(request))?.clone());
     }
-    put(request, answer) {
-        return Promise.resolve(void this.#answers.set(this.#address(request), answer));
+    put(request, response) {
+        return Promise.resolve(void this.#responses.set(this.#url(request), response));
     }
     delete(request) {
-        return Promise.resolve(this.#answers.delete(this.#address(request)));
+        return Promise.resolve(this.#responses.delete(this.#url(request)));
     }
     keys() {
-        return Promise.resolve([...this.#answers.keys()].map((url) => ({ url })));
+        return Promise.resolve([...this.#responses.keys()].map((url) => ({ url })));
     }
 }
 
-Deno.test("without a connection the latest page opens, and files of older ones are gone", async () => {
+Deno.test("the latest page opens offline, and older versions are deleted", async () => {
     const listeners = {};
     const server = {};
     const serve = (version) => {
@@ -260,13 +260,13 @@ Deno.test("without a connection the latest page opens, and files of older ones a
     let isConnected = true;
     const fakes = {
         addEventListener: (name, run) => listeners[name] = run,
-        caches: new Stores(),
+        caches: new FakeCacheStorage(),
         location: new URL("https://cairn/web/service-worker.js"),
         skipWaiting: () => {},
-        fetch: (address) => {
-            const text = server[new URL(address, "https://cairn").pathname];
+        fetch: (url) => {
+            const text = server[new URL(url, "https://cairn").pathname];
             const headers = { "Content-Type": text?.startsWith("<") ? "text/html" : "text/plain" };
-            if (!isConnected) return Promise.reject(new TypeError("no connection"));
+            if (!isConnected) return Promise.reject(new TypeError("offline"));
             return Promise.resolve(new Response(text, { status: text ? 200 : 404, headers }));
         },
     };
@@ -278,13 +278,13 @@ Deno.test("without a connection the latest page opens, and files of older ones a
         await import("../../Sources/People/Web/Page/service-worker.js");
         const dispatch = async (name, event) => {
             const promises = [];
-            let answer;
+            let response;
             listeners[name]({
                 ...event,
                 waitUntil: (promise) => promises.push(promise),
-                respondWith: (promise) => answer = promise,
+                respondWith: (promise) => response = promise,
             });
-            const text = await (await answer)?.text();
+            const text = await (await response)?.text();
             await Promise.all(promises);
             return text;
         };
@@ -293,19 +293,19 @@ Deno.test("without a connection the latest page opens, and files of older ones a
 
         serve("one");
         await dispatch("install", {});
-        expectSame(await open("/metrics"), "up 1"); // must not replace the cached page
+        assertEqual(await open("/metrics"), "up 1"); // must not replace the cached page
         isConnected = false;
-        expectSame(await open("/drive/photos"), '<script src="/kept/main-one.js">');
-        expectSame(await open("/kept/main-one.js", "cors"), 'import("/kept/viewer-one.js")');
-        expectSame(await open("/kept/viewer-one.js", "cors"), "view()");
-        expectSame(await open("/api/v1/files/zip?ids=1"), undefined); // isn't for the worker
+        assertEqual(await open("/drive/photos"), '<script src="/kept/main-one.js">');
+        assertEqual(await open("/kept/main-one.js", "cors"), 'import("/kept/viewer-one.js")');
+        assertEqual(await open("/kept/viewer-one.js", "cors"), "view()");
+        assertEqual(await open("/api/v1/files/zip?ids=1"), undefined); // bypasses the worker
 
         isConnected = true;
         serve("two");
-        expectSame(await open("/drive"), '<script src="/web/main-two.js">');
+        assertEqual(await open("/drive"), '<script src="/web/main-two.js">');
         const store = await fakes.caches.open("cairn-page");
         const kept = (await store.keys()).map(({ url }) => new URL(url).pathname);
-        expectSame(kept.toSorted(), ["/drive", "/kept/main-two.js", "/kept/viewer-two.js"]);
+        assertEqual(kept.toSorted(), ["/drive", "/kept/main-two.js", "/kept/viewer-two.js"]);
     } finally {
         for (const name of Object.keys(fakes)) {
             delete globalThis[name];
@@ -314,11 +314,11 @@ Deno.test("without a connection the latest page opens, and files of older ones a
     }
 });
 
-// A JPEG file whose camera has written these texts, from the tags of Exif.
+// Builds a JPEG file with these Exif tags and strings.
 function photoTaken(texts, isLittleEndian = true) {
     const view = new DataView(new ArrayBuffer(300));
     const letters = (at, text) =>
-        [...text].forEach((letter, place) => view.setUint8(at + place, letter.charCodeAt(0)));
+        [...text].forEach((letter, index) => view.setUint8(at + index, letter.charCodeAt(0)));
     view.setUint32(0, 0xffd8ffe1);
     view.setUint16(4, 290);
     letters(6, "Exif");
@@ -331,39 +331,39 @@ function photoTaken(texts, isLittleEndian = true) {
     uint16(10, 0x8769);
     uint32(18, 30);
     uint16(30, texts.length);
-    texts.forEach(([tag, text], place) => {
-        uint16(32 + 12 * place, tag);
-        uint32(36 + 12 * place, text.length + 1);
-        uint32(40 + 12 * place, 100 + 50 * place);
-        letters(start + 100 + 50 * place, text);
+    texts.forEach(([tag, text], index) => {
+        uint16(32 + 12 * index, tag);
+        uint32(36 + 12 * index, text.length + 1);
+        uint32(40 + 12 * index, 100 + 50 * index);
+        letters(start + 100 + 50 * index, text);
     });
     return view.buffer;
 }
 
-Deno.test("a photo tells when it was taken, and damaged ones tell nothing", () => {
+Deno.test("the capture time is read from Exif, and malformed data gives null", () => {
     const texts = [[0x9003, "2019:06:12 14:20:05"], [0x9011, "+02:00"]];
     for (const isLittleEndian of [true, false]) {
         const photo = photoTaken(texts, isLittleEndian);
-        expectSame(timeInPhoto(photo), "2019-06-12T12:20:05.000Z");
+        assertEqual(parseCaptureTime(photo), "2019-06-12T12:20:05.000Z");
         for (let length = 0; length < photo.byteLength; length += 1) {
-            timeInPhoto(photo.slice(0, length)); // throws nothing
+            parseCaptureTime(photo.slice(0, length)); // must not throw
         }
     }
-    expectSame(timeInPhoto(photoTaken([[0x9003, "0000:00:00 00:00:00"]])), null);
-    expectSame(timeInPhoto(photoTaken([])), null);
+    assertEqual(parseCaptureTime(photoTaken([[0x9003, "0000:00:00 00:00:00"]])), null);
+    assertEqual(parseCaptureTime(photoTaken([])), null);
 });
 
-Deno.test("only new files take the time of their photo", async () => {
+Deno.test("only recently modified photos use their capture time", async () => {
     const photo = photoTaken([[0x9003, "2019:06:12 14:20:05"], [0x9011, "+02:00"]]);
     const timeOf = (lastModified, type = "image/jpeg") =>
-        timeOfFile(new File([photo], "a.jpg", { type, lastModified }));
+        modificationTime(new File([photo], "a.jpg", { type, lastModified }));
     const now = Date.now();
-    expectSame(await timeOf(now), "2019-06-12T12:20:05.000Z");
-    expectSame(await timeOf(now, "text/plain"), new Date(now));
-    expectSame(await timeOf(now - 86_400_000), new Date(now - 86_400_000));
+    assertEqual(await timeOf(now), "2019-06-12T12:20:05.000Z");
+    assertEqual(await timeOf(now, "text/plain"), new Date(now));
+    assertEqual(await timeOf(now - 86_400_000), new Date(now - 86_400_000));
 });
 
-Deno.test("the browser keeps lists from their beginning, and nothing about sessions and people", () => {
+Deno.test("only first pages are cached, and nothing about sessions or other users", () => {
     const paths = {
         "me": true,
         "files/3-1f": true,
@@ -375,10 +375,10 @@ Deno.test("the browser keeps lists from their beginning, and nothing about sessi
         "users?q=a": false,
     };
     for (const [path, isKept] of Object.entries(paths)) {
-        expectSame([path, isToBeKept(path)], [path, isKept]);
+        assertEqual([path, isCacheable(path)], [path, isKept]);
     }
 });
 
-Deno.test("a blur hash gives back the colours that it was made of", () => {
-    expectSame([...pixelsOf("00TI:j", 2)], Array(4).fill([255, 0, 0, 255]).flat());
+Deno.test("a BlurHash decodes to its original colours", () => {
+    assertEqual([...decodeBlurHash("00TI:j", 2)], Array(4).fill([255, 0, 0, 255]).flat());
 });

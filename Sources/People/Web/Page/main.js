@@ -1,34 +1,28 @@
-// The page: what it consists of, and how it goes from place to place.
-import { firstList, firstPerson, firstPlace } from "./navigation/preload.js";
-import { forgetSession, watchAccount } from "./api/offline-cache.js";
+// The entry point: assembles the page, and handles navigation and login.
+import { initialListing, initialPlace, initialUser } from "./navigation/preload.js";
+import { clearSessionData, watchAccount } from "./api/offline-cache.js";
 import { request } from "./api/request.js";
-import { cairnMark, h, iconButton, trustedScriptURL } from "./base/dom.js";
+import { h, iconButton, logo, trustedScriptURL } from "./base/dom.js";
 import { canWriteHere } from "./actions/file-commands.js";
-import { listenToKeys, run } from "./base/commands.js";
-import { connectionNote, notifyNotLoaded, watchConnection } from "./api/connection.js";
+import { listenForShortcuts, run } from "./base/commands.js";
+import { connectionBanner, showLoadError, watchConnection } from "./api/connection.js";
 import { detailsPane, setUpDetails } from "./list/details.js";
 import { listenToDrops } from "./actions/drag-and-drop.js";
-import { crumbs, filesView, leaveFiles, setUpFiles, showFiles } from "./list/file-browser.js";
+import { breadcrumbs, filesView, leaveFiles, setUpFiles, showFiles } from "./list/file-browser.js";
 import { refreshFolders } from "./list/folder-cache.js";
-import { gatherFiles } from "./uploads/collect-files.js";
-import { openLink, showLetterbox, showSharedFile } from "./sharing/guest.js";
-import { followPlace, refreshWhenSeen } from "./api/live-updates.js";
-import { noticeArea } from "./base/toasts.js";
+import { collectFiles } from "./uploads/collect-files.js";
+import { openLink, showSharedFile, showUploadPage } from "./sharing/guest.js";
+import { followPlace, refreshWhenVisible } from "./api/live-updates.js";
+import { toastArea } from "./base/toasts.js";
 import { isPanel, panelView, setUpPanels, showPanel } from "./navigation/panels.js";
-import { addressOf, hasLoginLink, placeOf } from "./navigation/places.js";
+import { hasLoginLink, placeOf, urlOf } from "./navigation/places.js";
 import { refreshRoutes } from "./api/routes.js";
 import { searchFilters, searchForm, setUpSearch, showSearch } from "./navigation/search.js";
 import { setUpSharing } from "./sharing/share-dialog.js";
-import { ask } from "./api/client.js";
-import {
-    applyTheme,
-    refreshSpace,
-    showAccount,
-    showPlaces,
-    sidebar,
-} from "./navigation/sidebar.js";
-import { remember, state, update, watch } from "./base/state.js";
-import { drawer, showInterrupted, showTransfers } from "./uploads/upload-panel.js";
+import { api } from "./api/client.js";
+import { applyTheme, refreshUser, showAccount, showPlaces, sidebar } from "./navigation/sidebar.js";
+import { savePreference, state, update, watch } from "./base/state.js";
+import { drawer, showInterrupted, showUploads } from "./uploads/upload-panel.js";
 import { isFinished, offerInterrupted, startUpload, watchUploads } from "./uploads/uploads.js";
 import { closeViewer, viewFromAddress } from "./viewer/open-viewer.js";
 
@@ -38,45 +32,45 @@ const mainView = h(
     h(
         "header.top",
         {},
-        iconButton("menu", "Places", () => sidebar.togglePopover(), {
+        iconButton("menu", "Main menu", () => sidebar.togglePopover(), {
             class: "icon-button places-button",
         }),
-        cairnMark(),
-        crumbs,
+        logo(),
+        breadcrumbs,
         searchForm,
     ),
-    connectionNote,
+    connectionBanner,
     searchFilters,
     filesView,
     panelView,
 );
 
-// `isReplaced`: the address stands for what it stood for before, as while typing a search.
+// With `isReplaced`, the current history entry is replaced, as while typing a search.
 function go(place, isReplaced = false) {
-    const address = addressOf(place);
+    const url = urlOf(place);
     leaveFiles();
-    if (isReplaced) history.replaceState(null, "", address);
-    else if (address !== location.pathname + location.search) history.pushState(null, "", address);
+    if (isReplaced) history.replaceState(null, "", url);
+    else if (url !== location.pathname + location.search) history.pushState(null, "", url);
     return show(place);
 }
 
-// `answer` is a promise for the list, if it has been asked for.
-function show(place, answer = null) {
+// `response` is a promise for the listing, if that has been requested already.
+function show(place, response = null) {
     if (place.code) place.id ??= state.guest.file_id;
     update({ place });
     filesView.hidden = isPanel(place);
     panelView.hidden = !isPanel(place);
     showPlaces();
     showSearch();
-    const shown = isPanel(place) ? showPanel(place) : showFiles(place, answer);
-    if (state.person) followPlace();
+    const shown = isPanel(place) ? showPanel(place) : showFiles(place, response);
+    if (state.user) followPlace();
     return shown;
 }
 
 function listenToLinks() {
     addEventListener("popstate", () => {
         const place = placeOf(location);
-        if (closeViewer() || addressOf(place) === addressOf(state.place)) return;
+        if (closeViewer() || urlOf(place) === urlOf(state.place)) return;
         leaveFiles();
         show(place);
     });
@@ -92,9 +86,9 @@ function listenToPaste() {
     document.addEventListener("paste", (event) => {
         if (event.target.closest?.("input, textarea") || !canWriteHere()) return;
         const files = event.clipboardData?.files;
-        // What was copied last counts: files of the computer, or those of the page.
+        // Local files on the clipboard take precedence over items copied in the page.
         if (files?.length > 0) {
-            startUpload(gatherFiles(files), state.place.id, mainView.dataset.dropName);
+            startUpload(collectFiles(files), state.place.id, mainView.dataset.dropName);
         } else run("paste");
     });
 }
@@ -107,83 +101,86 @@ function setUp() {
     setUpDetails();
     setUpPanels(go);
     listenToLinks();
-    listenToKeys();
+    listenForShortcuts();
     listenToDrops(() => canWriteHere() || state.guest?.permission === "upload");
     listenToPaste();
-    refreshWhenSeen();
+    refreshWhenVisible();
     watchAccount();
     watchUploads((upload) => {
-        showTransfers(upload);
-        if (isFinished(upload)) refreshSpace();
+        showUploads(upload);
+        if (isFinished(upload)) refreshUser();
     }, refreshFolders);
     watchConnection();
-    watch(["person"], () => {
-        if (!state.person) return void askForPerson();
-        lastPersonID = state.person.user_id;
+    watch(["user"], () => {
+        if (!state.user) return void showLogin();
+        lastUserID = state.user.user_id;
         showAccount();
     });
-    document.body.append(sidebar, mainView, detailsPane, drawer, noticeArea);
+    document.body.append(sidebar, mainView, detailsPane, drawer, toastArea);
 }
 
 async function start() {
     setUp();
-    if (firstPlace.code) return startAsGuest(firstPlace);
+    if (initialPlace.code) return startAsGuest(initialPlace);
     if (hasLoginLink()) {
-        Promise.allSettled([firstPerson, firstList]); // nobody needs to be logged in
-        update({ place: firstPlace });
-        return askForPerson();
+        Promise.allSettled([initialUser, initialListing]); // these may fail, since a login link needs no session
+        update({ place: initialPlace });
+        return showLogin();
     }
-    show(firstPlace, firstList);
+    show(initialPlace, initialListing);
     try {
-        update({ person: await firstPerson });
-    } catch (problem) {
-        if (problem.status === 401) return; // the log-in goes on from there
-        // The page has opened without its account, and begins again when the server answers.
-        watch(["isConnected"], () => state.isConnected && !lastPersonID && location.reload());
+        update({ user: await initialUser });
+    } catch (error) {
+        if (error.status === 401) return; // startup continues after the login
+        // The page has opened without an account, so it reloads when the server is reachable again.
+        watch(["isConnected"], () => state.isConnected && !lastUserID && location.reload());
     }
-    await firstList;
-    await settle();
+    await initialListing;
+    await finishStartup();
 }
 
-// Browsers refuse this where the server's certificate isn't trusted; then the page needs the connection to open.
-function openWithoutConnection() {
+// Browsers reject service workers if the server's certificate isn't trusted. The page then doesn't
+// open offline.
+function registerServiceWorker() {
     navigator.serviceWorker?.register(trustedScriptURL("./service-worker.js"), { scope: "/" })
         .catch(() => {});
 }
 
-// What can wait until the first list is there.
-async function settle() {
-    openWithoutConnection();
+// This work can wait until the first listing is shown.
+async function finishStartup() {
+    registerServiceWorker();
     viewFromAddress();
-    if (state.person) offerInterrupted(showInterrupted);
+    if (state.user) offerInterrupted(showInterrupted);
     if (await refreshRoutes().catch(() => false)) {
         showPlaces();
         showSearch();
     }
     followPlace();
-    ask("GET", "gateways").then(({ gateways }) => remember("gateways", gateways)).catch(() => {});
+    api("GET", "gateways").then(({ gateways }) => savePreference("gateways", gateways)).catch(
+        () => {},
+    );
 }
 
 async function startAsGuest(place) {
     const link = await openLink(place.code);
     if (link.type === "file") return showSharedFile(link);
-    if (link.permission === "upload") return showLetterbox(link);
+    if (link.permission === "upload") return showUploadPage(link);
     await show(place);
     refreshRoutes().catch(() => {});
 }
 
-let isAskingForPerson = false;
-let lastPersonID = null;
+let isShowingLogin = false;
+let lastUserID = null;
 
-async function askForPerson() {
-    if (isAskingForPerson) return;
-    isAskingForPerson = true;
-    forgetSession();
+async function showLogin() {
+    if (isShowingLogin) return;
+    isShowingLogin = true;
+    clearSessionData();
     document.body.classList.add("logged-out");
     try {
         await import("./account/login.js");
     } catch {
-        return notifyNotLoaded("The log-in can't be shown.");
+        return showLoadError("Couldn't load the login page.");
     }
     await new Promise((finish) => {
         const login = h("cairn-login");
@@ -191,13 +188,13 @@ async function askForPerson() {
         document.body.append(login);
     });
     document.body.classList.remove("logged-out");
-    isAskingForPerson = false;
-    const person = await request("GET", "me");
-    // Nobody shall see what somebody else has loaded.
-    if (lastPersonID && lastPersonID !== person.user_id) return location.assign("/drive");
-    update({ person });
+    isShowingLogin = false;
+    const user = await request("GET", "me");
+    // Reload, so that this user can't see data that the previous user loaded.
+    if (lastUserID && lastUserID !== user.user_id) return location.assign("/drive");
+    update({ user });
     await show(state.place);
-    await settle();
+    await finishStartup();
 }
 
 start();

@@ -1,17 +1,18 @@
-// Opens the page without a connection. It keeps the page's own files, which are the same for everybody; what the
-// page shows of people is kept elsewhere, and goes with a log-out.
+// Makes the page open offline. It caches only the page's own files, which are the same for all
+// users. User data is in `api/offline-cache.js`, and is deleted on logout.
 //
-// 1. The server is always asked first for the page. So a new version appears with the next visit, and then
-//    replaces what is kept of the old one.
-// 2. Everything else goes past this worker, because asking it takes longer than reading a file. So the kept page
-//    has names of its own for its files, `/kept/` in the place of `/web/`.
-const pageStore = "cairn-page";
-const pageAddress = "/drive";
+// 1. The page is always requested from the server first. So a new version appears on the next
+//    visit, and replaces the cached one.
+// 2. Other requests bypass this worker, which would slow them down. So the cached page refers to
+//    its files below `/kept/` instead of `/web/`.
+// 3. The viewer's libraries are not cached, since file contents aren't available offline.
+const pageCache = "cairn-page";
+const pageURL = "/drive";
 const fileNames = /\/web\/[\w-]+\.(?:js|css)/g;
-const answerMilliseconds = 5000;
+const timeoutMilliseconds = 5000;
 
 addEventListener("install", (event) => {
-    // Browsers that know such rules don't wait for this worker, which may have to be started first.
+    // With static routes, a browser doesn't have to wait for this worker to start.
     const rule = (pathname, source) => ({ condition: { urlPattern: { pathname } }, source });
     event.addRoutes?.([
         rule("/api/*", "network"),
@@ -20,7 +21,7 @@ addEventListener("install", (event) => {
         rule("/*", "race-network-and-fetch-handler"),
     ]);
     skipWaiting();
-    event.waitUntil(fetch(pageAddress).then(keepPage));
+    event.waitUntil(fetch(pageURL).then(cachePage));
 });
 
 addEventListener("activate", (event) => event.waitUntil(clients.claim()));
@@ -37,50 +38,50 @@ addEventListener("fetch", (event) => {
 
 async function openPage(event) {
     try {
-        const answer = await fetch(event.request.url, {
-            signal: AbortSignal.timeout(answerMilliseconds),
+        const response = await fetch(event.request.url, {
+            signal: AbortSignal.timeout(timeoutMilliseconds),
         });
         // Other addresses, such as /metrics, must not replace the cached page.
-        const isPage = answer.ok && answer.headers.get("Content-Type")?.startsWith("text/html");
-        if (isPage) event.waitUntil(keepPage(answer.clone()).catch(() => {}));
-        return answer;
-    } catch (problem) {
-        const kept = await caches.match(pageAddress);
-        if (kept) return kept;
-        throw problem;
+        const isPage = response.ok && response.headers.get("Content-Type")?.startsWith("text/html");
+        if (isPage) event.waitUntil(cachePage(response.clone()).catch(() => {}));
+        return response;
+    } catch (error) {
+        const cached = await caches.match(pageURL);
+        if (cached) return cached;
+        throw error;
     }
 }
 
-function keptName(name) {
+function cachedName(name) {
     return name.replace("/web/", "/kept/");
 }
 
-// Keeps this version of the page with all files that it names, and forgets every other.
-async function keepPage(answer) {
-    const store = await caches.open(pageStore);
-    const text = await answer.text();
-    const keptText = text.replaceAll(fileNames, keptName);
-    const isKnown = await (await store.match(pageAddress))?.text() === keptText;
-    if (!answer.ok || isKnown) return;
+// Caches this version of the page and all files that it refers to, and deletes other versions.
+async function cachePage(response) {
+    const cache = await caches.open(pageCache);
+    const text = await response.text();
+    const cachedText = text.replaceAll(fileNames, cachedName);
+    const isKnown = await (await cache.match(pageURL))?.text() === cachedText;
+    if (!response.ok || isKnown) return;
     const names = new Set(text.match(fileNames));
-    // The loop also comes to names that are found on the way.
+    // The loop also visits the names that are added while it runs.
     for (const name of names) {
         const file = await fetch(name);
-        if (!file.ok) return; // this server is of another version; the next visit tries again
+        if (!file.ok) return; // the server has another version; the next visit tries again
         const script = await file.text();
         for (const other of script.match(fileNames) ?? []) names.add(other);
-        await store.put(keptName(name), copyOf(file, script.replaceAll(fileNames, keptName)));
+        await cache.put(cachedName(name), copyOf(file, script.replaceAll(fileNames, cachedName)));
     }
-    await store.put(pageAddress, copyOf(answer, keptText));
-    const kept = new Set([pageAddress, ...[...names].map(keptName)]);
-    for (const request of await store.keys()) {
-        if (!kept.has(new URL(request.url).pathname)) await store.delete(request);
+    await cache.put(pageURL, copyOf(response, cachedText));
+    const cached = new Set([pageURL, ...[...names].map(cachedName)]);
+    for (const request of await cache.keys()) {
+        if (!cached.has(new URL(request.url).pathname)) await cache.delete(request);
     }
 }
 
-// With the same type and policy, but no longer compressed.
-function copyOf(answer, text) {
-    const headers = new Headers(answer.headers);
+// The copy has the same content type and security policy, but is not compressed.
+function copyOf(response, text) {
+    const headers = new Headers(response.headers);
     for (const name of ["Content-Encoding", "Content-Length", "Vary"]) headers.delete(name);
     return new Response(text, { headers });
 }

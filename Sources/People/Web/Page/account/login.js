@@ -1,7 +1,7 @@
-// The log-in, which also replaces a temporary password. Loaded when somebody has to log in. `host.finish` gets
-// the account.
-import { cairnMark, h } from "../base/dom.js";
-import { problemText, request } from "../api/request.js";
+// The login form, which also replaces a temporary password. It is loaded on demand, and passes the
+// account to `host.finish`.
+import { h, logo } from "../base/dom.js";
+import { errorMessage, request } from "../api/request.js";
 import { field, form } from "../base/dialogs.js";
 import { hasLoginLink } from "../navigation/places.js";
 
@@ -10,31 +10,31 @@ customElements.define(
     class extends HTMLElement {
         connectedCallback() {
             const view = h("main.login");
-            const finish = (answer) => {
+            const finish = (response) => {
                 this.remove();
                 if (location.pathname === "/welcome") history.replaceState(null, "", "/drive");
-                this.host.finish(answer.user);
+                this.host.finish(response.user);
             };
             const send = (values) =>
                 request("POST", "login", {
                     body: { ...values, cookie: true, program: browserName() },
                 });
-            // The server says what else it wants.
+            // The error code tells which further step the server requires.
             const attempt = async (values) => {
                 try {
                     finish(await send(values));
-                } catch (problem) {
-                    if (problem.code === "password_expired") askForNewPassword(values);
-                    else if (problem.code === "second_factor") askForCode(values);
-                    else throw problem;
+                } catch (error) {
+                    if (error.code === "password_expired") showNewPasswordStep(values);
+                    else if (error.code === "second_factor") showCodeStep(values);
+                    else throw error;
                 }
             };
-            const askForPassword = () =>
+            const showPasswordStep = () =>
                 show(
                     "Welcome to Cairn",
                     "Log in to see your files.",
                     [
-                        field("Name", {
+                        field("Username", {
                             name: "name",
                             autocomplete: "username",
                             autocapitalize: "none",
@@ -52,16 +52,16 @@ customElements.define(
                     async (values) => {
                         try {
                             await attempt(values);
-                        } catch (problem) {
-                            if (problem.status !== 401) throw problem;
-                            throw { message: "Name and password don't fit together. Try again." };
+                        } catch (error) {
+                            if (error.status !== 401) throw error;
+                            throw { message: "Incorrect username or password." };
                         }
                     },
                 );
-            const askForCode = (values) =>
+            const showCodeStep = (values) =>
                 show(
-                    "One more step",
-                    "Type the code that your authenticator app shows, or one of your recovery codes.",
+                    "Two-factor authentication",
+                    "Enter the code from your authenticator app, or one of your recovery codes.",
                     [
                         field("Code", {
                             name: "code",
@@ -71,25 +71,25 @@ customElements.define(
                             required: true,
                         }),
                     ],
-                    "Go on",
+                    "Continue",
                     async ({ code }) => {
                         try {
                             await attempt({ ...values, code });
-                        } catch (problem) {
-                            if (problem.status !== 401) throw problem;
+                        } catch (error) {
+                            if (error.status !== 401) throw error;
                             throw {
                                 message:
-                                    "This code isn't right, or was used. Wait for the next one.",
+                                    "This code is incorrect or was already used. Try the next one.",
                             };
                         }
                     },
                 );
-            const askForNewPassword = (values) =>
+            const showNewPasswordStep = (values) =>
                 show(
-                    "Choose your own password",
-                    "The one that you were given works only once.",
+                    "Set a new password",
+                    "Your temporary password works only once.",
                     newPasswordFields(values.name),
-                    "Save and go on",
+                    "Set password",
                     async (typed) => attempt({ ...values, new_password: newPasswordIn(typed) }),
                 );
             const openLoginLink = async () => {
@@ -97,41 +97,41 @@ customElements.define(
                 let account;
                 try {
                     account = await request("POST", "login/link", { body: { code } });
-                } catch (problem) {
-                    const isOver = problem.code === "login_link_over";
+                } catch (error) {
+                    const isEnded = error.code === "login_link_over";
                     return show(
-                        isOver ? "This link has ended" : "This link can't be opened now",
-                        isOver
-                            ? "It works once, for a week. Log in with the password that you chose, or ask whoever sent the link for a new one."
-                            : problemText(problem),
+                        isEnded ? "This link has expired" : "Couldn't open this link",
+                        isEnded
+                            ? "It can be used once, within a week. Log in with your password, or ask the sender for a new link."
+                            : errorMessage(error),
                         [],
-                        isOver ? "Go on" : "Try again",
-                        // Where somebody is perhaps logged in already.
-                        isOver ? () => location.assign("/drive") : openLoginLink,
+                        isEnded ? "Continue" : "Try again",
+                        // The user may be logged in already.
+                        isEnded ? () => location.assign("/drive") : openLoginLink,
                     );
                 }
                 const { name, display_name } = account;
                 const password = code.slice(code.indexOf("-") + 1);
                 show(
-                    "Choose your password",
-                    `You log in with it as “${name}”.`,
+                    "Set your password",
+                    `Your username is “${name}”.`,
                     [
-                        field("Your name, as others see it", {
+                        field("Display name", {
                             name: "display_name",
                             value: display_name,
                             autocomplete: "name",
                         }),
                         ...newPasswordFields(name),
                     ],
-                    "Save and go on",
+                    "Set password",
                     async (typed) => {
                         const new_password = newPasswordIn(typed);
                         const display_name = typed.display_name.trim() || name;
                         try {
                             await attempt({ name, password, new_password, display_name });
-                        } catch (problem) {
-                            if (problem.status !== 401) throw problem;
-                            await openLoginLink(); // somebody has used it meanwhile
+                        } catch (error) {
+                            if (error.status !== 401) throw error;
+                            await openLoginLink(); // the link was used in the meantime
                         }
                     },
                 );
@@ -141,7 +141,7 @@ customElements.define(
                     h(
                         "div.login-card",
                         {},
-                        cairnMark(),
+                        logo(),
                         h("h1", {}, title),
                         h("p", {}, text),
                         form(fields, button, run),
@@ -152,12 +152,12 @@ customElements.define(
             document.title = "Cairn";
             this.append(view);
             if (hasLoginLink()) openLoginLink();
-            else askForPassword();
+            else showPasswordStep();
         }
     },
 );
 
-// The hidden name is for password managers.
+// Password managers read the hidden username.
 function newPasswordFields(name) {
     return [
         h("input", { type: "hidden", name: "name", autocomplete: "username", value: name }),
@@ -167,7 +167,7 @@ function newPasswordFields(name) {
             autocomplete: "new-password",
             required: true,
         }),
-        field("Once more", {
+        field("Confirm password", {
             name: "repeated",
             type: "password",
             autocomplete: "new-password",
@@ -178,10 +178,10 @@ function newPasswordFields(name) {
 
 function newPasswordIn({ new_password, repeated }) {
     if (new_password === repeated) return new_password;
-    throw { message: "The two passwords differ. Type them again." };
+    throw { message: "The passwords don't match." };
 }
 
-// As the session is listed: "Firefox on Linux".
+// Returns the name under which the session is listed, such as "Firefox on Linux".
 function browserName() {
     const agent = navigator.userAgent;
     const find = (names) => names.find(([part]) => agent.includes(part))?.[1];

@@ -1,18 +1,18 @@
-// Shares, comments, conflicts and requests for access. Loaded when somebody opens them.
-// `host` is { ask, notifyProblem, openItem(id), refreshPerson }.
-import { permissionNames } from "../sharing/access.js";
-import { problemText } from "../api/request.js";
+// The notifications page: shares, comments, conflicts and access requests. It is loaded on demand.
+// `host` is { api, showError, openItem(id), refreshUser }.
+import { permissionPhrases } from "../sharing/access.js";
+import { errorMessage } from "../api/request.js";
 import { h } from "../base/dom.js";
 import { timeText } from "../base/format.js";
 
-const sentenceStarts = {
-    shared: ({ user_name }) => `${user_name} has shared `,
-    commented: ({ user_name }) => `${user_name} has commented on `,
-    conflict: () => "Two versions were saved at the same time. The later one is ",
-    quota: () => "Nine tenths of your space are used. Emptying the trash makes room.",
-    // With the name to log in with, since anybody can choose any name to be shown.
+const messagePrefixes = {
+    shared: ({ user_name }) => `${user_name} shared `,
+    commented: ({ user_name }) => `${user_name} commented on `,
+    conflict: () => "Two versions were saved at the same time. The conflicted copy is ",
+    quota: () => "Your storage is 90% full. Empty the trash to free up space.",
+    // Show the username too, because anyone can choose any display name.
     access_requested: ({ user_name, share_with: name = user_name }) =>
-        `${user_name}${name === user_name ? "" : ` (${name})`} asks for access to `,
+        `${user_name}${name === user_name ? "" : ` (${name})`} requested access to `,
 };
 
 customElements.define(
@@ -21,22 +21,22 @@ customElements.define(
         async connectedCallback() {
             this.className = "panel";
             try {
-                const { items } = await this.host.ask("GET", "notifications");
-                const rows = items.filter(({ type }) => type in sentenceStarts).map(this.#row);
+                const { items } = await this.host.api("GET", "notifications");
+                const rows = items.filter(({ type }) => type in messagePrefixes).map(this.#row);
                 this.replaceChildren(
                     rows.length > 0 ? h("ul.panel-list.notifications", {}, rows) : h(
                         "p",
                         {},
-                        "Nothing yet. Shares, comments and requests for access appear here.",
+                        "No notifications. Shares, comments and access requests appear here.",
                     ),
                 );
                 if (items.every(({ is_seen }) => is_seen)) return;
-                await this.host.ask("POST", "notifications/seen", {
+                await this.host.api("POST", "notifications/seen", {
                     notification_id: items[0].notification_id,
                 });
-                await this.host.refreshPerson();
-            } catch (problem) {
-                this.append(h("p", { role: "alert" }, problemText(problem)));
+                await this.host.refreshUser();
+            } catch (error) {
+                this.append(h("p", { role: "alert" }, errorMessage(error)));
             }
         }
 
@@ -50,45 +50,45 @@ customElements.define(
                     h(
                         "p",
                         {},
-                        sentenceStarts[item.type](item),
+                        messagePrefixes[item.type](item),
                         item.file_id && h("button.item-link", {
                             type: "button",
                             onclick: () => this.host.openItem(item.file_id),
                         }, item.name),
                     ),
-                    h("p.details-hint", {}, timeText(item.time)),
-                    item.share_with && this.#answers(item),
+                    h("p.hint", {}, timeText(item.time)),
+                    item.share_with && this.#actions(item),
                 ),
                 !item.is_seen && h("span.badge", {}, "New"),
             );
 
-        #answers({ file_id, share_with: name }) {
+        #actions({ file_id, share_with: name }) {
             const share = async (permission) => {
                 try {
-                    await this.host.ask("POST", "shares", {
+                    await this.host.api("POST", "shares", {
                         resource_id: file_id,
                         share_with: [name],
                         permission,
                     });
-                    answers.replaceChildren(`${name} ${permissionNames[permission]} now.`);
-                    answers.focus();
-                } catch (problem) {
-                    this.host.notifyProblem("It wasn't shared.", problem);
+                    actions.replaceChildren(`Shared. ${name} ${permissionPhrases[permission]}.`);
+                    actions.focus();
+                } catch (error) {
+                    this.host.showError("Couldn't share this item.", error);
                 }
             };
             const button = (title, permission) =>
                 h(
-                    "button.command.framed",
+                    "button.command.outlined",
                     { type: "button", onclick: () => share(permission) },
                     title,
                 );
-            const answers = h(
-                "p.answers",
+            const actions = h(
+                "p.button-row",
                 { tabindex: "-1" },
-                button("Let them look", "read"),
-                button("Let them edit", "write"),
+                button("Share as viewer", "read"),
+                button("Share as editor", "write"),
             );
-            return answers;
+            return actions;
         }
     },
 );

@@ -1,6 +1,7 @@
-// QR codes (ISO/IEC 18004) for short texts: bytes, versions 1 to 6, with the lowest correction.
+// Encodes short texts as QR codes (ISO/IEC 18004): byte mode, versions 1 to 6, error correction
+// level L.
 
-// Of each version: the data bytes and the correction bytes of a block, and how many blocks.
+// Each version has its data bytes per block, error correction bytes per block, and block count.
 const versions = [[19, 7, 1], [34, 10, 1], [55, 15, 1], [80, 20, 1], [108, 26, 1], [68, 18, 2]];
 
 const masks = [
@@ -14,25 +15,25 @@ const masks = [
     (x, y) => ((x + y) % 2 + (x * y) % 3) % 2,
 ];
 
-// Rows of 0 and 1. Throws for more than 134 bytes.
-export function codeOf(text) {
+// Returns rows of 0 and 1. Throws if the text is longer than 134 bytes.
+export function encodeQRCode(text) {
     const bytes = new TextEncoder().encode(text);
     const version = versions.findIndex(([count, , blocks]) => count * blocks >= bytes.length + 2);
     if (version < 0) throw new Error("too long for a QR code");
     const size = 21 + 4 * version;
-    const content = corrected(bytes, ...versions[version]);
+    const content = addErrorCorrection(bytes, ...versions[version]);
     const codes = masks.map((mask, number) => {
         const { rows, isFixed } = frame(size, number);
         putContent(rows, isFixed, content, mask);
         return rows;
     });
-    // The most even one is read best.
-    return codes.toSorted((one, other) => pairCount(one) - pairCount(other))[0];
+    // Scanners read the mask with the fewest runs of one colour best.
+    return codes.toSorted((a, b) => pairCount(a) - pairCount(b))[0];
 }
 
-// A canvas with four pixels for each dot and the white border that readers need.
-export function drawCode(text, label) {
-    const rows = codeOf(text);
+// Returns a canvas with four pixels per module, and the quiet zone that scanners need.
+export function drawQRCode(text, label) {
+    const rows = encodeQRCode(text);
     const canvas = document.createElement("canvas");
     canvas.width = canvas.height = 4 * (rows.length + 8);
     canvas.className = "code";
@@ -48,14 +49,14 @@ export function drawCode(text, label) {
     return canvas;
 }
 
-// The bytes behind their length, filled up, and with the blocks' correction.
-function corrected(bytes, dataCount, correctionCount, blockCount) {
-    const halves = [4, bytes.length >> 4, bytes.length & 15];
-    for (const byte of bytes) halves.push(byte >> 4, byte & 15);
-    halves.push(0);
+// Returns the codewords: header, data and padding, followed by the error correction of each block.
+function addErrorCorrection(bytes, dataCount, correctionCount, blockCount) {
+    const nibbles = [4, bytes.length >> 4, bytes.length & 15];
+    for (const byte of bytes) nibbles.push(byte >> 4, byte & 15);
+    nibbles.push(0);
     const data = [];
-    for (let place = 0; place < halves.length; place += 2) {
-        data.push(halves[place] << 4 | halves[place + 1]);
+    for (let index = 0; index < nibbles.length; index += 2) {
+        data.push(nibbles[index] << 4 | nibbles[index + 1]);
     }
     for (let filler = 0xec; data.length < dataCount * blockCount; filler ^= 0xec ^ 0x11) {
         data.push(filler);
@@ -65,34 +66,33 @@ function corrected(bytes, dataCount, correctionCount, blockCount) {
         (_, block) => data.slice(block * dataCount, (block + 1) * dataCount),
     );
     const corrections = blocks.map((block) => correction(block, correctionCount));
-    const inTurn = (lists) => lists[0].flatMap((_, place) => lists.map((list) => list[place]));
-    return [...inTurn(blocks), ...inTurn(corrections)];
+    const interleave = (lists) => lists[0].flatMap((_, index) => lists.map((list) => list[index]));
+    return [...interleave(blocks), ...interleave(corrections)];
 }
 
-// The remainder of Reed and Solomon's division, in the field of 256 elements.
+// Returns the Reed-Solomon remainder, computed in GF(256).
 function correction(data, count) {
     const powers = [1];
     for (let power = 1; power < 255; power++) {
         const next = powers[power - 1] << 1;
         powers.push(next > 255 ? next ^ 0x11d : next);
     }
-    const times = (one, other) =>
-        one && other ? powers[(powers.indexOf(one) + powers.indexOf(other)) % 255] : 0;
+    const times = (a, b) => a && b ? powers[(powers.indexOf(a) + powers.indexOf(b)) % 255] : 0;
     let divisor = [1];
     for (let power = 0; power < count; power++) {
-        divisor = [...divisor, 0].map((factor, place) =>
-            factor ^ times(divisor[place - 1] ?? 0, powers[power])
+        divisor = [...divisor, 0].map((factor, index) =>
+            factor ^ times(divisor[index - 1] ?? 0, powers[power])
         );
     }
     const rest = [...data, ...Array(count).fill(0)];
     data.forEach((_, start) => {
         const factor = rest[start];
-        divisor.forEach((value, place) => rest[start + place] ^= times(value, factor));
+        divisor.forEach((value, index) => rest[start + index] ^= times(value, factor));
     });
     return rest.slice(data.length);
 }
 
-// What every code of a size has: three corners, lines between them, a mark, and which mask it has.
+// Draws the finder, timing and alignment patterns, and the format information.
 function frame(size, mask) {
     const rows = Array.from({ length: size }, () => Array(size).fill(0));
     const isFixed = rows.map((row) => row.map(() => false));
@@ -108,9 +108,9 @@ function frame(size, mask) {
             }
         }
     };
-    for (let place = 8; place < size - 8; place++) {
-        set(place, 6, place % 2 === 0);
-        set(6, place, place % 2 === 0);
+    for (let index = 8; index < size - 8; index++) {
+        set(index, 6, index % 2 === 0);
+        set(6, index, index % 2 === 0);
     }
     for (const [x, y] of [[3, 3], [size - 4, 3], [3, size - 4]]) {
         square(x, y, 4, (distance) => distance < 2 || distance === 3);
@@ -121,7 +121,7 @@ function frame(size, mask) {
     const format = ((8 | mask) << 10 | rest) ^ 0x5412;
     for (let bit = 0; bit < 15; bit++) {
         const isDark = format >> bit & 1;
-        // Past the lines between the corners.
+        // Skip the timing pattern.
         const near = bit < 6 ? bit : bit + 1;
         if (bit < 8) set(8, near, isDark);
         else set(bit === 8 ? 7 : 14 - bit, 8, isDark);
@@ -132,7 +132,7 @@ function frame(size, mask) {
     return { rows, isFixed };
 }
 
-// In columns of two, up and down in turn, from the right.
+// Places the codewords in two-module columns, zigzagging up and down from the right.
 function putContent(rows, isFixed, content, mask) {
     const size = rows.length;
     let bit = 0;
@@ -150,7 +150,7 @@ function putContent(rows, isFixed, content, mask) {
     }
 }
 
-// Neighbours of the same colour.
+// Counts adjacent modules of the same colour.
 function pairCount(rows) {
     let count = 0;
     rows.forEach((row, y) =>

@@ -1,14 +1,14 @@
-// The account's settings. Loaded when they are opened. `host` is { ask, person, notify, notifyProblem,
-// theme, setTheme(name) }.
-import { askFirst, field, form, openDialog } from "../base/dialogs.js";
-import { h, icon, refill } from "../base/dom.js";
+// The settings page. It is loaded on demand. `host` is { api, user, showToast, showError, theme,
+// setTheme(name) }.
+import { confirmAction, field, form, openDialog } from "../base/dialogs.js";
+import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { timeText } from "../base/format.js";
-import { drawCode } from "./qr-code.js";
+import { drawQRCode } from "./qr-code.js";
 
-const themeNames = { system: "As the system", light: "Light", dark: "Dark" };
+const themeNames = { system: "System", light: "Light", dark: "Dark" };
 
-function ownPasswordField() {
-    return field("Your password", {
+function currentPasswordField() {
+    return field("Password", {
         name: "password",
         type: "password",
         autocomplete: "current-password",
@@ -25,24 +25,24 @@ customElements.define(
             this.devices = h("ul.panel-list", {});
             this.secondFactor = h("div", {});
             this.replaceChildren(
-                this.#themePart(),
-                this.#passwordPart(),
-                h("section", {}, h("h2", {}, "Second factor"), this.secondFactor),
-                h("section", {}, h("h2", {}, "Where you are logged in"), this.sessions),
-                h("section", {}, h("h2", {}, "Devices that keep a copy"), this.devices),
+                this.#themeSection(),
+                this.#passwordSection(),
+                h("section", {}, h("h2", {}, "Two-factor authentication"), this.secondFactor),
+                h("section", {}, h("h2", {}, "Active sessions"), this.sessions),
+                h("section", {}, h("h2", {}, "Linked devices"), this.devices),
                 h(
                     "section",
                     {},
-                    h("h2", {}, "Programs with access"),
+                    h("h2", {}, "Access tokens"),
                     h(
-                        "p.details-hint",
+                        "p.hint",
                         {},
-                        "Scripts, sync programs and others log in with a token of their own instead of your password.",
+                        "Scripts and apps use a token instead of your password.",
                     ),
                     this.tokens,
                     h(
-                        "button.command.framed",
-                        { type: "button", onclick: () => this.#makeToken() },
+                        "button.command.outlined",
+                        { type: "button", onclick: () => this.#createToken() },
                         icon("plus"),
                         "New token",
                     ),
@@ -51,15 +51,15 @@ customElements.define(
             this.#load();
         }
 
-        #themePart() {
+        #themeSection() {
             const { theme, setTheme } = this.host;
             return h(
                 "section",
                 {},
-                h("h2", {}, "Colours"),
+                h("h2", {}, "Theme"),
                 h(
                     "div.segments",
-                    { role: "radiogroup", "aria-label": "Colours" },
+                    { role: "radiogroup", "aria-label": "Theme" },
                     Object.entries(themeNames).map(([name, title]) =>
                         h(
                             "label",
@@ -78,8 +78,8 @@ customElements.define(
             );
         }
 
-        #passwordPart() {
-            const { ask, notify } = this.host;
+        #passwordSection() {
+            const { api, showToast } = this.host;
             const part = form(
                 [
                     field("Current password", {
@@ -93,11 +93,11 @@ customElements.define(
                         autocomplete: "new-password",
                     }),
                 ],
-                "Change the password",
+                "Change password",
                 async (values) => {
-                    await ask("PUT", "me/password", values);
+                    await api("PUT", "me/password", values);
                     part.reset();
-                    notify("The password is changed. Everywhere else you are logged out.");
+                    showToast("Password changed. Your other sessions were logged out.");
                     this.#load();
                 },
             );
@@ -105,42 +105,42 @@ customElements.define(
         }
 
         async #showSecondFactor() {
-            const { has_second_factor: isOn } = await this.host.ask("GET", "me");
+            const { has_second_factor: isOn } = await this.host.api("GET", "me");
             this.secondFactor.replaceChildren(
                 h(
-                    "p.details-hint",
+                    "p.hint",
                     {},
                     isOn
-                        ? "Log-ins ask for the code of your authenticator app."
-                        : "Log-ins can ask for a code as well, which an app on your phone shows. So a stolen password isn't enough.",
+                        ? "On. Logging in requires a code from your authenticator app."
+                        : "Off. Protect your account by also requiring a code from an authenticator app.",
                 ),
-                h("button.command.framed", {
+                h("button.command.outlined", {
                     type: "button",
                     onclick: () => isOn ? this.#removeSecondFactor() : this.#addSecondFactor(),
-                }, isOn ? "Turn it off" : "Set it up"),
+                }, isOn ? "Turn off" : "Set up"),
             );
         }
 
         async #addSecondFactor() {
-            const { ask, notifyProblem } = this.host;
+            const { api, showError } = this.host;
             try {
-                const { secret, address } = await ask("POST", "me/second-factor");
-                openDialog("Set up the second factor", (close) => [
-                    h("p", {}, "Scan this with your authenticator app:"),
-                    drawCode(address, "QR code for the app"),
-                    h("p.details-hint", {}, "Or type into it: ", h("code", {}, secret)),
+                const { secret, address: url } = await api("POST", "me/second-factor");
+                openDialog("Set up two-factor authentication", (close) => [
+                    h("p", {}, "Scan this QR code with your authenticator app:"),
+                    drawQRCode(url, "QR code for the authenticator app"),
+                    h("p.hint", {}, "Or enter this setup key: ", h("code", {}, secret)),
                     form(
                         [
-                            field("The code that it shows now", {
+                            field("Verification code", {
                                 name: "code",
                                 inputmode: "numeric",
                                 autocomplete: "one-time-code",
                             }),
-                            ownPasswordField(),
+                            currentPasswordField(),
                         ],
-                        "Turn it on",
+                        "Turn on",
                         async (values) => {
-                            const answer = await ask("PUT", "me/second-factor", {
+                            const response = await api("PUT", "me/second-factor", {
                                 secret,
                                 ...values,
                             });
@@ -150,25 +150,25 @@ customElements.define(
                                 h(
                                     "p",
                                     {},
-                                    "Each replaces the app once, for when your phone is lost. Print them, or keep them in a safe place. They are shown only this once.",
+                                    "If you lose your phone, you can log in once with each code. Print them or store them safely. They won't be shown again.",
                                 ),
-                                h("pre.codes", {}, answer.recovery_codes.join("\n")),
+                                h("pre.codes", {}, response.recovery_codes.join("\n")),
                             ]);
                         },
                     ),
                 ]);
-            } catch (problem) {
-                notifyProblem("Nothing has changed.", problem);
+            } catch (error) {
+                showError("Couldn't save the change.", error);
             }
         }
 
         #removeSecondFactor() {
-            openDialog("Turn off the second factor", (close) =>
+            openDialog("Turn off two-factor authentication", (close) =>
                 form(
-                    [ownPasswordField()],
-                    "Turn it off",
+                    [currentPasswordField()],
+                    "Turn off",
                     async (values) => {
-                        await this.host.ask("POST", "me/second-factor/remove", values);
+                        await this.host.api("POST", "me/second-factor/remove", values);
                         close();
                         this.#showSecondFactor();
                     },
@@ -176,13 +176,13 @@ customElements.define(
         }
 
         async #showDevices() {
-            const { ask, notifyProblem } = this.host;
+            const { api, showError } = this.host;
             const forget = (device) =>
-                ask("DELETE", `devices/${device.device_id}`).then(
+                api("DELETE", `devices/${device.device_id}`).then(
                     () => this.#showDevices(),
-                    (problem) => notifyProblem("Nothing has changed.", problem),
+                    (error) => showError("Couldn't save the change.", error),
                 );
-            const rows = (await ask("GET", "devices")).items.map((device) =>
+            const rows = (await api("GET", "devices")).items.map((device) =>
                 h(
                     "li",
                     {},
@@ -190,59 +190,63 @@ customElements.define(
                         "div",
                         {},
                         h("p", {}, device.device_name),
-                        h("p.details-hint", {}, `last seen ${timeText(device.last_seen_at)}`),
+                        h("p.hint", {}, `Last active ${timeText(device.last_seen_at)}`),
                     ),
                     h("button.command", {
                         type: "button",
-                        "aria-label": `Forget ${device.device_name}`,
+                        "aria-label": `Unlink ${device.device_name}`,
                         onclick: () => forget(device),
-                    }, "Forget"),
+                    }, "Unlink"),
                 )
             );
-            const none = h("li.details-hint", {}, "None yet.");
-            refill(this.devices, rows.length > 0 ? rows : [none], this.parentElement);
+            const none = h("li.hint", {}, "None.");
+            replaceKeepingFocus(this.devices, rows.length > 0 ? rows : [none], this.parentElement);
         }
 
         async #load() {
             try {
                 this.#showSecondFactor();
                 await this.#showDevices();
-                const { items } = await this.host.ask("GET", "me/tokens");
+                const { items } = await this.host.api("GET", "me/tokens");
                 const rows = (isSession) =>
                     items.filter((item) => (item.kind === "session") === isSession)
-                        .toSorted((one, other) =>
-                            Number(other.is_current) - Number(one.is_current) ||
-                            (one.created_at < other.created_at ? 1 : -1)
+                        .toSorted((a, b) =>
+                            Number(b.is_current) - Number(a.is_current) ||
+                            (a.created_at < b.created_at ? 1 : -1)
                         )
                         .map((item) => this.#row(item, isSession));
-                refill(this.sessions, rows(true));
+                replaceKeepingFocus(this.sessions, rows(true));
                 const tokens = rows(false);
-                const none = h("li.details-hint", {}, "None yet.");
-                refill(this.tokens, tokens.length > 0 ? tokens : [none], this.parentElement);
-            } catch (problem) {
-                this.host.notifyProblem("The list of sessions could not be loaded.", problem);
+                const none = h("li.hint", {}, "None.");
+                replaceKeepingFocus(
+                    this.tokens,
+                    tokens.length > 0 ? tokens : [none],
+                    this.parentElement,
+                );
+            } catch (error) {
+                this.host.showError("Couldn't load your sessions.", error);
             }
         }
 
         #row(item, isSession) {
             const notes = [
-                `since ${timeText(item.created_at)}`,
-                item.expires_at && `until ${timeText(item.expires_at)}`,
-                item.is_read_only && "may only read",
+                `Created ${timeText(item.created_at)}`,
+                item.expires_at && `expires ${timeText(item.expires_at)}`,
+                item.is_read_only && "read-only",
             ];
             const revoke = async () => {
-                await this.host.ask("DELETE", `me/tokens/${item.token_id}`);
-                this.host.notify(`“${item.name}” has no access any more.`);
+                await this.host.api("DELETE", `me/tokens/${item.token_id}`);
+                this.host.showToast(`Access revoked for “${item.name}”.`);
                 this.#load();
             };
-            const askAndRevoke = () =>
+            const confirmAndRevoke = () =>
                 isSession
-                    ? revoke().catch((problem) =>
-                        this.host.notifyProblem("Nothing has changed.", problem)
+                    ? revoke().catch((error) =>
+                        this.host.showError("Couldn't save the change.", error)
                     )
-                    : askFirst(
+                    : confirmAction(
                         `Revoke “${item.name}”?`,
-                        "Programs that log in with this token lose access at once.",
+                        "Apps that use this token will lose access immediately.",
                         "Revoke",
                         revoke,
                     );
@@ -253,41 +257,41 @@ customElements.define(
                     "div",
                     {},
                     h("p", {}, item.name),
-                    h("p.details-hint", {}, notes.filter(Boolean).join(", ")),
+                    h("p.hint", {}, notes.filter(Boolean).join(", ")),
                 ),
-                item.is_current ? h("span.badge", {}, "You are here") : h("button.command", {
+                item.is_current ? h("span.badge", {}, "This session") : h("button.command", {
                     type: "button",
                     "aria-label": `${isSession ? "Log out" : "Revoke"} ${item.name}`,
-                    onclick: askAndRevoke,
+                    onclick: confirmAndRevoke,
                 }, isSession ? "Log out" : "Revoke"),
             );
         }
 
-        #makeToken() {
+        #createToken() {
             openDialog("New token", (close) =>
                 form(
                     [
-                        field("For what?", { name: "name", placeholder: "Backup of my laptop" }),
+                        field("Token name", { name: "name", placeholder: "Laptop backup" }),
                         h(
                             "label.check",
                             {},
                             h("input", { type: "checkbox", name: "is_read_only" }),
-                            "It may only read",
+                            "Read-only",
                         ),
                     ],
-                    "Make it",
+                    "Create",
                     async ({ name, is_read_only }) => {
                         if (!name.trim()) {
-                            throw { message: "Say what it is for, so that you know it later." };
+                            throw { message: "Enter a name for the token." };
                         }
-                        const { token } = await this.host.ask("POST", "me/tokens", {
+                        const { token } = await this.host.api("POST", "me/tokens", {
                             name: name.trim(),
                             is_read_only: Boolean(is_read_only),
                         });
                         close();
                         this.#load();
                         openDialog("Your new token", [
-                            h("p", {}, "Copy it now. It is shown only this once."),
+                            h("p", {}, "Copy the token now. It won't be shown again."),
                             field("Token", {
                                 value: token,
                                 readonly: true,

@@ -1,21 +1,21 @@
-// Drag and drop: files of the computer are uploaded, those of the page move. An element with `data-drop`
-// takes what is dropped on it: the id of a folder, or "trash".
+// Drag and drop uploads local files and moves items of the page. An element with `data-drop` is a
+// drop target; the value is a folder ID or "trash".
 import { h } from "../base/dom.js";
 import { countText } from "../base/format.js";
 import { moveItems, trashItems } from "./operations.js";
-import { gatherDrop, handlesOfDrop } from "../uploads/collect-files.js";
+import { collectDrop, handlesOfDrop } from "../uploads/collect-files.js";
 import { startUpload } from "../uploads/uploads.js";
-import { downloadAddress } from "../api/client.js";
+import { downloadURL } from "../api/client.js";
 import { state } from "../base/state.js";
 
 let draggedItems = [];
-let markedTarget = null;
+let highlightedTarget = null;
 
-function mark(target) {
-    if (markedTarget === target) return;
-    markedTarget?.classList.remove("drop-target");
+function highlight(target) {
+    if (highlightedTarget === target) return;
+    highlightedTarget?.classList.remove("drop-target");
     target?.classList.add("drop-target");
-    markedTarget = target;
+    highlightedTarget = target;
 }
 
 function nameOfTarget(target) {
@@ -42,43 +42,43 @@ function startDrag(event) {
     if (draggedItems.length === 1 && first.type === "file") {
         // Chromium saves a file that is dragged out of the window.
         const type = first.mime_type ?? "application/octet-stream";
-        const address = new URL(downloadAddress(first), location.href);
+        const url = new URL(downloadURL(first), location.href);
         event.dataTransfer.setData(
             "DownloadURL",
-            `${type}:${first.name.replaceAll(":", "_")}:${address}`,
+            `${type}:${first.name.replaceAll(":", "_")}:${url}`,
         );
     }
 }
 
 function targetOf(event) {
-    const isFromOutside = event.dataTransfer.types.includes("Files");
-    if (!isFromOutside && draggedItems.length === 0) return null;
+    const isExternal = event.dataTransfer.types.includes("Files");
+    if (!isExternal && draggedItems.length === 0) return null;
     for (
         let target = event.target.closest?.("[data-drop]");
         target;
         target = target.parentElement?.closest("[data-drop]")
     ) {
         const { drop } = target.dataset;
-        if (isFromOutside && drop !== "trash") return target;
+        if (isExternal && drop !== "trash") return target;
         const isItself = draggedItems.some((item) =>
             item.file_id === drop || item.parent_folder_id === drop
         );
-        if (!isFromOutside && !isItself && !target.matches("main")) return target;
+        if (!isExternal && !isItself && !target.matches("main")) return target;
     }
     return null;
 }
 
-// `canChange` says whether files may be put into what is shown.
+// `canChange` returns whether the user may add files to the current folder.
 export function listenToDrops(canChange) {
     document.addEventListener("dragstart", startDrag);
     document.addEventListener("dragend", () => {
         draggedItems = [];
-        mark(null);
+        highlight(null);
     });
     document.addEventListener("dragover", (event) => {
         const target = canChange() ? targetOf(event) : null;
-        mark(target);
-        event.preventDefault(); // or the browser would open a dropped file
+        highlight(target);
+        event.preventDefault(); // otherwise the browser would open the dropped file
         event.dataTransfer.dropEffect = !target
             ? "none"
             : draggedItems.length > 0
@@ -86,12 +86,12 @@ export function listenToDrops(canChange) {
             : "copy";
     });
     document.addEventListener("dragleave", (event) => {
-        if (!event.relatedTarget) mark(null);
+        if (!event.relatedTarget) highlight(null);
     });
     document.addEventListener("drop", async (event) => {
         event.preventDefault();
         const target = canChange() ? targetOf(event) : null;
-        mark(null);
+        highlight(null);
         if (!target) return;
         const { drop } = target.dataset;
         const name = nameOfTarget(target);
@@ -100,7 +100,7 @@ export function listenToDrops(canChange) {
             else moveItems(draggedItems, drop, name);
         } else {
             const [found, handles] = await Promise.all([
-                gatherDrop(event.dataTransfer),
+                collectDrop(event.dataTransfer),
                 handlesOfDrop(event.dataTransfer),
             ]);
             startUpload(found, drop, name, handles);

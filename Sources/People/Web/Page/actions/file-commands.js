@@ -1,42 +1,48 @@
-// What people can do with files and folders.
-import { askFirst, askForText, openDialog } from "../base/dialogs.js";
-import { copyItems, deleteForGood, makeFolder, moveItems, restoreItems } from "./operations.js";
+// The commands for files and folders.
+import { confirmAction, openDialog, promptForText } from "../base/dialogs.js";
+import {
+    copyItems,
+    createFolder,
+    deletePermanently,
+    moveItems,
+    restoreItems,
+} from "./operations.js";
 import { starItems, trashItems } from "./operations.js";
-import { commandsWithKeys, defineCommands } from "../base/commands.js";
+import { defineCommands, listShortcuts } from "../base/commands.js";
 import { h } from "../base/dom.js";
 import { countText, itemsText } from "../base/format.js";
-import { chooseFolder } from "./folder-picker.js";
-import { chooseFiles } from "../uploads/collect-files.js";
-import { notify, notifyProblem, undoLast } from "../base/toasts.js";
-import { ask, downloadAddress, zipAddress } from "../api/client.js";
+import { pickFolder } from "./folder-picker.js";
+import { pickFiles } from "../uploads/collect-files.js";
+import { showError, showToast, undoLast } from "../base/toasts.js";
+import { api, downloadURL, zipURL } from "../api/client.js";
 import { hasRoute } from "../api/routes.js";
 import { startUpload } from "../uploads/uploads.js";
 import { state, update } from "../base/state.js";
 
-// Whether files can be put into what is shown.
+// Returns whether the user may add files to the current folder.
 export function canWriteHere() {
-    return state.place?.kind === "folder" && mayChange();
+    return state.place?.kind === "folder" && canEdit();
 }
 
-// A link says what may be done, a folder of somebody else who one is there.
-function mayChange() {
+// A guest has the link's permission, and a user has their role in the folder.
+function canEdit() {
     return ["write", "owner", "editor"].includes(state.guest?.permission ?? state.permission);
 }
 
 const isInTrash = () => state.place?.kind === "trash";
-const some = (items) => items.length > 0 && !isInTrash();
-const someToChange = (items) => some(items) && mayChange();
-const someToSave = (items) =>
-    some(items) && (hasRoute("GET files/zip") || items.every((item) => item.type === "file"));
+const hasItems = (items) => items.length > 0 && !isInTrash();
+const hasEditableItems = (items) => hasItems(items) && canEdit();
+const hasDownloadableItems = (items) =>
+    hasItems(items) && (hasRoute("GET files/zip") || items.every((item) => item.type === "file"));
 const folderName = () => document.querySelector("main").dataset.dropName;
 
-// Several come as one zip.
+// Several items, or a folder, are downloaded as one ZIP file.
 export function download(items) {
     const [first] = items;
     const isZip = items.length > 1 || first.type === "folder";
     const name = items.length > 1 ? folderName() : first.name;
     const link = h("a", {
-        href: isZip ? zipAddress(items) : downloadAddress(first),
+        href: isZip ? zipURL(items) : downloadURL(first),
         download: isZip ? `${name}.zip` : name,
     });
     document.body.append(link);
@@ -47,7 +53,7 @@ export function download(items) {
 async function uploadHere(isFolder) {
     const { id } = state.place;
     const name = folderName();
-    startUpload(await chooseFiles(isFolder), id, name);
+    startUpload(await pickFiles(isFolder), id, name);
 }
 
 function paste() {
@@ -58,23 +64,23 @@ function paste() {
     } else copyItems(items, state.place.id, folderName());
 }
 
-function take(items, isCut) {
+function putOnClipboard(items, isCut) {
     update({ clipboard: { items, isCut } });
-    notify(`${itemsText(items)} ${isCut ? "will move" : "copied"}. Paste in another folder.`);
+    showToast(`${itemsText(items)} ${isCut ? "cut" : "copied"}. Open a folder and paste.`);
 }
 
-function showKeys() {
+function showShortcuts() {
     const rows = [
-        ["Move, select", "↑ ↓"],
-        ["Select more", "Shift+↑ ↓"],
-        ["Select or not", "Space"],
+        ["Select previous or next", "↑ ↓"],
+        ["Extend selection", "Shift+↑ ↓"],
+        ["Toggle selection", "Space"],
         ["Jump to a name", "A … Z"],
-        ["Jump to a year of photos", "2019"],
-    ].map(([title, keys]) => ({ title, keys: [keys] })).concat(commandsWithKeys());
+        ["Jump to a year in Photos", "2019"],
+    ].map(([title, keys]) => ({ title, keys: [keys] })).concat(listShortcuts());
     openDialog(
-        "Keys",
+        "Keyboard shortcuts",
         h(
-            "dl.keys",
+            "dl.shortcuts",
             {},
             rows.map(({ title, keys }) =>
                 h(
@@ -94,28 +100,28 @@ export function defineFileCommands({ open, rename, goUp, showInFolder }) {
             title: "Open",
             icon: "eye",
             keys: ["Enter"],
-            isPossible: (items) => some(items) && items.length === 1,
+            isEnabled: (items) => hasItems(items) && items.length === 1,
             run: ([item]) => open(item),
         },
         download: {
             title: "Download",
             icon: "download",
             keys: ["Ctrl+S"],
-            isPossible: someToSave,
+            isEnabled: hasDownloadableItems,
             run: download,
         },
         downloadAll: {
             title: "Download all",
             icon: "download",
-            isPossible: () => state.place?.kind === "folder" && hasRoute("GET files/zip"),
+            isEnabled: () => state.place?.kind === "folder" && hasRoute("GET files/zip"),
             run: () => download([{ type: "folder", file_id: state.place.id, name: folderName() }]),
         },
         showInFolder: {
-            title: "Show in its folder",
+            title: "Show file location",
             icon: "folder",
             keys: ["Alt+O"],
-            isPossible: (items) =>
-                some(items) && items.length === 1 && state.place.kind !== "folder" &&
+            isEnabled: (items) =>
+                hasItems(items) && items.length === 1 && state.place.kind !== "folder" &&
                 Boolean(items[0].parent_folder_id),
             run: ([item]) => showInFolder(item),
         },
@@ -123,16 +129,16 @@ export function defineFileCommands({ open, rename, goUp, showInFolder }) {
             title: "Rename",
             icon: "pencil",
             keys: ["F2"],
-            isPossible: (items) => someToChange(items) && items.length === 1,
+            isEnabled: (items) => hasEditableItems(items) && items.length === 1,
             run: ([item]) => rename(item),
         },
         move: {
             title: "Move to…",
             icon: "move",
             keys: ["Alt+M"],
-            isPossible: (items) => someToChange(items) && !state.guest,
+            isEnabled: (items) => hasEditableItems(items) && !state.guest,
             run: (items) =>
-                chooseFolder(
+                pickFolder(
                     `Move ${itemsText(items)}`,
                     "Move to",
                     state.place.id ?? "root",
@@ -144,76 +150,76 @@ export function defineFileCommands({ open, rename, goUp, showInFolder }) {
             title: "Copy",
             icon: "copy",
             keys: ["Ctrl+C"],
-            isPossible: someToChange,
-            run: (items) => take(items, false),
+            isEnabled: hasEditableItems,
+            run: (items) => putOnClipboard(items, false),
         },
         cut: {
             title: "Cut",
             icon: "move",
             keys: ["Ctrl+X"],
-            isPossible: someToChange,
-            run: (items) => take(items, true),
+            isEnabled: hasEditableItems,
+            run: (items) => putOnClipboard(items, true),
         },
         paste: {
             title: "Paste",
             icon: "copy",
             keys: ["Ctrl+V"],
             isEvent: true,
-            isPossible: () => Boolean(state.clipboard) && canWriteHere(),
+            isEnabled: () => Boolean(state.clipboard) && canWriteHere(),
             run: paste,
         },
         star: {
             title: (
                 items,
-            ) => (items.every((item) => item.starred) ? "Take the star away" : "Give a star"),
-            keysTitle: "Give a star",
+            ) => (items.every((item) => item.starred) ? "Remove from starred" : "Add to starred"),
+            shortcutTitle: "Add to starred",
             icon: "star",
             keys: ["Alt+S"],
-            isPossible: (items) => someToChange(items) && !state.guest,
+            isEnabled: (items) => hasEditableItems(items) && !state.guest,
             run: (items) => starItems(items, !items.every((item) => item.starred)),
         },
         trash: {
-            title: "Delete",
+            title: "Move to trash",
             icon: "trash",
             keys: ["Delete"],
-            isPossible: someToChange,
+            isEnabled: hasEditableItems,
             run: trashItems,
         },
         restore: {
             title: "Restore",
             icon: "undo",
             keys: ["Enter"],
-            isPossible: (items) => items.length > 0 && isInTrash(),
+            isEnabled: (items) => items.length > 0 && isInTrash(),
             run: restoreItems,
         },
-        deleteForGood: {
-            title: "Delete for good",
+        deletePermanently: {
+            title: "Delete forever",
             icon: "trash",
             keys: ["Delete"],
             isDanger: true,
-            isPossible: (items) => items.length > 0 && isInTrash(),
+            isEnabled: (items) => items.length > 0 && isInTrash(),
             run: (items) =>
-                askFirst(
-                    `Delete ${itemsText(items)} for good?`,
-                    "All versions go with it, and nobody can bring it back.",
-                    "Delete for good",
-                    () => deleteForGood(items),
+                confirmAction(
+                    `Delete ${itemsText(items)} forever?`,
+                    "All versions will be deleted too. This can't be undone.",
+                    "Delete forever",
+                    () => deletePermanently(items),
                 ),
         },
         emptyTrash: {
-            title: "Empty the trash",
+            title: "Empty trash",
             icon: "trash",
             isDanger: true,
-            isPossible: () => isInTrash() && state.listing.count > 0,
+            isEnabled: () => isInTrash() && state.listing.count > 0,
             run: () =>
-                askFirst(
-                    "Empty the trash?",
+                confirmAction(
+                    "Empty trash?",
                     `${
                         countText(state.listing.count, "item")
-                    } will be gone for good, with all versions.`,
-                    "Empty the trash",
+                    } will be deleted forever, including all versions. This can't be undone.`,
+                    "Empty trash",
                     async () => {
-                        await ask("DELETE", "trash");
+                        await api("DELETE", "trash");
                         state.listing.refresh();
                     },
                 ),
@@ -222,55 +228,55 @@ export function defineFileCommands({ open, rename, goUp, showInFolder }) {
             title: "New folder",
             icon: "newFolder",
             keys: ["Alt+N"],
-            isPossible: canWriteHere,
+            isEnabled: canWriteHere,
             run: () =>
-                askForText(
+                promptForText(
                     "New folder",
                     "Name",
                     "",
-                    "Make it",
-                    (name) => makeFolder(name, state.place.id),
+                    "Create",
+                    (name) => createFolder(name, state.place.id),
                 ),
         },
         uploadFiles: {
             title: "Upload files",
             icon: "upload",
             keys: ["Alt+U"],
-            isPossible: canWriteHere,
+            isEnabled: canWriteHere,
             run: () => uploadHere(false),
         },
         uploadFolder: {
-            title: "Upload a folder",
+            title: "Upload folder",
             icon: "upload",
-            isPossible: canWriteHere,
+            isEnabled: canWriteHere,
             run: () => uploadHere(true),
         },
         selectAll: {
             title: "Select all",
             icon: "check",
             keys: ["Ctrl+A"],
-            isPossible: () => state.listing?.count > 0,
+            isEnabled: () => state.listing?.count > 0,
             run: () =>
-                state.selection.all().catch((problem) =>
-                    notifyProblem("Not everything could be selected.", problem)
+                state.selection.all().catch((error) =>
+                    showError("Couldn't select all items.", error)
                 ),
         },
         clear: {
-            title: "Select nothing",
+            title: "Clear selection",
             icon: "close",
             keys: ["Escape"],
-            isPossible: (items) => items.length > 0,
+            isEnabled: (items) => items.length > 0,
             run: () => state.selection.clear(),
         },
         undo: { title: "Undo", icon: "undo", keys: ["Ctrl+Z"], run: undoLast },
         up: {
-            title: "To the folder above",
+            title: "Go to parent folder",
             icon: "up",
             keys: ["Alt+ArrowUp", "Backspace"],
-            isPossible: () => state.place?.kind === "folder",
+            isEnabled: () => state.place?.kind === "folder",
             run: goUp,
         },
-        keys: { title: "Keys", icon: "keyboard", keys: ["?"], run: showKeys },
+        keys: { title: "Keyboard shortcuts", icon: "keyboard", keys: ["?"], run: showShortcuts },
     });
 }
 
@@ -292,7 +298,7 @@ export const itemCommands = [
     null,
     "restore",
     "trash",
-    "deleteForGood",
+    "deletePermanently",
 ];
 export const placeCommands = [
     "newFolder",

@@ -1,14 +1,15 @@
-// The dialog that asks for a folder.
+// The dialog for picking a folder.
 import { h, icon } from "../base/dom.js";
 import { openDialog } from "../base/dialogs.js";
 import { pathTo } from "../list/folder-cache.js";
-import { problemText } from "../api/request.js";
-import { ask } from "../api/client.js";
+import { errorMessage } from "../api/request.js";
+import { api } from "../api/client.js";
 
-// `run` gets the id and the name of the folder that is marked, or else of the open one. `excluded` are ids that can't be entered.
-export function chooseFolder(title, buttonTitle, start, excluded, run) {
-    const crumbs = h("p.chooser-path", {});
-    const list = h("div.chooser", { role: "listbox", "aria-label": "Folders", tabindex: "0" });
+// Calls `run` with the ID and name of the highlighted folder, or else of the open one. The IDs in
+// `excluded` are not listed.
+export function pickFolder(title, buttonTitle, start, excluded, run) {
+    const breadcrumbs = h("p.picker-path", {});
+    const list = h("div.picker", { role: "listbox", "aria-label": "Folders", tabindex: "0" });
     const button = h("button.primary", {
         type: "button",
         onclick: () => {
@@ -20,12 +21,12 @@ export function chooseFolder(title, buttonTitle, start, excluded, run) {
     let [folder, name, folders, active] = [start, "Files", [], -1];
     const dialog = openDialog(
         title,
-        [crumbs, list, h("div.form-end", {}, button)],
-        "chooser-dialog",
+        [breadcrumbs, list, h("div.form-end", {}, button)],
+        "picker-dialog",
     );
 
-    const activate = (place) => {
-        active = Math.min(folders.length - 1, place);
+    const activate = (wanted) => {
+        active = Math.min(folders.length - 1, wanted);
         button.textContent = `${buttonTitle} “${folders[active]?.name ?? name}”`;
         [...list.children].forEach((option, index) => {
             option.ariaSelected = String(index === active);
@@ -38,22 +39,22 @@ export function chooseFolder(title, buttonTitle, start, excluded, run) {
         folder = id;
         let path = [];
         try {
-            // Folders come first in this order.
-            const [answer, found] = await Promise.all([
-                ask("GET", `folders/${id}/contents?sort=type&limit=1000`),
+            // Sorting by type lists folders first.
+            const [response, found] = await Promise.all([
+                api("GET", `folders/${id}/contents?sort=type&limit=1000`),
                 pathTo(id),
             ]);
             if (folder !== id) return;
             path = found;
-            folders = answer.items.filter((item) =>
+            folders = response.items.filter((item) =>
                 item.type === "folder" && !excluded.has(item.file_id)
             );
-            list.replaceChildren(...folders.map((item, place) =>
+            list.replaceChildren(...folders.map((item, index) =>
                 h(
                     "div.option",
                     {
                         role: "option",
-                        id: `folder-${place}`,
+                        id: `folder-${index}`,
                         onclick: () => open(item.file_id),
                     },
                     icon("folder"),
@@ -66,24 +67,24 @@ export function chooseFolder(title, buttonTitle, start, excluded, run) {
                     h(
                         "div.option.none",
                         { role: "option", "aria-disabled": true },
-                        "No folders in here",
+                        "No subfolders",
                     ),
                 );
             }
-        } catch (problem) {
+        } catch (error) {
             list.replaceChildren(
                 h(
                     "div.option.none",
                     { role: "option", "aria-disabled": true },
-                    problemText(problem),
+                    errorMessage(error),
                 ),
             );
         }
         name = path.at(-1)?.name ?? "Files";
         const steps = [{ file_id: "root", name: "Files" }, ...path];
-        crumbs.replaceChildren(...steps.flatMap((step, place) =>
+        breadcrumbs.replaceChildren(...steps.flatMap((step, index) =>
             [
-                place > 0 && icon("right"),
+                index > 0 && icon("right"),
                 h("button.quiet", { type: "button", onclick: () => open(step.file_id) }, step.name),
             ].filter(Boolean)
         ));
@@ -96,7 +97,7 @@ export function chooseFolder(title, buttonTitle, start, excluded, run) {
         else if (["Enter", "ArrowRight"].includes(key) && folders[active]) {
             open(folders[active].file_id);
         } else if (["Backspace", "ArrowLeft"].includes(key)) {
-            crumbs.querySelector("button:nth-last-of-type(2)")?.click();
+            breadcrumbs.querySelector("button:nth-last-of-type(2)")?.click();
         } else return;
         event.preventDefault();
     });

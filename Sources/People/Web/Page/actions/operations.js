@@ -1,38 +1,39 @@
-// Changes to files and folders. They show at once; what the server refuses is put back, with the reason.
+// Operations on files and folders. The page shows them optimistically, and rolls back with an error
+// message if the server rejects them.
 import { itemsText } from "../base/format.js";
 import {
-    changeEverywhere,
     insertItems,
     refreshFolders,
-    removeEverywhere,
+    removeFromListings,
+    updateInListings,
 } from "../list/folder-cache.js";
-import { announce, notifyDone, notifyProblem, settling } from "../base/toasts.js";
-import { ask } from "../api/client.js";
+import { announce, showError, showUndoToast, trackPending } from "../base/toasts.js";
+import { api } from "../api/client.js";
 import { state } from "../base/state.js";
 
-const changesAtOnce = 4;
+const concurrencyMax = 4;
 
-// Calls `send` for each item. Gives { done: [{ item, answer }], refused: [{ item, problem }] }.
+// Calls `send` for each item. Returns { done: [{ item, response }], failed: [{ item, error }] }.
 async function sendEach(items, send) {
-    const [done, refused] = [[], []];
+    const [done, failed] = [[], []];
     const rest = items[Symbol.iterator]();
-    await settling(Promise.all(Array.from({ length: changesAtOnce }, async () => {
+    await trackPending(Promise.all(Array.from({ length: concurrencyMax }, async () => {
         for (const item of rest) {
             try {
-                done.push({ item, answer: await send(item) });
-            } catch (problem) {
-                refused.push({ item, problem });
+                done.push({ item, response: await send(item) });
+            } catch (error) {
+                failed.push({ item, error });
             }
         }
     })));
-    return { done, refused };
+    return { done, failed };
 }
 
-function tellRefused(refused, verb) {
-    if (refused.length === 0) return;
-    notifyProblem(
-        `${itemsText(refused.map(({ item }) => item))} could not be ${verb}.`,
-        refused[0].problem,
+function reportFailures(failed, verb) {
+    if (failed.length === 0) return;
+    showError(
+        `Couldn't ${verb} ${itemsText(failed.map(({ item }) => item))}.`,
+        failed[0].error,
     );
 }
 
@@ -45,59 +46,59 @@ export async function moveItems(items, folder, folderName) {
     if (moving.length === 0) return;
     const done = await sendMoves(moving, () => folder);
     if (done.length === 0) return;
-    const back = new Map(moving.map((item) => [item.file_id, item.parent_folder_id]));
-    notifyDone(
+    const origins = new Map(moving.map((item) => [item.file_id, item.parent_folder_id]));
+    showUndoToast(
         `${itemsText(done)} moved to ${folderName}.`,
-        () => sendMoves(done, (item) => back.get(item.file_id)),
+        () => sendMoves(done, (item) => origins.get(item.file_id)),
     );
 }
 
 async function sendMoves(items, folderOf) {
-    removeEverywhere(items);
+    removeFromListings(items);
     insertItems(items.map((item) => ({ ...item, parent_folder_id: folderOf(item) })));
-    const { done, refused } = await sendEach(
+    const { done, failed } = await sendEach(
         items,
-        (item) => ask("PATCH", `files/${item.file_id}`, { parent_folder_id: folderOf(item) }),
+        (item) => api("PATCH", `files/${item.file_id}`, { parent_folder_id: folderOf(item) }),
     );
-    removeEverywhere(refused.map(({ item }) => item));
-    insertItems(refused.map(({ item }) => item));
-    tellRefused(refused, "moved");
+    removeFromListings(failed.map(({ item }) => item));
+    insertItems(failed.map(({ item }) => item));
+    reportFailures(failed, "move");
     refreshFolders(new Set(items.map(folderOf)));
-    return done.map(({ answer }) => answer);
+    return done.map(({ response }) => response);
 }
 
 export async function copyItems(items, folder, folderName) {
-    const { done, refused } = await sendEach(
+    const { done, failed } = await sendEach(
         items,
-        (item) => ask("POST", `files/${item.file_id}/copy`, { parent_folder_id: folder }),
+        (item) => api("POST", `files/${item.file_id}/copy`, { parent_folder_id: folder }),
     );
-    tellRefused(refused, "copied");
-    const copies = done.map(({ answer }) => answer);
+    reportFailures(failed, "copy");
+    const copies = done.map(({ response }) => response);
     if (copies.length === 0) return;
     insertItems(copies);
     refreshFolders([folder]);
-    selectShown(copies);
-    notifyDone(`${itemsText(copies)} copied to ${folderName}.`, () => sendToTrash(copies));
+    selectItems(copies);
+    showUndoToast(`${itemsText(copies)} copied to ${folderName}.`, () => sendToTrash(copies));
 }
 
-function selectShown(items) {
+function selectItems(items) {
     state.selection?.select(items.map((item) => item.file_id));
 }
 
 // MARK: The trash
 
 async function sendToTrash(items) {
-    removeEverywhere(items);
-    const { done, refused } = await sendEach(
+    removeFromListings(items);
+    const { done, failed } = await sendEach(
         items,
-        (item) => ask("DELETE", `files/${item.file_id}`),
+        (item) => api("DELETE", `files/${item.file_id}`),
     );
-    insertItems(refused.map(({ item }) => item));
-    tellRefused(refused, "deleted");
+    insertItems(failed.map(({ item }) => item));
+    reportFailures(failed, "delete");
     return done.map(({ item }) => item);
 }
 
-// With the keyboard one goes on from there.
+// Keyboard users continue with the next item.
 function selectNext() {
     const { selection } = state;
     if (selection?.count === 0 && selection.cursor >= 0 && document.querySelector(".by-keyboard")) {
@@ -109,72 +110,79 @@ export async function trashItems(items) {
     const sending = sendToTrash(items);
     selectNext();
     const done = await sending;
-    if (done.length > 0) notifyDone(`${itemsText(done)} moved to the trash.`, () => sendBack(done));
+    if (done.length > 0) {
+        showUndoToast(`${itemsText(done)} moved to trash.`, () => sendRestores(done));
+    }
 }
 
-async function sendBack(items) {
-    const { done, refused } = await sendEach(
+async function sendRestores(items) {
+    const { done, failed } = await sendEach(
         items,
-        (item) => ask("POST", `files/${item.file_id}/restore`, {}),
+        (item) => api("POST", `files/${item.file_id}/restore`, {}),
     );
-    const restored = done.map(({ answer }) => answer);
+    const restored = done.map(({ response }) => response);
     insertItems(restored);
-    selectShown(restored);
-    tellRefused(refused, "restored");
+    selectItems(restored);
+    reportFailures(failed, "restore");
     return restored;
 }
 
 export async function restoreItems(items) {
-    removeEverywhere(items);
+    removeFromListings(items);
     selectNext();
-    const restored = await sendBack(items);
+    const restored = await sendRestores(items);
     if (restored.length < items.length) state.listing?.refresh();
     if (restored.length > 0) {
-        notifyDone(`${itemsText(restored)} restored.`, () => sendToTrash(restored));
+        showUndoToast(`${itemsText(restored)} restored.`, () => sendToTrash(restored));
     }
 }
 
-export async function deleteForGood(items) {
-    removeEverywhere(items);
-    const { refused } = await sendEach(
+export async function deletePermanently(items) {
+    removeFromListings(items);
+    const { failed } = await sendEach(
         items,
-        (item) => ask("DELETE", `files/${item.file_id}?for_good=true`),
+        (item) => api("DELETE", `files/${item.file_id}?for_good=true`),
     );
-    if (refused.length > 0) state.listing?.refresh();
-    tellRefused(refused, "deleted");
+    if (failed.length > 0) state.listing?.refresh();
+    reportFailures(failed, "delete");
 }
 
 // MARK: Names and stars
 
-// Throws if the name is refused, so that the caller can keep what was typed.
+// Throws if the name is rejected, so that the caller can keep the user's input.
 export async function renameItem(item, name) {
-    changeEverywhere(item.file_id, { name });
+    updateInListings(item.file_id, { name });
     try {
-        await settling(ask("PATCH", `files/${item.file_id}`, { name }));
-    } catch (problem) {
-        changeEverywhere(item.file_id, { name: item.name });
-        throw problem;
+        await trackPending(api("PATCH", `files/${item.file_id}`, { name }));
+    } catch (error) {
+        updateInListings(item.file_id, { name: item.name });
+        throw error;
     }
-    notifyDone(`“${item.name}” is now “${name}”.`, () =>
-        renameItem({ ...item, name }, item.name)
-            .catch((problem) => notifyProblem("The old name could not be given back.", problem)));
+    showUndoToast(
+        `“${item.name}” renamed to “${name}”.`,
+        () =>
+            renameItem({ ...item, name }, item.name)
+                .catch((error) => showError("Couldn't restore the previous name.", error)),
+    );
 }
 
 export async function starItems(items, isStarred) {
-    for (const item of items) changeEverywhere(item.file_id, { starred: isStarred });
-    const { refused } = await sendEach(
+    for (const item of items) updateInListings(item.file_id, { starred: isStarred });
+    const { failed } = await sendEach(
         items,
-        (item) => ask("PATCH", `files/${item.file_id}`, { starred: isStarred }),
+        (item) => api("PATCH", `files/${item.file_id}`, { starred: isStarred }),
     );
-    for (const { item } of refused) changeEverywhere(item.file_id, { starred: !isStarred });
-    if (refused.length === 0) {
-        announce(`${itemsText(items)} ${isStarred ? "has a star." : "has no star any more."}`);
+    for (const { item } of failed) updateInListings(item.file_id, { starred: !isStarred });
+    if (failed.length === 0) {
+        announce(
+            `${itemsText(items)} ${isStarred ? "added to starred." : "removed from starred."}`,
+        );
     }
-    tellRefused(refused, "changed");
+    reportFailures(failed, "update");
 }
 
-export async function makeFolder(name, parent) {
-    const folder = await ask("POST", "folders", { name, parent_folder_id: parent });
+export async function createFolder(name, parent) {
+    const folder = await api("POST", "folders", { name, parent_folder_id: parent });
     insertItems([folder]);
-    selectShown([folder]);
+    selectItems([folder]);
 }

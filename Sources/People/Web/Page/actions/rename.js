@@ -1,10 +1,10 @@
-// Edits a name in its row.
+// Renames an item inline.
 import { h } from "../base/dom.js";
-import { problemText } from "../api/request.js";
+import { errorMessage } from "../api/request.js";
 import { renameItem } from "./operations.js";
 import { state } from "../base/state.js";
 
-// After a refusal the row is edited again, with what was typed and the reason.
+// If the name is rejected, the editor reopens with the user's input and the error message.
 export function editName(grid, item, typed = item.name, reason = "") {
     const index = state.listing.indexOf(item.file_id);
     grid.reveal(index);
@@ -12,22 +12,22 @@ export function editName(grid, item, typed = item.name, reason = "") {
     if (!label) return;
     const input = h("input.name-input", {
         value: typed,
-        "aria-label": `New name of ${item.name}`,
+        "aria-label": `New name for ${item.name}`,
         spellcheck: "false",
     });
-    const problem = h("span.name-problem", { role: "alert" }, reason);
-    let isOver = false;
-    const finish = async (isWanted) => {
-        if (isOver) return;
-        isOver = true;
+    const errorText = h("span.name-error", { role: "alert" }, reason);
+    let isEnded = false;
+    const finish = async (shouldSave) => {
+        if (isEnded) return;
+        isEnded = true;
         const name = input.value.trim();
-        grid.hold(false);
+        grid.freeze(false);
         grid.element.focus({ preventScroll: true });
-        if (!isWanted || !name || name === item.name) return;
+        if (!shouldSave || !name || name === item.name) return;
         try {
             await renameItem(item, name);
         } catch (error) {
-            editName(grid, item, name, problemText(error));
+            editName(grid, item, name, errorMessage(error));
         }
     };
     input.addEventListener("keydown", (event) => {
@@ -36,8 +36,8 @@ export function editName(grid, item, typed = item.name, reason = "") {
         if (event.key === "Escape") finish(false);
     });
     input.addEventListener("blur", () => finish(!reason || input.value !== typed));
-    grid.hold(true);
-    label.replaceWith(h("span.name-editor", {}, input, problem));
+    grid.freeze(true);
+    label.replaceWith(h("span.name-editor", {}, input, errorText));
     input.focus();
     const dot = item.type === "file" ? typed.lastIndexOf(".") : -1;
     input.setSelectionRange(0, dot > 0 ? dot : typed.length);

@@ -1,12 +1,13 @@
-// The servers, accounts, groups, domains and links. Loaded when an administrator opens it. `host` is { ask }.
-import { permissionNames } from "../sharing/access.js";
-import { problemText } from "../api/request.js";
-import { askFirst, askForText, field, form, openDialog } from "../base/dialogs.js";
-import { h, icon, refill } from "../base/dom.js";
+// The administration page: cluster status, users, groups, domains and public links. It is loaded on
+// demand. `host` is { api }.
+import { roleNames } from "../sharing/access.js";
+import { errorMessage } from "../api/request.js";
+import { confirmAction, field, form, openDialog, promptForText } from "../base/dialogs.js";
+import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { countText, sizeText, timeText } from "../base/format.js";
 
-// What the cluster can bear, in words: the weakest group counts.
-function safetyText({ may_fail: mayFail, nodes }) {
+// Describes how many nodes may fail. The weakest group determines the number.
+function faultToleranceText({ may_fail: mayFail, nodes }) {
     if (mayFail < 0) {
         return "Some files can't be reached now, because too many servers are missing.";
     }
@@ -19,7 +20,7 @@ function safetyText({ may_fail: mayFail, nodes }) {
     } may fail, and everything goes on.`;
 }
 
-// A button in a table. `subject` completes its title for screen readers.
+// Creates a button for a table row. `subject` completes its label for screen readers.
 function rowButton(title, subject, onclick) {
     return h(
         "button.command",
@@ -29,7 +30,7 @@ function rowButton(title, subject, onclick) {
 }
 
 function addButton(title, onclick) {
-    return h("button.command.framed", { type: "button", onclick }, icon("plus"), title);
+    return h("button.command.outlined", { type: "button", onclick }, icon("plus"), title);
 }
 
 function checkbox(label, name, checked) {
@@ -37,7 +38,7 @@ function checkbox(label, name, checked) {
 }
 
 function table(titles, rows) {
-    if (rows.length === 0) return h("p.details-hint", {}, "None.");
+    if (rows.length === 0) return h("p.hint", {}, "None.");
     return h(
         "div.table",
         { tabindex: "0", role: "region", "aria-label": titles[0] },
@@ -54,14 +55,14 @@ function table(titles, rows) {
     );
 }
 
-// The link is known only now: the server keeps a hash.
+// The link can be shown only once, because the server stores only its hash.
 function showLoginLink(name, { login_link: link, expires_at: end }) {
-    const copied = h("p.details-hint", { role: "status" });
-    openDialog(`The link for ${name}`, [
+    const copied = h("p.hint", { role: "status" });
+    openDialog(`Login link for ${name}`, [
         h(
             "p",
             {},
-            `Send it to ${name}. It opens the page where they choose a password, and works once, until ${
+            `Send this link to ${name} so they can set a password. It can be used once and expires ${
                 timeText(end)
             }.`,
         ),
@@ -79,9 +80,9 @@ function showLoginLink(name, { login_link: link, expires_at: end }) {
                     onclick: async () => {
                         try {
                             await navigator.clipboard.writeText(link);
-                            copied.textContent = "Copied.";
+                            copied.textContent = "Link copied.";
                         } catch {
-                            copied.textContent = "Copy it from the field above.";
+                            copied.textContent = "Copy the link from the field above.";
                         }
                     },
                 },
@@ -97,7 +98,7 @@ customElements.define(
     class extends HTMLElement {
         #timer = 0;
         #loadCount = 0;
-        // Rows that each list shows at least, if it has that many.
+        // Each table loads at least this many rows, if it has them.
         #rowCounts = { users: 100, groups: 100, domains: 100, links: 100 };
 
         connectedCallback() {
@@ -117,7 +118,7 @@ customElements.define(
 
         async #loadServers() {
             try {
-                const status = await this.host.ask("GET", "admin/status");
+                const status = await this.host.api("GET", "admin/status");
                 const isWell = status.is_well;
                 this.servers.replaceChildren(
                     h(
@@ -128,7 +129,7 @@ customElements.define(
                             "div",
                             {},
                             h("h2", {}, isWell ? "All is well" : "Something needs you"),
-                            h("p", {}, safetyText(status)),
+                            h("p", {}, faultToleranceText(status)),
                         ),
                     ),
                     table(
@@ -144,9 +145,11 @@ customElements.define(
                         ]),
                     ),
                 );
-            } catch (problem) {
-                const isRefused = problem.status === 403;
-                const text = isRefused ? "Only administrators see this." : problemText(problem);
+            } catch (error) {
+                const isRefused = error.status === 403;
+                const text = isRefused
+                    ? "Only administrators can view this page."
+                    : errorMessage(error);
                 this.servers.replaceChildren(h("p", {}, text));
             }
         }
@@ -158,24 +161,24 @@ customElements.define(
                 const [people, groups, domains, links] = await Promise.all(
                     Object.keys(this.#rowCounts).map((name) => this.#list(name)),
                 );
-                if (loadCount !== this.#loadCount) return; // a later answer is coming
-                refill(this.lists, [
-                    this.#peopleSection(people, groups.items),
+                if (loadCount !== this.#loadCount) return; // a newer request is running
+                replaceKeepingFocus(this.lists, [
+                    this.#usersSection(people, groups.items),
                     this.#groupsSection(groups.items, domains.items),
                     this.#linksSection(links),
                 ]);
-            } catch (problem) {
-                if (problem.status === 403) return; // the other part says so
-                this.lists.replaceChildren(h("p", {}, problemText(problem)));
+            } catch (error) {
+                if (error.status === 403) return; // the status section shows this error
+                this.lists.replaceChildren(h("p", {}, errorMessage(error)));
             }
         }
 
-        // Gives the items, and a button if there are more.
+        // Returns the items, and a "Show more" button if there are more.
         async #list(name) {
             const items = [];
             let cursor = "";
             do {
-                const page = await this.host.ask("GET", `admin/${name}?cursor=${cursor}`);
+                const page = await this.host.api("GET", `admin/${name}?cursor=${cursor}`);
                 items.push(...page.items);
                 cursor = page.cursor;
             } while (cursor && items.length < this.#rowCounts[name]);
@@ -187,16 +190,16 @@ customElements.define(
         }
 
         async #change(method, path, body) {
-            await this.host.ask(method, `admin/${path}`, body);
+            await this.host.api(method, `admin/${path}`, body);
             this.#load();
         }
 
         #removeButton(subject, consequence, path) {
             return rowButton(
-                "Remove…",
+                "Remove",
                 subject,
                 () =>
-                    askFirst(
+                    confirmAction(
                         `Remove ${subject}`,
                         consequence,
                         "Remove",
@@ -205,32 +208,32 @@ customElements.define(
             );
         }
 
-        #peopleSection({ items, more }, groups) {
-            const rows = items.map((person) => [
-                person.name,
-                person.status + (person.is_administrator ? ", administrator" : ""),
-                `${sizeText(person.used)} of ${sizeText(person.quota_in_force)}`,
-                groups.filter(({ group_id }) => person.group_ids.includes(group_id)).map((
+        #usersSection({ items, more }, groups) {
+            const rows = items.map((user) => [
+                user.name,
+                user.status + (user.is_administrator ? ", administrator" : ""),
+                `${sizeText(user.used)} of ${sizeText(user.quota_in_force)}`,
+                groups.filter(({ group_id }) => user.group_ids.includes(group_id)).map((
                     { name },
                 ) => name).join(", "),
-                rowButton("Change…", person.name, () => this.#changePerson(person, groups)),
+                rowButton("Edit", user.name, () => this.#editUser(user, groups)),
                 rowButton(
-                    "Reset…",
-                    `the password of ${person.name}`,
-                    () => this.#resetPassword(person),
+                    "Reset",
+                    `the password of ${user.name}`,
+                    () => this.#resetPassword(user),
                 ),
             ]);
             return h(
                 "section",
                 {},
-                h("h2", {}, "People"),
-                table(["Name", "Account", "Space", "Groups", "Details", "Password"], rows),
-                h("p.answers", {}, addButton("Invite somebody", () => this.#invite()), more),
+                h("h2", {}, "Users"),
+                table(["Username", "Status", "Storage", "Groups", "Account", "Password"], rows),
+                h("p.button-row", {}, addButton("Invite user", () => this.#invite()), more),
             );
         }
 
         #groupsSection(groups, domains) {
-            const consequence = "Its members lose access to everything that was shared with it.";
+            const consequence = "Its members will lose access to everything shared with it.";
             const groupRows = groups.map(({ name, member_count, group_id }) => [
                 `group:${name}`,
                 countText(member_count, "member"),
@@ -238,30 +241,30 @@ customElements.define(
             ]);
             const domainRows = domains.map(({ name }) => [
                 `domain:${name}`,
-                `everybody with a mail address at ${name}`,
+                `everyone with an email address at ${name}`,
                 this.#removeButton(`the domain ${name}`, consequence, `domains/${name}`),
             ]);
             const adding = (title, label, send) =>
                 addButton(title, () =>
-                    askForText(title, label, "", "Add", (name) => {
-                        if (!name) throw { message: "Type a name first." };
+                    promptForText(title, label, "", "Add", (name) => {
+                        if (!name) throw { message: "Enter a name." };
                         return send(name.toLowerCase());
                     }));
             return h(
                 "section",
                 {},
                 h("h2", {}, "Groups and domains"),
-                table(["Name to share with", "Members", "Action"], [...groupRows, ...domainRows]),
+                table(["Share as", "Members", "Action"], [...groupRows, ...domainRows]),
                 h(
-                    "p.answers",
+                    "p.button-row",
                     {},
                     adding(
-                        "Add a group",
-                        "Name of the group",
+                        "Add group",
+                        "Group name",
                         (name) => this.#change("POST", "groups", { name }),
                     ),
                     adding(
-                        "Add a domain",
+                        "Add domain",
                         "Domain, such as example.org",
                         (name) => this.#change("PUT", `domains/${encodeURIComponent(name)}`),
                     ),
@@ -273,34 +276,34 @@ customElements.define(
             const rows = items.map((link) => [
                 link.resource_name,
                 link.granted_by,
-                link.is_disabled ? "nothing, it is turned off" : permissionNames[link.permission] +
-                    (link.has_password ? ", with its password" : ""),
-                link.expires_at ? timeText(link.expires_at) : "no end",
+                link.is_disabled ? "Disabled" : roleNames[link.permission] +
+                    (link.has_password ? ", password protected" : ""),
+                link.expires_at ? timeText(link.expires_at) : "Never",
                 this.#removeButton(
                     `the link to “${link.resource_name}”`,
-                    "It stops working at once. The file or folder stays.",
+                    "The link will stop working immediately. The file or folder won't be deleted.",
                     `links/${link.share_id}`,
                 ),
             ]);
             return h(
                 "section",
                 {},
-                h("h2", {}, "Links that are open to anyone"),
-                table(["Link to", "Made by", "Anyone", "Until", "Action"], rows),
+                h("h2", {}, "Public links"),
+                table(["Item", "Created by", "Access", "Expires", "Action"], rows),
                 more,
             );
         }
 
-        #changePerson(person, groups) {
-            const memberships = new Set(person.group_ids);
+        #editUser(user, groups) {
+            const memberships = new Set(user.group_ids);
             const fields = [
-                field("Space in GB; empty for the usual", {
+                field("Quota in GB (leave empty for the default)", {
                     name: "gigabytes",
                     inputmode: "decimal",
-                    value: person.quota === null ? "" : person.quota / 1e9,
+                    value: user.quota === null ? "" : user.quota / 1e9,
                 }),
-                field("Mail address", { name: "email", type: "email", value: person.email ?? "" }),
-                checkbox("May log in", "isActive", person.status === "active"),
+                field("Email address", { name: "email", type: "email", value: user.email ?? "" }),
+                checkbox("Account enabled", "isActive", user.status === "active"),
                 groups.map((group) =>
                     checkbox(
                         `Member of ${group.name}`,
@@ -310,25 +313,25 @@ customElements.define(
                 ),
             ];
             openDialog(
-                `Account of ${person.name}`,
+                `Edit ${user.name}`,
                 (close) =>
                     form(fields, "Save", async (values) => {
                         const quota = values.gigabytes.trim()
                             ? Math.round(values.gigabytes * 1e9)
                             : null;
                         if (!(quota >= 0)) {
-                            throw { message: "Type the space as a number, such as 2.5." };
+                            throw { message: "Enter the quota as a number, such as 2.5." };
                         }
                         const status = values.isActive ? "active" : "disabled";
-                        // First what may be refused for a typing mistake.
-                        await this.#change("PATCH", `users/${person.user_id}`, {
+                        // Send the fields that can fail validation first.
+                        await this.#change("PATCH", `users/${user.user_id}`, {
                             quota,
                             email: values.email,
-                            ...(status !== person.status && { status }),
+                            ...(status !== user.status && { status }),
                         });
                         for (const { group_id: id } of groups) {
                             if (id in values === memberships.has(id)) continue;
-                            const path = `groups/${id}/members/${person.user_id}`;
+                            const path = `groups/${id}/members/${user.user_id}`;
                             await this.#change(id in values ? "PUT" : "DELETE", path);
                             if (!memberships.delete(id)) memberships.add(id);
                         }
@@ -338,41 +341,41 @@ customElements.define(
         }
 
         #invite() {
-            openDialog("Invite somebody", (close) =>
+            openDialog("Invite user", (close) =>
                 form(
                     [
-                        field("Name to log in with", {
+                        field("Username", {
                             name: "name",
                             autocapitalize: "none",
                             spellcheck: "false",
                             required: true,
                         }),
-                        field("Name that others see", { name: "display_name" }),
+                        field("Display name", { name: "display_name" }),
                     ],
-                    "Make a link",
-                    async ({ name, display_name: shownName }) => {
-                        if (!name.trim()) throw { message: "Type a name first." };
-                        const made = await this.host.ask("POST", "admin/users", {
+                    "Create invitation link",
+                    async ({ name, display_name: displayName }) => {
+                        if (!name.trim()) throw { message: "Enter a name." };
+                        const created = await this.host.api("POST", "admin/users", {
                             name: name.trim(),
-                            ...(shownName.trim() && { display_name: shownName.trim() }),
+                            ...(displayName.trim() && { display_name: displayName.trim() }),
                         });
                         close();
                         this.#load();
-                        showLoginLink(made.name, made);
+                        showLoginLink(created.name, created);
                     },
                 ));
         }
 
-        #resetPassword(person) {
-            askFirst(
-                `New password for ${person.name}`,
-                `You get a link with which ${person.name} chooses one. The old password ends now, and so does everything where ${person.name} is logged in.`,
-                "End it, and make a link",
+        #resetPassword(user) {
+            confirmAction(
+                `Reset password for ${user.name}?`,
+                `The current password will stop working, and ${user.name} will be logged out everywhere. You'll get a link for setting a new password.`,
+                "Reset password",
                 async () => {
-                    const made = await this.host.ask("PATCH", `admin/users/${person.user_id}`, {
+                    const created = await this.host.api("PATCH", `admin/users/${user.user_id}`, {
                         reset_password: true,
                     });
-                    showLoginLink(person.name, made);
+                    showLoginLink(user.name, created);
                 },
             );
         }

@@ -1,24 +1,25 @@
-// Requests of the person at the page: they notice when the session or the connection ends.
-import { isToBeKept, keepAnswer, keptAnswer } from "./offline-cache.js";
-import { request, requestAgain } from "./request.js";
+// The API client for the current user. It detects an expired session and a lost connection.
+import { cachedResponse, cacheResponse, isCacheable } from "./offline-cache.js";
+import { request, requestWithRetry } from "./request.js";
 import { state, update } from "../base/state.js";
 
-// Gives the JSON of the answer. Throws a `Problem`. Without a connection, lists are as they were last seen.
-export async function ask(method, path, body) {
+// Returns the response's JSON, or throws an `APIError`. While offline, listings come from the
+// cache.
+export async function api(method, path, body) {
     try {
         if (method === "GET" && !state.access) return await read(path);
         const options = { body, access: state.access };
-        const answer = await requestAgain(method, path, options, attemptCount());
+        const response = await requestWithRetry(method, path, options, attemptCount());
         update({ isConnected: true });
-        return answer;
-    } catch (problem) {
-        if (problem.code === "unauthorized" && !state.access) update({ person: null });
-        if (problem.isOutage) loseConnection(problem);
-        throw problem;
+        return response;
+    } catch (error) {
+        if (error.code === "unauthorized" && !state.access) update({ user: null });
+        if (error.isOutage) loseConnection(error);
+        throw error;
     }
 }
 
-// Once it is known that nobody answers, people are told at once.
+// Don't retry when the server is known to be unreachable, so that errors appear at once.
 function attemptCount() {
     return state.isConnected && navigator.onLine ? 5 : 1;
 }
@@ -26,19 +27,19 @@ function attemptCount() {
 async function read(path) {
     const count = attemptCount();
     try {
-        const answer = await request("GET", path);
+        const response = await request("GET", path);
         update({ isConnected: true });
-        if (isToBeKept(path)) keepAnswer(path, answer);
-        return answer;
-    } catch (problem) {
-        if (!problem.isTemporary) throw problem;
-        if (problem.isOutage) {
-            loseConnection(problem);
-            const kept = await keptAnswer(path);
-            if (kept) return kept;
+        if (isCacheable(path)) cacheResponse(path, response);
+        return response;
+    } catch (error) {
+        if (!error.isTemporary) throw error;
+        if (error.isOutage) {
+            loseConnection(error);
+            const cached = await cachedResponse(path);
+            if (cached) return cached;
         }
-        if (count === 1 || !navigator.onLine || problem.code === "node_drained") throw problem;
-        return requestAgain("GET", path, {}, count - 1);
+        if (count === 1 || !navigator.onLine || error.code === "node_drained") throw error;
+        return requestWithRetry("GET", path, {}, count - 1);
     }
 }
 
@@ -55,27 +56,26 @@ async function loseConnection(cause) {
         try {
             await request("GET", "me", { access: state.access });
             update({ isConnected: true });
-        } catch (problem) {
-            update({ isConnected: !problem.isOutage, isDrained: problem.code === "node_drained" });
+        } catch (error) {
+            update({ isConnected: !error.isOutage, isDrained: error.code === "node_drained" });
         }
     }
     isProbing = false;
 }
 
-// Where the bytes of a file are, also for an element's `src`. A folder comes as a zip.
-export function downloadAddress(item, version) {
-    if (item.type === "folder") return zipAddress([item]);
+// Returns the URL of a file's content, which also works as a `src`. A folder is a ZIP file.
+export function downloadURL(item, version) {
+    if (item.type === "folder") return zipURL([item]);
     const query = [version && `version=${version}`, state.access].filter(Boolean).join("&");
     return `/api/v1/files/${item.file_id}/download${query && "?"}${query}`;
 }
 
-// A small picture of it.
-export function thumbnailAddress(item) {
+export function thumbnailURL(item) {
     const query = [`version=${item.version}`, state.access].filter(Boolean).join("&");
     return `/api/v1/files/${item.file_id}/thumbnail?${query}`;
 }
 
-export function zipAddress(items) {
+export function zipURL(items) {
     const ids = items.map((item) => item.file_id).join(",");
     return `/api/v1/files/zip?${[`ids=${ids}`, state.access].filter(Boolean).join("&")}`;
 }

@@ -1,9 +1,9 @@
-// Says what the page can't do: while its server is away or drained, and after an upgrade.
+// Shows a banner while the server is unreachable or drained, and after an upgrade.
 import { h } from "../base/dom.js";
-import { notify } from "../base/toasts.js";
-import { remembered, state, update, watch } from "../base/state.js";
+import { showToast } from "../base/toasts.js";
+import { loadPreference, state, update, watch } from "../base/state.js";
 
-export const connectionNote = h("p.offline", { role: "alert", hidden: true });
+export const connectionBanner = h("p.offline", { role: "alert", hidden: true });
 const reloading = { title: "Reload", run: () => location.reload() };
 
 export function watchConnection() {
@@ -11,43 +11,43 @@ export function watchConnection() {
     watch(["isConnected"], () => state.isConnected && checkVersion());
 }
 
-// The name of this script has its hash, so a server with another version doesn't know it.
+// This script's URL contains its hash, so a server with another version answers 404.
 export async function checkVersion() {
-    const address = import.meta.url.replace("/kept/", "/web/");
-    const answer = await fetch(address, { method: "HEAD", cache: "no-store" }).catch(() => null);
-    if (answer) update({ isOutdated: answer.status === 404 });
+    const url = import.meta.url.replace("/kept/", "/web/");
+    const response = await fetch(url, { method: "HEAD", cache: "no-store" }).catch(() => null);
+    if (response) update({ isOutdated: response.status === 404 });
 }
 
-// For a part of the page that is loaded when it is needed. `what` is a sentence about the consequence.
-export async function notifyNotLoaded(what) {
+// Reports that a bundle could not be loaded on demand. `summary` says what failed as a result.
+export async function showLoadError(summary) {
     await checkVersion();
     const reason = state.isOutdated
         ? "Cairn was updated. Reload the page, then try again."
         : "Check your connection, then reload the page.";
-    notify(`${what} ${reason}`, reloading, true);
+    showToast(`${summary} ${reason}`, reloading, true);
 }
 
 function showConnection() {
-    connectionNote.hidden = state.isConnected && !state.isOutdated;
+    connectionBanner.hidden = state.isConnected && !state.isOutdated;
     if (!state.isConnected) {
-        connectionNote.replaceChildren(
-            state.isDrained ? "This server is out of service." : "The server doesn't answer.",
-            " You can look at what you have opened before. Changes have to wait.",
+        connectionBanner.replaceChildren(
+            state.isDrained ? "This server is out of service." : "Can't reach the server.",
+            " You can browse folders you opened before, but you can't make changes.",
             ...otherServers(),
         );
     } else if (state.isOutdated) {
-        connectionNote.replaceChildren(
-            "Cairn was updated. Previews, settings and new uploads may need the new page.",
+        connectionBanner.replaceChildren(
+            "Cairn was updated. Reload the page to keep using previews, settings and uploads.",
             h("button", { type: "button", onclick: reloading.run }, reloading.title),
         );
     }
 }
 
-// A sentence with links to the same place on other servers.
+// Returns a sentence with links to the same page on other nodes.
 function otherServers() {
-    const [first, second] = remembered("gateways", [])
-        .filter((address) => address !== location.origin)
-        .map((address) => h("a", { href: address + location.pathname }, new URL(address).host));
+    const [first, second] = loadPreference("gateways", [])
+        .filter((url) => url !== location.origin)
+        .map((url) => h("a", { href: url + location.pathname }, new URL(url).host));
     if (!first || !navigator.onLine) return [];
-    return [" Your files are also at ", first, ...(second ? [" and ", second] : []), "."];
+    return [" Your files are also available at ", first, ...(second ? [" and ", second] : []), "."];
 }

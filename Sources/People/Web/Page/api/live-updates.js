@@ -1,19 +1,20 @@
-// Shows what others change, as it happens. A server without events is asked again when the page is looked at.
+// Applies changes made elsewhere as they happen. Without a WebSocket, the listing is refreshed when
+// the tab gets the focus.
 import { checkVersion } from "./connection.js";
 import { hasRoute } from "./routes.js";
-import { isOwn, refreshFolders, removeEverywhere } from "../list/folder-cache.js";
-import { ask } from "./client.js";
-import { refreshSpace } from "../navigation/sidebar.js";
+import { isOwn, refreshFolders, removeFromListings } from "../list/folder-cache.js";
+import { api } from "./client.js";
+import { refreshUser } from "../navigation/sidebar.js";
 import { state, watch } from "../base/state.js";
 
 const retrySecondsMax = 30;
 let liveSocket = null;
-let liveDrive = null; // the part of an id that names the drive; "" is the own one
+let liveDrive = null; // the drive part of an item ID; "" is the user's own drive
 let changesCursor = null;
 let retrySeconds = 1;
-let personTimer = 0;
+let userTimer = 0;
 
-// Listens for changes in the drive of what is shown.
+// Subscribes to changes in the drive of the current folder.
 export async function followPlace() {
     const id = state.place.id ?? "root";
     const drive = await isOwn(id).catch(() => true) ? "" : id.split("-")[0];
@@ -37,7 +38,7 @@ function connect(drive) {
     socket.addEventListener("close", () => {
         if (liveSocket !== socket) return;
         liveSocket = null;
-        ask("GET", "me").catch(() => {}); // tells whether the connection has ended as well
+        api("GET", "me").catch(() => {}); // detects whether the server is unreachable too
         setTimeout(() => {
             if (liveDrive === drive && !liveSocket) connect(drive);
         }, retrySeconds * 1000);
@@ -48,12 +49,12 @@ function connect(drive) {
 let isCatchingUp = false;
 let isBehind = false;
 
-// One question at a time. News that arrive meanwhile lead to one more.
+// Only one request runs at a time. Events that arrive meanwhile cause one more request.
 async function catchUp() {
-    // Many changes lead to one question for the used space and for notifications.
-    personTimer ||= setTimeout(() => {
-        personTimer = 0;
-        refreshSpace().catch(() => {});
+    // Storage usage and notifications are refreshed at most once a second.
+    userTimer ||= setTimeout(() => {
+        userTimer = 0;
+        refreshUser().catch(() => {});
     }, 1000);
     isBehind = true;
     if (isCatchingUp) return;
@@ -61,43 +62,43 @@ async function catchUp() {
     try {
         while (isBehind) {
             isBehind = false;
-            await takeChanges();
+            await fetchChanges();
         }
     } catch {} // the next message tries again
     isCatchingUp = false;
 }
 
-async function takeChanges() {
+async function fetchChanges() {
     const socket = liveSocket;
     const query = new URLSearchParams({
         ...(changesCursor && { cursor: changesCursor }),
         ...(liveDrive && { drive: liveDrive }),
     });
-    const answer = await ask("GET", `sync/changes?${query}`).catch((problem) => {
-        if (problem.status !== 410) throw problem;
+    const response = await api("GET", `sync/changes?${query}`).catch((error) => {
+        if (error.status !== 410) throw error;
     });
     if (socket !== liveSocket) return; // the cursor may belong to another drive
-    if (!answer) { // the cursor is too old
+    if (!response) { // the cursor is too old
         changesCursor = null;
         isBehind = true;
         return;
     }
     const isFirst = changesCursor === null;
-    changesCursor = answer.cursor;
+    changesCursor = response.cursor;
     if (isFirst) return state.listing?.refresh();
-    if (answer.has_more) isBehind = true;
-    const { changes } = answer;
+    if (response.has_more) isBehind = true;
+    const { changes } = response;
     const gone = changes.filter(({ type }) => type === "trashed" || type === "deleted");
-    if (state.place.kind !== "trash") removeEverywhere(gone);
+    if (state.place.kind !== "trash") removeFromListings(gone);
     const changed = new Set(changes.map((change) => change.file_id));
     const isShown = state.listing?.items.some((item) => changed.has(item.file_id));
     if (isShown || state.place.kind !== "folder") state.listing?.refresh();
     else refreshFolders(new Set(changes.map((change) => change.parent_folder_id).filter(Boolean)));
 }
 
-export function refreshWhenSeen() {
-    // Notifications come to the own drive, while the socket may follow another one.
-    setInterval(() => liveDrive && !document.hidden && refreshSpace().catch(() => {}), 10_000);
+export function refreshWhenVisible() {
+    // Notifications arrive in the user's own drive, while the socket may be subscribed to another.
+    setInterval(() => liveDrive && !document.hidden && refreshUser().catch(() => {}), 10_000);
     watch(["isConnected"], () => {
         if (!state.isConnected) return;
         state.listing?.refresh();

@@ -1,86 +1,85 @@
-// What the browser keeps of an account, so that folders seen before open without a connection: the last answers
-// of the server, by their paths.
+// Caches the server's latest responses by path, so that visited folders open offline.
 //
-// 1. Answers are kept for the account that the page has seen last, and read for no other.
-// 2. A log-out deletes them, and so does the end of a session.
-import { remember, remembered, state, watch } from "../base/state.js";
-import { forgetUploads } from "../uploads/upload-store.js";
+// 1. Responses are cached for the most recent account, and never read for another.
+// 2. The cache is deleted on logout and when the session expires.
+import { loadPreference, savePreference, state, watch } from "../base/state.js";
+import { clearSavedUploads } from "../uploads/upload-store.js";
 
-// Lists from their beginning, files and folders, and the account.
-const keptPaths =
+// Only the account, single items and the first page of each listing are cached.
+const cachedPaths =
     /^(me|recent|starred|shared-with-me|trash|files\/[^/?]+|folders\/[^/]+\/contents)(\?|$)/;
 const laterPages = /[?&](cursor|page)=/;
-const answerCountMax = 500;
-const storePrefix = "cairn-answers-";
-const logOuts = globalThis.BroadcastChannel && new BroadcastChannel("cairn-log-outs");
+const responseCountMax = 500;
+const cachePrefix = "cairn-answers-";
+const logoutChannel = globalThis.BroadcastChannel && new BroadcastChannel("cairn-log-outs");
 
-const storingMilliseconds = 1000; // people come first
-const newAnswers = new Map();
-let storeTimer = 0;
+const writeDelayMilliseconds = 1000; // so that rendering goes first
+const pendingResponses = new Map();
+let writeTimer = 0;
 
-export function isToBeKept(path) {
-    return keptPaths.test(path) && !laterPages.test(path);
+export function isCacheable(path) {
+    return cachedPaths.test(path) && !laterPages.test(path);
 }
 
-export function keepAnswer(path, answer) {
+export function cacheResponse(path, response) {
     if (!globalThis.caches) return;
-    newAnswers.set(path, answer);
-    storeTimer ||= setTimeout(storeAnswers, storingMilliseconds);
+    pendingResponses.set(path, response);
+    writeTimer ||= setTimeout(writeResponses, writeDelayMilliseconds);
 }
 
-async function storeAnswers() {
-    storeTimer = 0;
-    if (!state.person) return; // (1)
-    const answers = [...newAnswers];
-    newAnswers.clear();
-    const store = await caches.open(storePrefix + state.person.user_id);
-    for (const [path, answer] of answers) {
-        await store.put(addressOfAnswer(path), Response.json(answer));
+async function writeResponses() {
+    writeTimer = 0;
+    if (!state.user) return;
+    const responses = [...pendingResponses];
+    pendingResponses.clear();
+    const cache = await caches.open(cachePrefix + state.user.user_id);
+    for (const [path, response] of responses) {
+        await cache.put(cacheKey(path), Response.json(response));
     }
-    // The oldest come first.
-    const all = await store.keys();
-    for (const request of all.slice(0, -answerCountMax)) await store.delete(request);
+    // The keys are ordered from oldest to newest.
+    const all = await cache.keys();
+    for (const request of all.slice(0, -responseCountMax)) await cache.delete(request);
 }
 
-function addressOfAnswer(path) {
+function cacheKey(path) {
     return `/api/v1/${path}`;
 }
 
-// Gives null if there is none.
-export async function keptAnswer(path) {
-    const account = state.person?.user_id ?? remembered("account", null);
+// Returns null if the response isn't cached.
+export async function cachedResponse(path) {
+    const account = state.user?.user_id ?? loadPreference("account", null);
     if (!globalThis.caches || !account) return null;
-    const answer = await caches.match(addressOfAnswer(path), { cacheName: storePrefix + account });
-    return answer?.json() ?? null;
+    const response = await caches.match(cacheKey(path), { cacheName: cachePrefix + account });
+    return response?.json() ?? null;
 }
 
-async function forgetAnswers(isForgotten) {
+async function deleteCaches(shouldDelete) {
     for (const name of await globalThis.caches?.keys() ?? []) {
-        if (name.startsWith(storePrefix) && isForgotten(name)) await caches.delete(name);
+        if (name.startsWith(cachePrefix) && shouldDelete(name)) await caches.delete(name);
     }
 }
 
 export function watchAccount() {
-    watch(["person"], () => {
-        if (!state.person) return;
-        const account = state.person.user_id;
-        remember("account", account);
-        forgetAnswers((name) => name !== storePrefix + account);
+    watch(["user"], () => {
+        if (!state.user) return;
+        const account = state.user.user_id;
+        savePreference("account", account);
+        deleteCaches((name) => name !== cachePrefix + account);
     });
     // Other tabs have the account's files in memory.
-    if (logOuts) logOuts.onmessage = () => state.person && location.assign("/drive");
+    if (logoutChannel) logoutChannel.onmessage = () => state.user && location.assign("/drive");
 }
 
-// After the end of a session, with or without a log-out.
-export function forgetSession() {
-    remember("account", null);
-    newAnswers.clear();
-    return forgetAnswers(() => true);
+// Call this when a session ends, by logout or by expiry.
+export function clearSessionData() {
+    savePreference("account", null);
+    pendingResponses.clear();
+    return deleteCaches(() => true);
 }
 
-// Deletes everything of the account that this browser has. What is about the browser stays, such as its colours.
-export async function forgetAccount() {
-    remember("folders", {});
-    await Promise.all([forgetSession(), forgetUploads()]);
-    logOuts?.postMessage("");
+// Deletes all of the account's data from this browser. Preferences such as the theme are kept.
+export async function clearAccountData() {
+    savePreference("folders", {});
+    await Promise.all([clearSessionData(), clearSavedUploads()]);
+    logoutChannel?.postMessage("");
 }

@@ -1,16 +1,17 @@
-// Which routes the servers have. During an upgrade, and before a feature is there, the page hides what needs
-// a route that is missing.
+// Tracks which API routes the server offers. The page hides features whose routes are missing, for
+// example during an upgrade.
 import { request } from "./request.js";
-import { remember, remembered, update } from "../base/state.js";
+import { loadPreference, savePreference, update } from "../base/state.js";
 
-let knownRoutes = new Set(remembered("routes", []));
+let knownRoutes = new Set(loadPreference("routes", []));
 
-// "GET folders/{}/zip"; the names of parameters don't matter. Places without a route are always there.
+// A route is written like "GET folders/{}/zip", without parameter names. An absent route counts as
+// available.
 export function hasRoute(route) {
     return !route || knownRoutes.has(route);
 }
 
-// Gives whether something has changed since the last visit.
+// Returns whether the routes have changed since the last visit.
 export async function refreshRoutes() {
     const { paths } = await request("GET", "openapi.json");
     const routes = Object.entries(paths).flatMap(([path, methods]) =>
@@ -22,7 +23,7 @@ export async function refreshRoutes() {
     const isNew = routes.length !== knownRoutes.size ||
         routes.some((route) => !knownRoutes.has(route));
     knownRoutes = new Set(routes);
-    remember("routes", routes);
+    savePreference("routes", routes);
     update({ routeCount: routes.length });
     return isNew;
 }

@@ -1,18 +1,18 @@
-// Every command of the page, for the keyboard, menus and buttons alike.
+// The registry of commands, shared by keyboard shortcuts, menus and buttons.
 import { state } from "./state.js";
 
 const allCommands = new Map();
-const commandOfKeys = new Map();
+const commandsByShortcut = new Map();
 const isMac = /Mac|iPhone|iPad/.test(navigator.platform);
 
-// name → { title, icon, keys: ["Ctrl+A"], isPossible(items), run(items) }. `title` may be a function of the
-// items. Keys with Ctrl are those with ⌘ on a Mac. With `isEvent`, the browser tells of the keys by an event of
-// its own, which runs the command.
+// `definitions` maps names to { title, icon, keys: ["Ctrl+A"], isEnabled(items), run(items) }.
+// `title` may be a function of the items. Ctrl stands for ⌘ on a Mac. With `isEvent`, a browser
+// event such as "paste" runs the command instead of the shortcut.
 export function defineCommands(definitions) {
     for (const [name, command] of Object.entries(definitions)) {
         allCommands.set(name, command);
         for (const keys of command.isEvent ? [] : command.keys ?? []) {
-            commandOfKeys.set(keys, [...(commandOfKeys.get(keys) ?? []), name]);
+            commandsByShortcut.set(keys, [...(commandsByShortcut.get(keys) ?? []), name]);
         }
     }
 }
@@ -21,13 +21,13 @@ function selectedItems() {
     return state.selection?.list ?? [];
 }
 
-export function isPossible(name) {
+export function isEnabled(name) {
     const command = allCommands.get(name);
-    return Boolean(command) && (command.isPossible?.(selectedItems()) ?? true);
+    return Boolean(command) && (command.isEnabled?.(selectedItems()) ?? true);
 }
 
 export function run(name) {
-    if (isPossible(name)) allCommands.get(name).run(selectedItems());
+    if (isEnabled(name)) allCommands.get(name).run(selectedItems());
 }
 
 export function titleOf(name) {
@@ -35,19 +35,19 @@ export function titleOf(name) {
     return typeof title === "function" ? title(selectedItems()) : title;
 }
 
-// Of the commands with these names, those that are possible now, as entries of a menu.
+// Returns menu entries for the named commands that are enabled. A null name is a separator.
 export function menuEntries(names) {
     const entries = [];
     for (const name of names) {
         if (name === null) {
             if (entries.length > 0 && entries.at(-1) !== null) entries.push(null);
-        } else if (isPossible(name)) {
+        } else if (isEnabled(name)) {
             const command = allCommands.get(name);
             entries.push({
                 title: titleOf(name),
                 icon: command.icon,
                 isDanger: command.isDanger,
-                keys: command.keys && keysText(command.keys[0]),
+                keys: command.keys && shortcutText(command.keys[0]),
                 run: () => run(name),
             });
         }
@@ -56,8 +56,9 @@ export function menuEntries(names) {
     return entries;
 }
 
-// "Ctrl+Shift+N". With Alt, the letter is that of the key, because Alt types other signs on some systems.
-function keysOf(event) {
+// Returns a shortcut such as "Ctrl+Shift+N". With Alt it uses the physical key, because Alt types
+// other characters on some systems.
+function shortcutOf(event) {
     const parts = [];
     if (event.ctrlKey || event.metaKey) parts.push("Ctrl");
     if (event.altKey) parts.push("Alt");
@@ -78,29 +79,29 @@ const keyNames = {
     Escape: "Esc",
 };
 
-export function keysText(keys) {
+export function shortcutText(keys) {
     const parts = keys.split("+").map((part) => keyNames[part] ?? part);
     if (!isMac) return parts.join("+");
     return parts.map((part) => ({ Ctrl: "⌘", Alt: "⌥", Shift: "⇧" }[part] ?? part)).join("");
 }
 
-// For the page's list of keys: [{ title, keys }]
-export function commandsWithKeys() {
+// Returns [{ title, keys }] for the "Keyboard shortcuts" dialog.
+export function listShortcuts() {
     return [...allCommands.values()].filter((command) => command.keys)
         .map((command) => ({
-            title: command.keysTitle ?? command.title,
-            keys: command.keys.map(keysText),
+            title: command.shortcutTitle ?? command.title,
+            keys: command.keys.map(shortcutText),
         }));
 }
 
-export function listenToKeys() {
+export function listenForShortcuts() {
     document.addEventListener("keydown", (event) => {
         const isTyping = event.target.closest?.("input, textarea, select, [contenteditable]");
         if (isTyping || event.defaultPrevented || document.querySelector("dialog[open]")) return;
         const onButton = event.target.closest?.("button, a");
         if (onButton && ["Enter", " "].includes(event.key)) return;
-        if (keysOf(event) === "Ctrl+C" && String(getSelection())) return; // text that somebody has marked
-        const name = commandOfKeys.get(keysOf(event))?.find(isPossible);
+        if (shortcutOf(event) === "Ctrl+C" && String(getSelection())) return; // copy the selected text instead
+        const name = commandsByShortcut.get(shortcutOf(event))?.find(isEnabled);
         if (!name) return;
         event.preventDefault();
         run(name);

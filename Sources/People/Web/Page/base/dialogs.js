@@ -1,8 +1,9 @@
-// Dialogs. Escape and a click beside them close them; the focus goes back to where it was.
+// Modal dialogs. Escape or a click on the backdrop closes a dialog and restores the focus.
 import { h, iconButton } from "./dom.js";
-import { problemText } from "../api/request.js";
+import { errorMessage } from "../api/request.js";
 
-// `parts` are the content, or a function that gets `close` and gives it. Gives the dialog's element.
+// `parts` is the content, or a function that takes `close` and returns it. Returns the dialog
+// element.
 export function openDialog(title, parts, className = "") {
     const titleID = `dialog-title-${document.querySelectorAll("dialog").length}`;
     const dialog = h("dialog", { class: className, tabindex: "-1", "aria-labelledby": titleID });
@@ -28,17 +29,17 @@ export function openDialog(title, parts, className = "") {
     dialog.addEventListener("keydown", (event) => event.stopPropagation());
     document.body.append(dialog);
     dialog.showModal();
-    // Rather than the button that closes.
+    // Focus the first control of the body instead of the close button.
     (dialog.querySelector(
         ".dialog-body :is([autofocus], input:not([type=hidden]), select, textarea, button)",
     ) ?? dialog).focus();
     return dialog;
 }
 
-// A form that sends once and says what went wrong. `send` gets the fields' values by their names. What can't
-// be undone has a way out: `cancel`.
+// Creates a form that prevents double submission and shows errors. `send` gets the values by field
+// name. With `cancel`, the form has a Cancel button and its action is styled as destructive.
 export function form(fields, buttonTitle, send, cancel = null) {
-    const problem = h("p.field-problem", { role: "alert" });
+    const errorText = h("p.field-error", { role: "alert" });
     const button = h(`button.primary${cancel ? ".danger" : ""}`, { type: "submit" }, buttonTitle);
     return h(
         "form.form",
@@ -48,22 +49,23 @@ export function form(fields, buttonTitle, send, cancel = null) {
                 event.preventDefault();
                 if (button.ariaDisabled === "true") return;
                 button.ariaDisabled = "true";
-                problem.textContent = "";
+                errorText.textContent = "";
                 try {
                     await send(Object.fromEntries(new FormData(event.target)));
                 } catch (error) {
-                    problem.textContent = problemText(error);
+                    errorText.textContent = errorMessage(error);
                     const isNew = error.code !== "wrong_password";
-                    const wrong = (isNew && event.target.querySelector("[name=new_password]")) ||
+                    const invalidField =
+                        (isNew && event.target.querySelector("[name=new_password]")) ||
                         event.target.querySelector("[type=password]") ||
                         event.target.querySelector("input");
-                    wrong?.select();
+                    invalidField?.select();
                 }
                 button.ariaDisabled = "false";
             },
         },
         fields,
-        problem,
+        errorText,
         h(
             "div.form-end",
             {},
@@ -82,8 +84,8 @@ export function field(label, attributes) {
     );
 }
 
-// Asks for a text. `send` does the work; the dialog stays while it refuses.
-export function askForText(title, label, value, buttonTitle, send) {
+// Prompts for one line of text. The dialog stays open if `send` throws.
+export function promptForText(title, label, value, buttonTitle, send) {
     const dialog = openDialog(
         title,
         (close) =>
@@ -95,8 +97,8 @@ export function askForText(title, label, value, buttonTitle, send) {
     dialog.querySelector("input").select();
 }
 
-// Asks before something that can't be undone.
-export function askFirst(title, text, buttonTitle, run) {
+// Asks for confirmation before an action that can't be undone.
+export function confirmAction(title, text, buttonTitle, run) {
     openDialog(title, (close) => [
         h("p", {}, text),
         form([], buttonTitle, async () => {

@@ -1,5 +1,5 @@
-// Makes the elements of the page. Text from people only ever becomes text nodes and attributes, so
-// that markup in a file's name stays text.
+// Creates DOM elements. User input only ever becomes text nodes and attributes, so markup in a file
+// name is never interpreted.
 
 // h("button.quiet", { type: "button", onclick: save }, "Save")
 export function h(selector, ...parts) {
@@ -19,8 +19,8 @@ function appendPart(element, part) {
     else element.append(part);
 }
 
-// An `on…` function listens, `style` goes through CSSOM (the page's policy refuses style attributes), and
-// false removes an attribute.
+// An `on…` function becomes a listener, and false removes an attribute. `style` is set through the
+// CSSOM, because the Content Security Policy forbids style attributes.
 export function setAttributes(element, attributes) {
     for (const [name, value] of Object.entries(attributes)) {
         if (name.startsWith("on")) element.addEventListener(name.slice(2), value);
@@ -46,25 +46,26 @@ export function trustedScriptURL(url) {
 
 const focusable = "button, a[href], input, select, textarea";
 
-// Gives an element other children. The focus goes to what stands where it was, or to `otherwise`.
-export function refill(element, children, otherwise = null) {
-    const place = [...element.querySelectorAll(focusable)].indexOf(document.activeElement);
+// Replaces an element's children. The focus moves to the control at the same position, or to
+// `fallback`.
+export function replaceKeepingFocus(element, children, fallback = null) {
+    const index = [...element.querySelectorAll(focusable)].indexOf(document.activeElement);
     element.replaceChildren(...children);
-    if (place < 0) return;
-    const left = [...element.querySelectorAll(focusable)];
-    (left[Math.min(place, left.length - 1)] ?? otherwise ?? listOrDialog()).focus();
+    if (index < 0) return;
+    const remaining = [...element.querySelectorAll(focusable)];
+    (remaining[Math.min(index, remaining.length - 1)] ?? fallback ?? defaultFocusTarget()).focus();
 }
 
-export function frontDialog() {
+export function topDialog() {
     return [...document.querySelectorAll("dialog[open]")].at(-1);
 }
 
-// What has the focus when nothing else should.
-export function listOrDialog() {
-    return frontDialog() ?? document.querySelector(".grid") ?? document.body;
+// Returns the element that gets the focus when no other should have it.
+export function defaultFocusTarget() {
+    return topDialog() ?? document.querySelector(".grid") ?? document.body;
 }
 
-// Shapes in a square of 20, drawn with a line of 1.5.
+// The icons are SVG paths in a 20 × 20 box, with a stroke width of 1.5.
 const iconShapes = {
     folder:
         "M2.5 15V5.2A1.2 1.2 0 0 1 3.7 4h3.9l2 2.2h6.7a1.2 1.2 0 0 1 1.2 1.2V15a1.2 1.2 0 0 1-1.2 1.2H3.7A1.2 1.2 0 0 1 2.5 15z",
@@ -96,7 +97,7 @@ const iconShapes = {
     close: "M5 5l10 10M15 5L5 15",
     check: "M4 10.5l4 4 8-9",
     right: "M7.8 5l5 5-5 5",
-    left: "M12.2 5l-5 5 5 5",
+    remaining: "M12.2 5l-5 5 5 5",
     down: "M5 7.8l5 5 5-5",
     up: "M5 12.2l5-5 5 5",
     star: "M10 2.9l2.2 4.5 4.9.7-3.5 3.4.8 4.9L10 14.1l-4.4 2.3.8-4.9L2.9 8.1l4.9-.7z",
@@ -134,25 +135,25 @@ const iconShapes = {
     menu: "M3.5 6h13M3.5 10h13M3.5 14h13",
 };
 
-const svgSpace = "http://www.w3.org/2000/svg";
+const svgNamespace = "http://www.w3.org/2000/svg";
 
 export function icon(name) {
-    const picture = document.createElementNS(svgSpace, "svg");
-    const shape = document.createElementNS(svgSpace, "path");
-    picture.setAttribute("viewBox", "0 0 20 20");
-    picture.setAttribute("class", `icon icon-${name}`);
-    picture.setAttribute("aria-hidden", "true");
+    const svg = document.createElementNS(svgNamespace, "svg");
+    const shape = document.createElementNS(svgNamespace, "path");
+    svg.setAttribute("viewBox", "0 0 20 20");
+    svg.setAttribute("class", `icon icon-${name}`);
+    svg.setAttribute("aria-hidden", "true");
     shape.setAttribute("d", iconShapes[name]);
-    picture.append(shape);
-    return picture;
+    svg.append(shape);
+    return svg;
 }
 
-// The mark of Cairn: three stones.
-export function cairnMark() {
-    const picture = document.createElementNS(svgSpace, "svg");
-    picture.setAttribute("viewBox", "0 0 20 20");
-    picture.setAttribute("class", "mark");
-    picture.setAttribute("aria-hidden", "true");
+// Cairn's logo is three stacked stones.
+export function logo() {
+    const svg = document.createElementNS(svgNamespace, "svg");
+    svg.setAttribute("viewBox", "0 0 20 20");
+    svg.setAttribute("class", "logo");
+    svg.setAttribute("aria-hidden", "true");
     for (
         const [x, y, width, height] of [[10, 15.6, 8, 3.1], [10.6, 9.4, 5.6, 2.5], [
             9.6,
@@ -161,16 +162,16 @@ export function cairnMark() {
             1.9,
         ]]
     ) {
-        const stone = document.createElementNS(svgSpace, "ellipse");
+        const stone = document.createElementNS(svgNamespace, "ellipse");
         for (const [name, value] of Object.entries({ cx: x, cy: y, rx: width, ry: height })) {
             stone.setAttribute(name, value);
         }
-        picture.append(stone);
+        svg.append(stone);
     }
-    return picture;
+    return svg;
 }
 
-// A button that shows only an icon; `title` is its name and its tooltip.
+// Creates a button with only an icon. `title` is its accessible name and its tooltip.
 export function iconButton(name, title, onclick, attributes = {}) {
     return h("button.icon-button", {
         type: "button",

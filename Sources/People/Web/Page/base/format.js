@@ -1,8 +1,8 @@
-// Sizes, times and kinds of files in words.
+// Formats sizes, dates and file types for display.
 
 const sizeUnits = ["bytes", "kB", "MB", "GB", "TB", "PB"];
 
-// 1,234,567 → "1.2 MB". Three digits at most, as people compare sizes rather than read them.
+// 1,234,567 → "1.2 MB". Three digits are enough for comparing sizes.
 export function sizeText(byteCount) {
     let value = byteCount;
     let unit = 0;
@@ -14,7 +14,7 @@ export function sizeText(byteCount) {
     return `${value < 9.95 ? value.toFixed(1) : Math.round(value)} ${sizeUnits[unit]}`;
 }
 
-// The page is in English; dates follow the reader's kind of English.
+// The page is in English, and dates follow the user's English locale.
 const dateLanguage = navigator.languages?.find((language) => language.startsWith("en")) ?? "en-GB";
 const dateFormats = new Map();
 const dateOptions = {
@@ -26,7 +26,7 @@ const dateOptions = {
     day: { weekday: "short", day: "numeric", month: "short" },
 };
 
-// Making a format takes longer than using it.
+// Formatters are cached, because creating one is slow.
 function dateText(date, name) {
     if (!dateFormats.has(name)) {
         dateFormats.set(name, new Intl.DateTimeFormat(dateLanguage, dateOptions[name]));
@@ -34,7 +34,7 @@ function dateText(date, name) {
     return dateFormats.get(name).format(date);
 }
 
-// "14:20" today, "5 Mar" this year, "5 Mar 2024" before.
+// Returns "14:20" for today, "5 Mar" for this year, and "5 Mar 2024" for earlier dates.
 export function timeText(text, now = new Date()) {
     const date = new Date(text);
     if (date.toDateString() === now.toDateString()) return dateText(date, "today");
@@ -93,7 +93,7 @@ export function extensionOf(name) {
     return dot > 0 ? name.slice(dot + 1).toLowerCase() : "";
 }
 
-// Also the name of its icon.
+// The kind is also the name of the item's icon.
 export function kindOf(item) {
     if (item.type === "folder") return "folder";
     const [main] = (item.mime_type ?? "").split("/");

@@ -1,8 +1,9 @@
-// Menus: from the keyboard by arrows, letters and Escape. On narrow screens they lie at the bottom.
+// Popup menus, operated by mouse or by arrows, letters and Escape. On narrow screens they are
+// bottom sheets.
 import { h, icon } from "./dom.js";
 
-// `entries` are { title, icon, keys, run, isChecked, isDanger }, or null for a line between groups. `at` is
-// an element, or an event of the mouse.
+// `entries` are { title, icon, keys, run, isChecked, isDanger }, or null for a separator. `at` is
+// an element or a mouse event.
 export function openMenu(entries, at) {
     const origin = document.activeElement;
     const items = [];
@@ -10,9 +11,9 @@ export function openMenu(entries, at) {
     const menu = h(
         "div.menu",
         { role: "menu", popover: "auto", tabindex: "-1" },
-        entries.map((entry, place) => {
+        entries.map((entry, index) => {
             if (!entry) {
-                const isUseful = place > 0 && entries[place - 1] && entries[place + 1];
+                const isUseful = index > 0 && entries[index - 1] && entries[index + 1];
                 return isUseful && h("div.menu-line", { role: "separator" });
             }
             const role = entry.isChecked === undefined ? "menuitem" : "menuitemradio";
@@ -49,10 +50,10 @@ export function openMenu(entries, at) {
         }
         menu.remove();
     });
-    // Outside of an open dialog it would get no clicks.
+    // A menu outside an open modal dialog would be inert.
     (origin.closest("dialog") ?? document.querySelector("main")).append(menu);
     menu.showPopover();
-    placeMenu(menu, at);
+    positionMenu(menu, at);
     (items.find((item) => item.ariaChecked === "true") ?? items[0])?.focus({ preventScroll: true });
 }
 
@@ -68,22 +69,21 @@ function moveInMenu(items, event, close) {
     else if (key === "Tab") close();
     else if (key === "Enter" || key === " ") items[current]?.click();
     else if (letters) {
-        const order = items.map((_, place) => (current + 1 + place) % items.length);
-        next = order.find((place) =>
-            items[place].textContent.toLowerCase().startsWith(key.toLowerCase())
+        const order = items.map((_, index) => (current + 1 + index) % items.length);
+        next = order.find((index) =>
+            items[index].textContent.toLowerCase().startsWith(key.toLowerCase())
         );
     } else return;
     event.preventDefault();
     if (next !== null) items[next]?.focus();
 }
 
-// Beside the mouse or below the element, and within the window.
-function placeMenu(menu, at) {
+// Positions the menu at the pointer or below the element, inside the viewport.
+function positionMenu(menu, at) {
     const isElement = at instanceof Element;
     const box = isElement
         ? at.getBoundingClientRect()
         : { left: at.clientX, bottom: at.clientY, top: at.clientY, right: at.clientX };
-    // The key for menus has no position: take that of the row.
     const { offsetWidth: width, offsetHeight: height } = menu;
     const left = Math.max(8, Math.min(box.left, innerWidth - width - 8));
     const isBelow = box.bottom + height + 12 <= innerHeight;

@@ -1,28 +1,30 @@
-// What the parts of the page share. They read it directly and change it through `update`, which tells
-// those who watch the changed fields.
+// The page's shared state. Modules read it directly and change it through `update`, which notifies
+// the watchers of the changed fields.
 
 export const state = {
-    // The account; null when somebody has to log in, undefined until that is known and for guests of links.
-    person: undefined,
-    // What the address names, as `placeOf` makes it.
+    // The current account. It is null when a login is required, and undefined while loading and for
+    // guests.
+    user: undefined,
+    // The current location, as `placeOf` parses it from the URL.
     place: null,
-    // Answers only arrive while this is true.
+    // False while the server is unreachable or drained.
     isConnected: true,
-    // Without a connection: the server runs, but an operator has taken it out of service.
+    // True if the server runs, but an operator has drained it.
     isDrained: false,
-    // The server has another version of the page, and no longer the parts that this one loads later.
+    // True if the server has another version of the page, so this version's bundles can't be
+    // loaded.
     isOutdated: false,
     // "list", "tiles" or "timeline"
     view: "list",
     isShowingDetails: false,
-    // Of a link's guest: what each request adds to its query, and what the link allows.
+    // The query parameters that authorize a guest's requests.
     access: "",
-    // Who one is in the folder that is shown: "owner", "editor", "commenter" or "viewer".
+    // The user's role in the current folder: "owner", "editor", "commenter" or "viewer".
     permission: "owner",
     guest: null,
-    // Files that Ctrl+C or Ctrl+X took: { items, isCut }
+    // The items that were copied or cut: { items, isCut }.
     clipboard: null,
-    // Of the servers, as far as is known; commands depend on them.
+    // The number of known API routes. It is watched, because commands depend on routes.
     routeCount: 0,
 };
 
@@ -41,17 +43,17 @@ export function update(changes) {
     }
 }
 
-// What this browser remembers: a word for each key. A full or forbidden store forgets.
-export function remember(key, value) {
+// Saves a value in local storage. Nothing is saved if the storage is full or disabled.
+export function savePreference(key, value) {
     try {
         localStorage.setItem(`cairn.${key}`, JSON.stringify(value));
     } catch {}
 }
 
-export function remembered(key, otherwise) {
+export function loadPreference(key, fallback) {
     try {
-        return JSON.parse(localStorage.getItem(`cairn.${key}`)) ?? otherwise;
+        return JSON.parse(localStorage.getItem(`cairn.${key}`)) ?? fallback;
     } catch {
-        return otherwise;
+        return fallback;
     }
 }

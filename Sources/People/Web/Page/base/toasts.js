@@ -1,54 +1,54 @@
-// Short messages at the edge of the page, and what Ctrl+Z undoes.
-import { frontDialog, h, iconButton, listOrDialog } from "./dom.js";
-import { problemText } from "../api/request.js";
+// Toast messages, announcements for screen readers, and the undo stack.
+import { defaultFocusTarget, h, iconButton, topDialog } from "./dom.js";
+import { errorMessage } from "../api/request.js";
 
-const noticeSeconds = 10;
+const toastSeconds = 10;
 const undoCountMax = 50;
 
-// Screen readers read out what appears here.
-export const noticeArea = h("div.notices", { role: "status" });
-const spokenText = h("p.unseen", { role: "status" });
+// Screen readers announce whatever appears in these live regions.
+export const toastArea = h("div.toasts", { role: "status" });
+const liveRegion = h("p.visually-hidden", { role: "status" });
 const undoSteps = [];
-document.addEventListener("close", () => document.body.append(noticeArea, spokenText), true);
+document.addEventListener("close", () => document.body.append(toastArea, liveRegion), true);
 
-// An open dialog keeps clicks from everything outside of it, and screen readers too.
+// Everything outside an open modal dialog is inert, so the live regions move into it.
 function bringToFront() {
-    const place = frontDialog() ?? document.body;
-    if (noticeArea.parentElement !== place || !spokenText.isConnected) {
-        place.append(noticeArea, spokenText);
+    const parent = topDialog() ?? document.body;
+    if (toastArea.parentElement !== parent || !liveRegion.isConnected) {
+        parent.append(toastArea, liveRegion);
     }
 }
 
-let speechTimer = 0;
+let announceTimer = 0;
 
-// For screen readers only: what others see anyway.
+// Announces a text to screen readers without showing it.
 export function announce(text) {
     bringToFront();
-    spokenText.textContent = "";
-    clearTimeout(speechTimer);
-    speechTimer = setTimeout(() => {
-        spokenText.textContent = text;
-    }, 100); // the same text again has to be a change
+    liveRegion.textContent = "";
+    clearTimeout(announceTimer);
+    announceTimer = setTimeout(() => {
+        liveRegion.textContent = text;
+    }, 100); // the delay makes a repeated text count as a change
 }
 
-// `action` is { title, run }. Gives a function that removes the notice.
-export function notify(text, action = null, isProblem = false) {
+// `action` is { title, run }. Returns a function that dismisses the toast.
+export function showToast(text, action = null, isError = false) {
     let timer = 0;
     const remove = () => {
         clearTimeout(timer);
-        const hadFocus = notice.contains(document.activeElement);
-        notice.remove();
-        if (hadFocus) listOrDialog().focus();
+        const hadFocus = toast.contains(document.activeElement);
+        toast.remove();
+        if (hadFocus) defaultFocusTarget().focus();
     };
-    const button = action && h("button.notice-action", {
+    const button = action && h("button.toast-action", {
         type: "button",
         onclick: () => {
             remove();
             action.run();
         },
     }, action.title);
-    const notice = h(
-        `div.notice${isProblem ? ".problem" : ""}`,
+    const toast = h(
+        `div.toast${isError ? ".error" : ""}`,
         {},
         h("span", {}, text),
         button,
@@ -56,57 +56,57 @@ export function notify(text, action = null, isProblem = false) {
     );
     const wait = () => {
         clearTimeout(timer);
-        timer = setTimeout(remove, noticeSeconds * 1000);
+        timer = setTimeout(remove, toastSeconds * 1000);
     };
-    notice.addEventListener("pointerenter", () => clearTimeout(timer));
-    notice.addEventListener("pointerleave", wait);
-    notice.addEventListener("focusin", () => clearTimeout(timer));
-    notice.addEventListener("focusout", wait);
-    // One at a time; Ctrl+Z still undoes what earlier ones have said. Problems stay until they are read.
-    for (const earlier of noticeArea.querySelectorAll(".notice:not(.problem)")) earlier.remove();
-    if (noticeArea.children.length > 2) noticeArea.firstChild.remove();
+    toast.addEventListener("pointerenter", () => clearTimeout(timer));
+    toast.addEventListener("pointerleave", wait);
+    toast.addEventListener("focusin", () => clearTimeout(timer));
+    toast.addEventListener("focusout", wait);
+    // A new toast replaces earlier ones, except for errors. Ctrl+Z can still undo their operations.
+    for (const earlier of toastArea.querySelectorAll(".toast:not(.error)")) earlier.remove();
+    if (toastArea.children.length > 2) toastArea.firstChild.remove();
     bringToFront();
-    noticeArea.append(notice);
+    toastArea.append(toast);
     wait();
     return remove;
 }
 
-// Says what failed and why.
-export function notifyProblem(what, problem, action) {
-    if (problem.code === "unauthorized") return; // the log-in appears instead
-    notify(`${what} ${problemText(problem)}`, action, true);
+// Shows what failed and why.
+export function showError(summary, error, action) {
+    if (error.code === "unauthorized") return; // the login form appears instead
+    showToast(`${summary} ${errorMessage(error)}`, action, true);
 }
 
-// Says what was done, with a way back. Gives the removal of the notice.
-export function notifyDone(text, undo) {
+// Confirms an operation with an Undo button, and adds it to the undo stack.
+export function showUndoToast(text, undo) {
     const step = { text, undo, remove: null };
     undoSteps.push(step);
     if (undoSteps.length > undoCountMax) undoSteps.shift();
-    step.remove = notify(text, { title: "Undo", run: () => undoStep(step) });
+    step.remove = showToast(text, { title: "Undo", run: () => undoStep(step) });
 }
 
 function undoStep(step) {
-    const place = undoSteps.indexOf(step);
-    if (place < 0) return;
-    undoSteps.splice(place, 1);
+    const index = undoSteps.indexOf(step);
+    if (index < 0) return;
+    undoSteps.splice(index, 1);
     step.remove();
     step.undo();
 }
 
-const unsettled = new Set();
+const pendingChanges = new Set();
 
-// Tells of a change that is under way, so that Ctrl+Z right after it undoes this one and none before.
-export function settling(change) {
-    unsettled.add(change);
-    change.catch(() => {}).then(() => unsettled.delete(change));
+// Tracks a running operation, so that an immediate Ctrl+Z undoes it instead of an earlier one.
+export function trackPending(change) {
+    pendingChanges.add(change);
+    change.catch(() => {}).then(() => pendingChanges.delete(change));
     return change;
 }
 
 export async function undoLast() {
-    if (unsettled.size > 0) {
-        await Promise.allSettled(unsettled);
-        await new Promise((resolve) => setTimeout(resolve)); // until the change has said how to undo it
+    if (pendingChanges.size > 0) {
+        await Promise.allSettled(pendingChanges);
+        await new Promise((resolve) => setTimeout(resolve)); // lets the operation push its undo step
     }
-    if (undoSteps.length === 0) notify("There is nothing to undo.");
+    if (undoSteps.length === 0) showToast("Nothing to undo.");
     else undoStep(undoSteps.at(-1));
 }

@@ -1,65 +1,65 @@
-// The pane beside the list: what is known about the selected file, who sees it, and what it was.
+// The details pane shows the selected item's properties, sharing, versions, comments and activity.
 import { accessText } from "../sharing/access.js";
-import { h, icon, iconButton, refill } from "../base/dom.js";
-import { problemText } from "../api/request.js";
+import { h, icon, iconButton, replaceKeepingFocus } from "../base/dom.js";
+import { errorMessage } from "../api/request.js";
 import { defineCommands, run } from "../base/commands.js";
 import { countText, fullTimeText, kindOf, sizeText, timeText } from "../base/format.js";
-import { changeEverywhere } from "./folder-cache.js";
-import { announce, notify, notifyProblem } from "../base/toasts.js";
+import { updateInListings } from "./folder-cache.js";
+import { announce, showError, showToast } from "../base/toasts.js";
 import { hasRoute } from "../api/routes.js";
-import { ask, downloadAddress } from "../api/client.js";
-import { remember, remembered, state, update, watch } from "../base/state.js";
+import { api, downloadURL } from "../api/client.js";
+import { loadPreference, savePreference, state, update, watch } from "../base/state.js";
 
-const waitMilliseconds = 120; // while the cursor runs through the list, nothing is asked
+const waitMilliseconds = 120; // avoids requests while the cursor moves quickly
 export const detailsPane = h("aside.details", { "aria-label": "Details", hidden: true });
-const kindNames = {
+const typeNames = {
     folder: "Folder",
     image: "Image",
     video: "Video",
     audio: "Audio",
     text: "Document",
-    sheet: "Table",
+    sheet: "Spreadsheet",
     code: "Code",
     archive: "Archive",
     file: "File",
 };
-// Behind each stands what was changed: it, or something in it.
+// Each verb is followed by the affected item.
 const activityNames = {
-    created: "made",
+    created: "created",
     moved: "moved",
-    content: "saved a new version of",
-    details: "changed details of",
-    trashed: "deleted",
+    content: "uploaded a new version of",
+    details: "edited the details of",
+    trashed: "trashed",
     restored: "restored",
-    deleted: "deleted for good",
-    access: "changed who sees",
-    commented: "wrote a comment on",
+    deleted: "permanently deleted",
+    access: "changed sharing for",
+    commented: "commented on",
 };
 
 let shownID = null;
 let detailsTimer = 0;
 
 export function setUpDetails() {
-    update({ isShowingDetails: remembered("details", false) && innerWidth >= 1000 });
+    update({ isShowingDetails: loadPreference("details", false) && innerWidth >= 1000 });
     defineCommands({
         details: {
             title: "Details",
             icon: "info",
             keys: ["Alt+Enter"],
-            isPossible: () => Boolean(state.listing) && !state.guest,
+            isEnabled: () => Boolean(state.listing) && !state.guest,
             run: () => {
                 const hadFocus = detailsPane.contains(document.activeElement);
                 update({ isShowingDetails: !state.isShowingDetails });
                 if (hadFocus) document.querySelector(".grid").focus();
-                remember("details", state.isShowingDetails);
+                savePreference("details", state.isShowingDetails);
             },
         },
     });
     watch(["isShowingDetails"], () => showDetails(true));
 }
 
-// After the selection or the place has changed.
-export function showDetails(isAnew = false) {
+// Call this after the selection or the location has changed.
+export function showDetails(forceReload = false) {
     detailsPane.hidden = !state.isShowingDetails || !state.listing;
     if (detailsPane.hidden) return;
     const items = state.selection.list;
@@ -67,17 +67,17 @@ export function showDetails(isAnew = false) {
         shownID = null;
         const byteCount = items.reduce((sum, item) => sum + (item.size ?? 0), 0);
         return fill(countText(items.length, "item"), null, [
-            h("p.details-hint", {}, byteCount ? `${sizeText(byteCount)} in files` : ""),
+            h("p.hint", {}, byteCount ? `${sizeText(byteCount)} in files` : ""),
         ]);
     }
     const id = items[0]?.file_id ?? (state.place.kind === "folder" ? state.place.id : null);
     if (!id) {
         shownID = null;
         return fill("Details", null, [
-            h("p.details-hint", {}, "Select a file to see more about it."),
+            h("p.hint", {}, "Select an item to see its details."),
         ]);
     }
-    if (id === shownID && !isAnew) return;
+    if (id === shownID && !forceReload) return;
     shownID = id;
     clearTimeout(detailsTimer);
     detailsTimer = setTimeout(() => loadDetails(id), waitMilliseconds);
@@ -89,37 +89,37 @@ function fill(title, item, parts) {
         {},
         item && icon(kindOf(item)),
         h("h2", {}, title),
-        iconButton("close", "Close the details", () => run("details")),
+        iconButton("close", "Close details", () => run("details")),
     );
-    refill(detailsPane, [head, h("div.details-body", {}, parts)]);
+    replaceKeepingFocus(detailsPane, [head, h("div.details-body", {}, parts)]);
 }
 
 async function loadDetails(id) {
     const isStale = () => shownID !== id || detailsPane.hidden;
-    const optional = (route, path) => (hasRoute(route) ? ask("GET", path).catch(() => null) : null);
+    const optional = (route, path) => (hasRoute(route) ? api("GET", path).catch(() => null) : null);
     try {
-        const item = await ask("GET", `files/${id}`);
+        const item = await api("GET", `files/${id}`);
         const [versions, access, activity, comments] = await Promise.all([
-            item.type === "file" ? ask("GET", `files/${id}/versions`) : null,
+            item.type === "file" ? api("GET", `files/${id}/versions`) : null,
             optional("GET shares", `shares?resource_id=${item.file_id}`),
             optional("GET files/{}/activity", `files/${id}/activity`),
             optional("GET files/{}/comments", `files/${id}/comments`),
         ]);
         if (isStale()) return;
         fill(item.parent_folder_id === null ? "Files" : item.name, item, [
-            access && accessPart(access),
-            factsPart(item),
-            descriptionPart(item),
-            versions && versionsPart(item, versions.versions),
-            comments && commentsPart(item, comments.items),
-            activity?.items.length > 0 && activityPart(item, activity.items),
+            access && accessSection(access),
+            propertiesSection(item),
+            descriptionSection(item),
+            versions && versionsSection(item, versions.versions),
+            comments && commentsSection(item, comments.items),
+            activity?.items.length > 0 && activitySection(item, activity.items),
         ]);
-    } catch (problem) {
-        if (!isStale()) fill("Details", null, [h("p.details-hint", {}, problemText(problem))]);
+    } catch (error) {
+        if (!isStale()) fill("Details", null, [h("p.hint", {}, errorMessage(error))]);
     }
 }
 
-function accessPart(access) {
+function accessSection(access) {
     return h(
         "section",
         {},
@@ -127,10 +127,10 @@ function accessPart(access) {
             "p.access",
             {},
             icon(access.items.length > 0 ? "people" : "lock"),
-            accessText(access, state.person?.display_name),
+            accessText(access, state.user?.display_name),
         ),
         h(
-            "button.command.framed",
+            "button.command.outlined",
             { type: "button", onclick: () => run("share") },
             icon("people"),
             "Share",
@@ -138,25 +138,25 @@ function accessPart(access) {
     );
 }
 
-function factsPart(item) {
-    const isOwn = item.modified_by === state.person?.user_id;
-    const facts = {
-        Kind: kindNames[kindOf(item)] +
+function propertiesSection(item) {
+    const isOwn = item.modified_by === state.user?.user_id;
+    const properties = {
+        Type: typeNames[kindOf(item)] +
             (item.type === "file" && item.mime_type ? ` (${item.mime_type})` : ""),
         Size: item.type === "file" ? `${sizeText(item.size)}` : countText(item.child_count, "item"),
-        Changed: `${fullTimeText(item.modified_at)}${isOwn ? " by you" : ""}`,
-        Made: fullTimeText(item.created_at),
+        Modified: `${fullTimeText(item.modified_at)}${isOwn ? " by you" : ""}`,
+        Created: fullTimeText(item.created_at),
     };
     return h(
-        "dl.facts",
+        "dl.properties",
         {},
-        Object.entries(facts).map(([name, value]) =>
+        Object.entries(properties).map(([name, value]) =>
             h("div", {}, h("dt", {}, name), h("dd", {}, value))
         ),
     );
 }
 
-function descriptionPart(item) {
+function descriptionSection(item) {
     const input = h("textarea", {
         "aria-label": "Description",
         placeholder: "Add a description",
@@ -165,37 +165,39 @@ function descriptionPart(item) {
         readonly: !["owner", "editor"].includes(item.permissions),
         onchange: async () => {
             try {
-                await ask("PATCH", `files/${item.file_id}`, { description: input.value });
-            } catch (problem) {
-                notifyProblem("The description could not be saved.", problem);
+                await api("PATCH", `files/${item.file_id}`, { description: input.value });
+            } catch (error) {
+                showError("Couldn't save the description.", error);
             }
         },
     });
     return h("section", {}, input);
 }
 
-function versionsPart(item, versions) {
+function versionsSection(item, versions) {
     const restore = async (version) => {
         try {
-            const restored = await ask(
+            const restored = await api(
                 "POST",
                 `files/${item.file_id}/versions/${version.version_id}/restore`,
             );
-            changeEverywhere(item.file_id, restored);
+            updateInListings(item.file_id, restored);
             showDetails(true);
-            notify(`“${item.name}” is again as on ${fullTimeText(version.modified_at)}.`);
-        } catch (problem) {
-            notifyProblem("This version could not be restored.", problem);
+            showToast(
+                `“${item.name}” restored to the version from ${fullTimeText(version.modified_at)}.`,
+            );
+        } catch (error) {
+            showError("Couldn't restore this version.", error);
         }
     };
     return h(
         "section",
         {},
-        h("h3", {}, "Versions"),
+        h("h3", {}, "Version history"),
         h(
             "ul.versions",
             {},
-            versions.map((version, place) =>
+            versions.map((version, index) =>
                 h(
                     "li",
                     {},
@@ -205,22 +207,22 @@ function versionsPart(item, versions) {
                         timeText(version.modified_at),
                     ),
                     h(
-                        "span.details-hint",
+                        "span.hint",
                         {},
-                        place === 0 ? `${sizeText(version.size)}, now` : sizeText(version.size),
+                        index === 0
+                            ? `${sizeText(version.size)}, current version`
+                            : sizeText(version.size),
                     ),
-                    place > 0 && iconButton(
+                    index > 0 && iconButton(
                         "undo",
-                        `Restore the version of ${fullTimeText(version.modified_at)}`,
+                        `Restore version from ${fullTimeText(version.modified_at)}`,
                         () => restore(version),
                     ),
                     h("a.icon-button", {
-                        href: downloadAddress(item, version.version_id),
+                        href: downloadURL(item, version.version_id),
                         download: item.name,
                         title: "Download this version",
-                        "aria-label": `Download the version of ${
-                            fullTimeText(version.modified_at)
-                        }`,
+                        "aria-label": `Download version from ${fullTimeText(version.modified_at)}`,
                     }, icon("download")),
                 )
             ),
@@ -228,21 +230,21 @@ function versionsPart(item, versions) {
     );
 }
 
-function commentsPart(item, comments) {
+function commentsSection(item, comments) {
     const input = h("textarea", {
         "aria-label": "Comment",
-        placeholder: "Write a comment",
+        placeholder: "Add a comment",
         rows: 2,
     });
     const send = async (event) => {
         event.preventDefault();
         if (!input.value.trim()) return;
         try {
-            await ask("POST", `files/${item.file_id}/comments`, { text: input.value.trim() });
+            await api("POST", `files/${item.file_id}/comments`, { text: input.value.trim() });
             showDetails(true);
-            announce("The comment is sent.");
-        } catch (problem) {
-            notifyProblem("The comment could not be sent.", problem);
+            announce("Comment added.");
+        } catch (error) {
+            showError("Couldn't add the comment.", error);
         }
     };
     return h(
@@ -257,7 +259,7 @@ function commentsPart(item, comments) {
                     "li",
                     {},
                     h(
-                        "p.details-hint",
+                        "p.hint",
                         {},
                         h("strong", {}, comment.user_name),
                         ` ${timeText(comment.created_at)}`,
@@ -270,12 +272,12 @@ function commentsPart(item, comments) {
             "form",
             { onsubmit: send },
             input,
-            h("button.command.framed", { type: "submit" }, "Send"),
+            h("button.command.outlined", { type: "submit" }, "Comment"),
         ),
     );
 }
 
-function activityPart(item, entries) {
+function activitySection(item, entries) {
     return h(
         "section",
         {},
@@ -285,11 +287,11 @@ function activityPart(item, entries) {
             {},
             entries.map((entry) =>
                 h(
-                    "li.details-hint",
+                    "li.hint",
                     {},
-                    `${entry.user_id === state.person?.user_id ? "You" : entry.user_name} ${
+                    `${entry.user_id === state.user?.user_id ? "You" : entry.user_name} ${
                         activityNames[entry.type] ?? "changed"
-                    } ${entry.file_id === item.file_id ? "it" : `“${entry.name}”`}, ${
+                    } ${entry.file_id === item.file_id ? "this item" : `“${entry.name}”`}, ${
                         timeText(entry.time)
                     }`,
                 )

@@ -1,10 +1,10 @@
-// The view of a folder, and of other lists of files.
+// The file browser shows a folder or another list of files, with its toolbar and breadcrumbs.
 import { h, icon, iconButton, setAttributes } from "../base/dom.js";
-import { problemText } from "../api/request.js";
-import { isPossible, menuEntries, run, titleOf } from "../base/commands.js";
+import { errorMessage } from "../api/request.js";
+import { isEnabled, menuEntries, run, titleOf } from "../base/commands.js";
 import { countText } from "../base/format.js";
 import { isOwn, isRoot, listingOf, pathTo } from "./folder-cache.js";
-import { rememberedOrder, rememberedView, rememberFolder } from "./folder-cache.js";
+import { savedOrder, savedView, saveFolderPreferences } from "./folder-cache.js";
 import { showDetails } from "./details.js";
 import {
     canWriteHere,
@@ -15,33 +15,33 @@ import {
 import { Grid } from "./grid.js";
 import { isMenuKey, listenToGrid } from "./grid-input.js";
 import { openMenu } from "../base/menus.js";
-import { addressOf, placeKinds } from "../navigation/places.js";
+import { placeKinds, urlOf } from "../navigation/places.js";
 import { announce } from "../base/toasts.js";
 import { editName } from "../actions/rename.js";
 import { Selection } from "./selection.js";
-import { ask } from "../api/client.js";
+import { api } from "../api/client.js";
 import { accessRequest } from "../sharing/share-dialog.js";
 import { state, update, watch } from "../base/state.js";
 import { view } from "../viewer/open-viewer.js";
 import { YearSlider } from "../photos/year-slider.js";
 
-const scrollTops = new Map(); // by address
-const cursors = new Map(); // address → id of the item that the cursor was on
+const scrollTops = new Map(); // by URL
+const cursors = new Map(); // URL → ID of the item that had the cursor
 const viewButtons = {
-    list: ["list", "Show as a list"],
-    tiles: ["tiles", "Show as tiles"],
-    timeline: ["calendar", "Show by month"],
+    list: ["list", "List view"],
+    tiles: ["tiles", "Grid view"],
+    timeline: ["calendar", "Timeline view"],
 };
-const barCommands = ["restore", "share", "download", "move", "star", "trash", "deleteForGood"];
+const barCommands = ["restore", "share", "download", "move", "star", "trash", "deletePermanently"];
 
 let lastResults = null;
 const grid = new Grid(sortBy);
 const yearSlider = new YearSlider(grid);
 grid.onscroll = () => yearSlider.follow();
 const message = h("div.message", { hidden: true });
-let placeName = null; // until it is told to who can't see it
+let placeName = null; // set until it has been announced to screen readers
 const toolbar = h("div.toolbar", { role: "toolbar", "aria-label": "Files" });
-const selectionStatus = h("p.unseen", { role: "status" });
+const selectionStatus = h("p.visually-hidden", { role: "status" });
 export const filesView = h(
     "div.files",
     {},
@@ -49,9 +49,9 @@ export const filesView = h(
     toolbar,
     h("div.stage", {}, grid.element, yearSlider.element, message),
 );
-export const crumbs = h("nav.crumbs", { "aria-label": "Folders" });
+export const breadcrumbs = h("nav.breadcrumbs", { "aria-label": "Breadcrumb" });
 
-// `go` shows another place.
+// `go` navigates to another place.
 export function setUpFiles(go) {
     watch(["routeCount"], () => state.listing && showToolbar());
     defineFileCommands({
@@ -64,7 +64,7 @@ export function setUpFiles(go) {
         showInFolder: (item) => {
             const id = isRoot(item.parent_folder_id) ? "root" : item.parent_folder_id;
             const folder = { kind: "folder", id };
-            cursors.set(addressOf(folder), item.file_id);
+            cursors.set(urlOf(folder), item.file_id);
             go(folder);
         },
         goUp: async () => {
@@ -75,19 +75,19 @@ export function setUpFiles(go) {
                 id: path.at(-2)?.file_id ?? "root",
                 code: state.place.code,
             };
-            cursors.set(addressOf(parent), path.at(-1).file_id);
+            cursors.set(urlOf(parent), path.at(-1).file_id);
             go(parent);
         },
     });
     listenToGrid(
         grid,
         run,
-        (event, isOfItem) =>
-            openMenu(menuEntries(isOfItem ? itemCommands : placeCommands), placeOfMenu(event)),
+        (event, isItemMenu) =>
+            openMenu(menuEntries(isItemMenu ? itemCommands : placeCommands), menuAnchor(event)),
     );
 }
 
-function placeOfMenu(event) {
+function menuAnchor(event) {
     if (event.target.closest?.(".more-button")) return event.target.closest(".more-button");
     if (!isMenuKey(event)) return event;
     return grid.elementAt(state.selection.cursor)?.querySelector(".label") ?? grid.head;
@@ -95,47 +95,47 @@ function placeOfMenu(event) {
 
 function showAs(view) {
     const { place, listing } = state;
-    rememberFolder(addressOf(place), { view });
+    saveFolderPreferences(urlOf(place), { view });
     update({ view });
     showList();
-    // Months only make sense in the order of time.
-    if (listing.order) listing.sort(rememberedOrder(place));
+    // The timeline requires sorting by date.
+    if (listing.order) listing.sort(savedOrder(place));
 }
 
 function sortBy(by) {
     const { order } = state.listing;
     const isDescending = order.by === by ? !order.isDescending : by !== "name";
     state.listing.sort({ ...order, by, isDescending });
-    rememberFolder(addressOf(state.place), { order: { by, isDescending } });
+    saveFolderPreferences(urlOf(state.place), { order: { by, isDescending } });
     showList();
 }
 
 export function leaveFiles() {
     if (!state.listing) return;
-    const address = addressOf(state.place);
-    scrollTops.set(address, grid.element.scrollTop);
+    const url = urlOf(state.place);
+    scrollTops.set(url, grid.element.scrollTop);
     const id = state.listing.items[state.selection.cursor]?.file_id;
-    if (id && !cursors.has(address)) cursors.set(address, id);
+    if (id && !cursors.has(url)) cursors.set(url, id);
     lastResults = state.place.kind === "search" ? state.listing.items : null;
     state.listing.onchange = () => {};
     update({ listing: null, selection: null });
 }
 
-export function showFiles(place, answer = null) {
-    const address = addressOf(place);
+export function showFiles(place, response = null) {
+    const url = urlOf(place);
     const listing = listingOf(place);
-    // While somebody types, the last results stay until the next are there.
+    // While the user types, the previous results stay until new ones arrive.
     if (place.kind === "search" && !listing.isLoaded && lastResults) listing.items = lastResults;
     const selection = new Selection(listing);
-    update({ listing, selection, view: rememberedView(place) });
+    update({ listing, selection, view: savedView(place) });
     selection.onchange = () => {
         grid.showSelection();
         showToolbar();
         showDetails();
     };
     listing.onchange = () => {
-        selection.follow();
-        restoreCursor(address);
+        selection.reconcile();
+        restoreCursor(url);
         grid.render();
         showMessage();
         showToolbar();
@@ -145,17 +145,17 @@ export function showFiles(place, answer = null) {
         "data-drop": place.kind === "folder" ? place.id : null,
     });
     placeName = null;
-    showList(scrollTops.get(address));
-    restoreCursor(address);
-    showCrumbs(place);
+    showList(scrollTops.get(url));
+    restoreCursor(url);
+    showBreadcrumbs(place);
     showDetails();
-    // To take the focus, the grid has to be laid out, which can wait until there is something in it.
+    // Focusing the grid forces a layout, so that waits until the grid has content.
     if (listing.isLoaded) focusList();
     else requestAnimationFrame(focusList);
-    return answer ?? listing.refresh();
+    return response ?? listing.refresh();
 }
 
-// Once both the name and the list are there.
+// Announces the place once both its name and its listing have loaded.
 function announcePlace() {
     const { listing } = state;
     if (!placeName || !listing?.isLoaded) return;
@@ -163,16 +163,16 @@ function announcePlace() {
     placeName = null;
 }
 
-// Unless something else has the focus.
+// Focuses the grid, unless another element has the focus.
 function focusList() {
     if (document.activeElement === document.body) grid.element.focus({ preventScroll: true });
 }
 
-// Back in a folder, the cursor is where it was.
-function restoreCursor(address) {
-    if (!cursors.has(address) || !state.listing.isLoaded) return;
-    const index = state.listing.indexOf(cursors.get(address));
-    cursors.delete(address);
+// Restores the cursor when the user returns to a folder.
+function restoreCursor(url) {
+    if (!cursors.has(url) || !state.listing.isLoaded) return;
+    const index = state.listing.indexOf(cursors.get(url));
+    cursors.delete(url);
     if (index < 0) return;
     state.selection.only(index);
     grid.reveal(index);
@@ -190,14 +190,14 @@ function showList(scrollTop) {
     showToolbar();
 }
 
-// MARK: Around the list
+// MARK: Breadcrumbs, empty state and toolbar
 
-async function showCrumbs(place) {
+async function showBreadcrumbs(place) {
     const kind = placeKinds[place.kind];
     const isGuest = Boolean(state.guest);
     let top = isGuest
-        ? { name: state.guest.name, address: `/s/${place.code}`, id: state.guest.file_id }
-        : { name: kind.title, address: "/drive", id: "root" };
+        ? { name: state.guest.name, url: `/s/${place.code}`, id: state.guest.file_id }
+        : { name: kind.title, url: "/drive", id: "root" };
     const show = (steps) => {
         const name = steps.at(-1).name;
         document.title = `${name} – Cairn`;
@@ -205,7 +205,7 @@ async function showCrumbs(place) {
         setAttributes(grid.element, { "aria-label": name });
         placeName = name;
         announcePlace();
-        crumbs.replaceChildren(h(
+        breadcrumbs.replaceChildren(h(
             "ol",
             {},
             steps.map((step, index) => {
@@ -216,7 +216,7 @@ async function showCrumbs(place) {
                     "li",
                     {},
                     h("a", {
-                        href: step.address,
+                        href: step.url,
                         "data-drop": step.id,
                         "data-drop-name": step.name,
                     }, step.name),
@@ -236,9 +236,9 @@ async function showCrumbs(place) {
                 path.findIndex((folder) => folder.file_id === state.guest.file_id) + 1,
             );
         } else if (!await isOwn(place.id)) {
-            const { permissions } = await ask("GET", `files/${place.id}`);
+            const { permissions } = await api("GET", `files/${place.id}`);
             if (state.place !== place) return;
-            top = { name: placeKinds.shared.title, address: "/drive/shared" };
+            top = { name: placeKinds.shared.title, url: "/drive/shared" };
             update({ permission: permissions });
             showToolbar();
         }
@@ -248,11 +248,11 @@ async function showCrumbs(place) {
             ...path.map((folder) => ({
                 name: folder.name,
                 id: folder.file_id,
-                address: addressOf({ ...place, id: folder.file_id }),
+                url: urlOf({ ...place, id: folder.file_id }),
             })),
         ]);
     } catch {
-        if (state.place === place) show([top]); // the list says what is wrong
+        if (state.place === place) show([top]); // the listing shows the error
     }
 }
 
@@ -260,28 +260,28 @@ function showMessage() {
     const { listing, place } = state;
     const kind = placeKinds[place.kind];
     const isEmpty = listing.isLoaded && listing.count === 0;
-    message.hidden = !listing.problem && listing.isLoaded && !isEmpty;
-    setAttributes(grid.element, { "aria-busy": !listing.isLoaded && !listing.problem });
+    message.hidden = !listing.error && listing.isLoaded && !isEmpty;
+    setAttributes(grid.element, { "aria-busy": !listing.isLoaded && !listing.error });
     message.className = "message";
-    if (listing.problem && !listing.isLoaded) {
-        // The address of a file also names its folder, which the person may not want.
+    if (listing.error && !listing.isLoaded) {
+        // A file's URL also names its folder. Request access to the file only.
         const id = new URLSearchParams(location.search).get("view") ?? place.id;
-        const action = accessRequest(id, listing.problem) ??
+        const action = accessRequest(id, listing.error) ??
             { title: "Try again", run: () => listing.refresh() };
         message.replaceChildren(
             icon("warning"),
-            h("h2", {}, "This can't be shown"),
+            h("h2", {}, "Couldn't open this folder"),
             h(
                 "p",
                 {},
                 state.isConnected
-                    ? problemText(listing.problem)
-                    : "You haven't opened it here before. It appears when the server answers again.",
+                    ? errorMessage(listing.error)
+                    : "This folder isn't available offline. It will load when you reconnect.",
             ),
             h("button.primary", { type: "button", onclick: action.run }, action.title),
         );
     } else if (!listing.isLoaded) {
-        message.classList.add("waiting"); // appears after a moment only
+        message.classList.add("delayed"); // appears only if loading is slow
         message.replaceChildren(h("p", {}, "Loading…"));
     } else if (isEmpty) {
         const [title, text] = kind.empty;
@@ -292,7 +292,7 @@ function showMessage() {
 let toolbarKey = "";
 
 function showToolbar() {
-    // Most steps of the cursor leave it as it is.
+    // Most cursor moves don't change the toolbar, so it is rebuilt only when this key changes.
     const { selection, listing, view, isShowingDetails } = state;
     const key = JSON.stringify([
         selection.count,
@@ -303,16 +303,16 @@ function showToolbar() {
         canWriteHere(),
         hasPhotos(listing),
         [...barCommands, "emptyTrash", "downloadAll"].map((name) =>
-            isPossible(name) && titleOf(name)
+            isEnabled(name) && titleOf(name)
         ),
     ]);
     if (key === toolbarKey) return;
     toolbarKey = key;
     fillToolbar();
-    if (listing.isLoaded) focusList(); // a button that is gone leaves the focus nowhere
+    if (listing.isLoaded) focusList(); // the focused button may have been removed
 }
 
-// Of a large folder, the beginning tells.
+// Only the first items of a large folder are checked.
 function hasPhotos({ items }) {
     return items.slice(0, 200).some((item) => /^(image|video)\//.test(item?.mime_type));
 }
@@ -329,25 +329,25 @@ function fillToolbar() {
         ),
         ...Object.entries(viewButtons)
             .filter(([name]) => name !== view && (name !== "timeline" || hasPhotos(listing)))
-            .map(([name, [sign, title]]) => iconButton(sign, title, () => showAs(name))),
-        isPossible("details") &&
+            .map(([name, [iconName, title]]) => iconButton(iconName, title, () => showAs(name))),
+        isEnabled("details") &&
         iconButton("info", "Details", () => run("details"), {
             "aria-pressed": state.isShowingDetails,
         }),
     ];
     if (selection.count > 0) {
         toolbar.replaceChildren(
-            iconButton("close", "Select nothing", () => run("clear")),
+            iconButton("close", "Clear selection", () => run("clear")),
             h(
                 "span.selected-count",
                 {},
                 selection.count.toLocaleString("en"),
                 h("span", {}, " selected"),
             ),
-            ...barCommands.filter(isPossible).map((name) => commandButton(name)),
+            ...barCommands.filter(isEnabled).map((name) => commandButton(name)),
             iconButton(
                 "more",
-                "More",
+                "More actions",
                 (event) => openMenu(menuEntries(itemCommands), event.currentTarget),
                 { "aria-haspopup": "menu" },
             ),
@@ -372,9 +372,9 @@ function fillToolbar() {
             "New",
         ),
         isWritable && commandButton("uploadFiles", "Upload"),
-        state.guest && isPossible("downloadAll") && commandButton("downloadAll"),
-        isPossible("emptyTrash") && commandButton("emptyTrash"),
-        h("span.space"),
+        state.guest && isEnabled("downloadAll") && commandButton("downloadAll"),
+        isEnabled("emptyTrash") && commandButton("emptyTrash"),
+        h("span.spacer"),
         ...end,
     ].filter(Boolean));
 }

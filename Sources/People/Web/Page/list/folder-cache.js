@@ -1,101 +1,103 @@
-// Lists that this page has seen, so that going back to a folder takes no time; and the way to a folder.
+// Caches the listings of visited places, so that going back is instant, and resolves folder paths.
 import { Listing } from "./listing.js";
-import { addressOf, placeKinds } from "../navigation/places.js";
+import { placeKinds, urlOf } from "../navigation/places.js";
 import { PhotoListing } from "../photos/photo-listing.js";
-import { ask } from "../api/client.js";
-import { remember, remembered, state } from "../base/state.js";
+import { api } from "../api/client.js";
+import { loadPreference, savePreference, state } from "../base/state.js";
 
 const listingCountMax = 60;
 const orderCountMax = 300;
-const seenListings = new Map(); // by address, the latest last
-const knownFolders = new Map(); // id → folder
+const cachedListings = new Map(); // by URL, the most recently used last
+const cachedFolders = new Map(); // id → folder
 let rootID = null;
 
-// The list of a place, perhaps from before; the caller refreshes it.
+// Returns the listing of a place, which may be stale. The caller refreshes it.
 export function listingOf(place) {
-    const address = addressOf(place);
-    let listing = seenListings.get(address);
-    seenListings.delete(address);
+    const url = urlOf(place);
+    let listing = cachedListings.get(url);
+    cachedListings.delete(url);
     if (!listing) {
         const kind = placeKinds[place.kind];
         const path = kind.path(place);
         const load = async (query) => {
-            const answer = await ask("GET", `${path}${path.includes("?") ? "&" : "?"}${query}`);
-            const items = answer.items ?? answer.results;
-            items.forEach(learnFolder);
+            const response = await api("GET", `${path}${path.includes("?") ? "&" : "?"}${query}`);
+            const items = response.items ?? response.results;
+            items.forEach(cacheFolder);
             if (place.kind === "starred") { for (const item of items) item.starred = true; }
             if (place.id === "root") {
-                rootID ??= items[0]?.parent_folder_id ?? (await ask("GET", "files/root")).file_id;
+                rootID ??= items[0]?.parent_folder_id ?? (await api("GET", "files/root")).file_id;
             }
-            return answer;
+            return response;
         };
         const List = place.kind === "photos" ? PhotoListing : Listing;
         listing = new List(
             load,
-            kind.isOrdered ? rememberedOrder(place) : null,
-            place.kind === "search" ? 100 : undefined, // somebody types meanwhile
+            kind.isOrdered ? savedOrder(place) : null,
+            place.kind === "search" ? 100 : undefined, // small pages keep up with typing
         );
     }
-    seenListings.set(address, listing);
-    if (seenListings.size > listingCountMax) seenListings.delete(seenListings.keys().next().value);
+    cachedListings.set(url, listing);
+    if (cachedListings.size > listingCountMax) {
+        cachedListings.delete(cachedListings.keys().next().value);
+    }
     return listing;
 }
 
-// MARK: How each folder is shown
+// MARK: View preferences per folder
 
-export function rememberedOrder(place) {
+export function savedOrder(place) {
     const { time } = placeKinds[place.kind];
-    const isByTime = time === "trashed_at" || rememberedView(place) === "timeline";
-    const { order } = remembered("folders", {})[addressOf(place)] ?? {};
+    const isByTime = time === "trashed_at" || savedView(place) === "timeline";
+    const { order } = loadPreference("folders", {})[urlOf(place)] ?? {};
     return {
         by: isByTime ? "time" : "name",
         isDescending: isByTime,
-        ...(rememberedView(place) !== "timeline" && order),
+        ...(savedView(place) !== "timeline" && order),
         time,
     };
 }
 
-export function rememberedView(place) {
-    return remembered("folders", {})[addressOf(place)]?.view ?? placeKinds[place.kind].view ??
+export function savedView(place) {
+    return loadPreference("folders", {})[urlOf(place)]?.view ?? placeKinds[place.kind].view ??
         "list";
 }
 
-export function rememberFolder(address, changes) {
-    const all = Object.entries(remembered("folders", {})).filter(([known]) => known !== address);
-    const entry = { ...remembered("folders", {})[address], ...changes };
-    remember("folders", Object.fromEntries([...all, [address, entry]].slice(-orderCountMax)));
+export function saveFolderPreferences(url, changes) {
+    const all = Object.entries(loadPreference("folders", {})).filter(([known]) => known !== url);
+    const entry = { ...loadPreference("folders", {})[url], ...changes };
+    savePreference("folders", Object.fromEntries([...all, [url, entry]].slice(-orderCountMax)));
 }
 
-// MARK: Names of folders
+// MARK: Folder paths
 
-export function learnFolder(item) {
-    if (item.type === "folder") knownFolders.set(item.file_id, item);
+export function cacheFolder(item) {
+    if (item.type === "folder") cachedFolders.set(item.file_id, item);
 }
 
 export function isRoot(id) {
     return id === "root" || id === rootID;
 }
 
-// Folders that others share lie in their drives.
+// Folders shared by other users are in those users' drives.
 export async function isOwn(id) {
     if (id === "root") return true;
-    rootID ??= (await ask("GET", "files/root")).file_id;
+    rootID ??= (await api("GET", "files/root")).file_id;
     return id.split("-")[0] === rootID.split("-")[0];
 }
 
-// The folders above a folder and itself, from the top. The root isn't among them.
+// Returns a folder's ancestors and the folder itself, from the top down, without the root.
 export async function pathTo(id) {
     const path = [];
     while (id && !isRoot(id)) {
-        if (!knownFolders.has(id)) {
+        if (!cachedFolders.has(id)) {
             try {
-                learnFolder(await ask("GET", `files/${id}`));
-            } catch (problem) {
-                if (path.length === 0) throw problem;
-                break; // a folder above one that is shared isn't for us to see
+                cacheFolder(await api("GET", `files/${id}`));
+            } catch (error) {
+                if (path.length === 0) throw error;
+                break; // the parent of a shared folder may be inaccessible
             }
         }
-        const folder = knownFolders.get(id);
+        const folder = cachedFolders.get(id);
         if (folder.parent_folder_id === null) break;
         path.unshift(folder);
         id = folder.parent_folder_id;
@@ -103,33 +105,33 @@ export async function pathTo(id) {
     return path;
 }
 
-// MARK: Changes in all lists that show an item
+// MARK: Updating all cached listings
 
 function folderListing(id) {
-    return seenListings.get(addressOf({ kind: "folder", id: isRoot(id) ? "root" : id }));
+    return cachedListings.get(urlOf({ kind: "folder", id: isRoot(id) ? "root" : id }));
 }
 
-export function removeEverywhere(items) {
+export function removeFromListings(items) {
     const ids = new Set(items.map((item) => item.file_id));
-    for (const listing of seenListings.values()) listing.remove(ids);
+    for (const listing of cachedListings.values()) listing.remove(ids);
 }
 
-// Each into the list of its folder, if that was seen.
+// Inserts each item into its folder's listing, if that is cached.
 export function insertItems(items) {
     for (const folder of new Set(items.map((item) => item.parent_folder_id))) {
-        items.forEach(learnFolder);
+        items.forEach(cacheFolder);
         folderListing(folder)?.insert(items.filter((item) => item.parent_folder_id === folder));
     }
-    seenListings.get(addressOf({ kind: "photos" }))?.insert(items);
+    cachedListings.get(urlOf({ kind: "photos" }))?.insert(items);
 }
 
-export function changeEverywhere(id, fields) {
-    for (const listing of seenListings.values()) listing.change(id, fields);
-    if (knownFolders.has(id)) knownFolders.set(id, { ...knownFolders.get(id), ...fields });
+export function updateInListings(id, fields) {
+    for (const listing of cachedListings.values()) listing.change(id, fields);
+    if (cachedFolders.has(id)) cachedFolders.set(id, { ...cachedFolders.get(id), ...fields });
 }
 
-// Of the list that is shown, which may also have rows of these folders. Others are loaded anew when they are
-// opened.
+// Refreshes the current listing if it is one of these folders, or contains one. Other listings are
+// refreshed when they are opened.
 export function refreshFolders(ids) {
     const { listing } = state;
     if (!listing) return;

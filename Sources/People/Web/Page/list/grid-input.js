@@ -1,15 +1,15 @@
-// Keyboard, mouse and touch on the grid: they move the cursor and select.
+// Handles keyboard, mouse and touch input on the grid, which moves the cursor and selects items.
 import { state } from "../base/state.js";
 
-const jumpMilliseconds = 900;
+const typeAheadMilliseconds = 900;
 
-// `run` does a command by its name; `openMenu` opens that of an item, or of the folder.
+// `run` runs a command by name. `openMenu` opens the context menu of an item or of the folder.
 export function listenToGrid(grid, run, openMenu) {
     const { element } = grid;
     element.addEventListener("keydown", (event) => {
         if (event.target !== element) return;
         element.classList.add("by-keyboard");
-        if (moveByKey(grid, event) || jump(grid, event)) {
+        if (moveByKey(grid, event) || typeAhead(grid, event)) {
             event.preventDefault();
             event.stopPropagation();
         }
@@ -20,7 +20,7 @@ export function listenToGrid(grid, run, openMenu) {
     element.addEventListener("pointerdown", () => element.classList.remove("by-keyboard"));
     element.addEventListener("click", (event) => click(grid, event, run, openMenu));
     element.addEventListener("dblclick", (event) => {
-        if (itemElement(event) && !event.target.closest("button, input, .pick")) run("open");
+        if (itemElement(event) && !event.target.closest("button, input, .select-box")) run("open");
     });
     element.addEventListener("contextmenu", (event) => {
         if (event.target.closest("input")) return;
@@ -39,7 +39,7 @@ export function listenToGrid(grid, run, openMenu) {
     });
 }
 
-// It tells of the element that has the focus, which is the whole grid.
+// The menu key's event targets the focused element, which is the whole grid.
 export function isMenuKey(event) {
     return event.type === "contextmenu" && event.button !== 2 &&
         event.target.getAttribute("role") === "grid";
@@ -49,9 +49,9 @@ function itemElement(event) {
     return event.target.closest("[data-index]");
 }
 
-// With the mouse alone, several are selected by the boxes that appear under it.
-function isPick(event) {
-    return event.pointerType !== "touch" && Boolean(event.target.closest(".pick"));
+// The checkboxes that appear on hover select several items without the keyboard.
+function isCheckboxClick(event) {
+    return event.pointerType !== "touch" && Boolean(event.target.closest(".select-box"));
 }
 
 function click(grid, event, run, openMenu) {
@@ -62,12 +62,12 @@ function click(grid, event, run, openMenu) {
     const index = Number(found.dataset.index);
     if (event.target.closest(".more-button")) {
         if (!selection.has(state.listing.items[index])) selection.only(index);
-        grid.element.focus({ preventScroll: true }); // where the focus goes when the menu closes
+        grid.element.focus({ preventScroll: true }); // the focus returns here when the menu closes
         return openMenu(event, true);
     }
     if (event.shiftKey) selection.extend(index);
-    else if (event.ctrlKey || event.metaKey || isPick(event)) selection.toggle(index);
-    // A finger opens; once something is selected (by a long press), it selects.
+    else if (event.ctrlKey || event.metaKey || isCheckboxClick(event)) selection.toggle(index);
+    // A tap opens an item. After a long press has started a selection, a tap selects.
     else if (event.pointerType === "touch") {
         if (selection.count > 0) selection.toggle(index);
         else {
@@ -81,12 +81,17 @@ function moveByKey(grid, event) {
     const { selection, listing } = state;
     const { key } = event;
     if (event.altKey || listing.count === 0) return false;
-    if (key === " " && !jumpText) {
+    if (key === " " && !typeAheadText) {
         if (selection.cursor >= 0) selection.toggle(selection.cursor);
         return true;
     }
-    const { layout, linesInSight } = grid;
-    const lineSteps = { ArrowUp: -1, ArrowDown: 1, PageUp: -linesInSight, PageDown: linesInSight };
+    const { layout, visibleLineCount } = grid;
+    const lineSteps = {
+        ArrowUp: -1,
+        ArrowDown: 1,
+        PageUp: -visibleLineCount,
+        PageDown: visibleLineCount,
+    };
     const steps = { Home: -Infinity, End: Infinity };
     if (layout.perLine > 1) Object.assign(steps, { ArrowLeft: -1, ArrowRight: 1 });
     if (!(key in steps) && !(key in lineSteps)) return false;
@@ -101,28 +106,29 @@ function moveByKey(grid, event) {
     return true;
 }
 
-let jumpText = "";
-let jumpTimer = 0;
+let typeAheadText = "";
+let typeAheadTimer = 0;
 
-// Typed letters jump to the next item whose name begins with them; in a timeline, "2019" to that year.
-function jump(grid, event) {
+// Typing jumps to the next item whose name starts with the text. In the timeline, "2019" jumps to
+// that year.
+function typeAhead(grid, event) {
     const { key } = event;
     const isText = key.length === 1 && !event.ctrlKey && !event.metaKey && !event.altKey;
-    if (!isText || (!jumpText && ["/", "?", " "].includes(key))) return false;
-    clearTimeout(jumpTimer);
-    jumpTimer = setTimeout(() => {
-        jumpText = "";
-    }, jumpMilliseconds);
+    if (!isText || (!typeAheadText && ["/", "?", " "].includes(key))) return false;
+    clearTimeout(typeAheadTimer);
+    typeAheadTimer = setTimeout(() => {
+        typeAheadText = "";
+    }, typeAheadMilliseconds);
     const { selection, listing } = state;
-    // The same letter again goes to the next one.
-    const isNext = jumpText === "" || jumpText === key.toLowerCase();
-    jumpText = isNext ? key.toLowerCase() : jumpText + key.toLowerCase();
+    // Repeating a letter cycles through its matches.
+    const isNext = typeAheadText === "" || typeAheadText === key.toLowerCase();
+    typeAheadText = isNext ? key.toLowerCase() : typeAheadText + key.toLowerCase();
     const start = Math.max(0, selection.cursor) + (isNext && selection.cursor >= 0 ? 1 : 0);
     for (let step = 0; step < listing.count; step += 1) {
         const index = (start + step) % listing.count;
         const item = listing.items[index];
-        const isYear = state.view === "timeline" && item?.modified_at.startsWith(jumpText);
-        if (isYear || item?.name.toLowerCase().startsWith(jumpText)) {
+        const isYear = state.view === "timeline" && item?.modified_at.startsWith(typeAheadText);
+        if (isYear || item?.name.toLowerCase().startsWith(typeAheadText)) {
             selection.only(index);
             grid.reveal(index);
             break;

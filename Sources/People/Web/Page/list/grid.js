@@ -1,36 +1,38 @@
-// A list of any length, with some 60 rows in the document.
+// A virtualized list of any length, with about 60 rows in the DOM.
 //
-// 1. The focus stays on the grid. `aria-activedescendant` names the row of the cursor, which is always in the
-//    document, wherever one has scrolled to.
-// 2. Browsers limit the height of an element. In a longer list, a pixel of the scrollbar stands for several.
-// 3. When the list changes, the first row in sight stays where it is.
-// 4. Sizes are read when they change. A read between two changes of the document would lay it out each time,
-//    which took most of the time of opening a folder.
-// 5. Where lines are and what they hold is for a layout to say.
-import { h, icon, refill, setAttributes } from "../base/dom.js";
+// 1. The focus stays on the grid. `aria-activedescendant` names the cursor's row, which stays in
+//    the DOM at any scroll position.
+// 2. Browsers limit an element's height. In a longer list, one pixel of scrolling stands for
+//    several.
+// 3. When the list changes, the first visible row keeps its position.
+// 4. Sizes are cached, and read only when they change. Reading them between DOM changes forces a
+//    layout each time, which took most of the time of opening a folder.
+// 5. A layout object decides the position and the items of each line.
+import { h, icon, replaceKeepingFocus, setAttributes } from "../base/dom.js";
 import { fullTimeText } from "../base/format.js";
-import { EvenLayout, MonthLayout } from "./layouts.js";
+import { MonthLayout, UniformLayout } from "./layouts.js";
 import { heading, listRow, photo, tile } from "./rows.js";
 
 const bodyHeightMax = 8_000_000;
-const spareRowCount = 4;
-const spareTileLineCount = 1;
+const overscanRowCount = 4;
+const overscanTileLineCount = 1;
 const headHeight = 33;
-// Of a timeline: above each month, above the pictures of a line, and beside them. `page.css` knows them too.
+// The timeline's month headings, day labels and year slider have these sizes. `page.css` repeats
+// them.
 const monthHeight = 48;
 const dayHeight = 24;
 const yearsWidth = 60;
 const touchScreen = matchMedia("(max-width: 719px), (pointer: coarse)");
 
 export class Grid {
-    // Of what is shown: { listing, selection, view, time, timeTitle }
+    // The current content: { listing, selection, view, time, timeTitle }.
     #shown = null;
     #lines = new Map();
-    #layout = new EvenLayout(0, 1, 36); // (5)
-    #top = null; // of the first row in sight: { id, offset }
-    #isPlanned = false;
-    #isHeld = false;
-    #size = { width: 0, height: 0 }; // (4)
+    #layout = new UniformLayout(0, 1, 36);
+    #top = null; // the scroll anchor: { id, offset } of the first visible row
+    #isUpdateScheduled = false;
+    #isFrozen = false;
+    #size = { width: 0, height: 0 }; // cached, see (4)
     #scrollTop = 0;
 
     constructor(onsort) {
@@ -43,24 +45,24 @@ export class Grid {
             this.body,
         );
         this.onsort = onsort;
-        this.onscroll = () => {}; // after other lines have come into sight
+        this.onscroll = () => {}; // called when the visible lines have changed
         this.element.addEventListener("scroll", () => {
             this.#scrollTop = this.element.scrollTop;
-            this.#plan();
+            this.#scheduleUpdate();
         }, { passive: true });
         new ResizeObserver(() => {
             const { width, height } = this.#size;
             this.#readSize();
             if (width !== this.#size.width || height !== this.#size.height) this.render();
         }).observe(this.element);
-        this.element.addEventListener("pointerover", ({ target }) => this.#explainTime(target));
+        this.element.addEventListener("pointerover", ({ target }) => this.#addTimeTooltip(target));
         touchScreen.addEventListener("change", () => this.render());
     }
 
     get layout() {
         return this.#layout;
     }
-    get linesInSight() {
+    get visibleLineCount() {
         return Math.max(1, Math.floor(this.#viewHeight / this.#layout.lineHeight));
     }
     get height() {
@@ -70,15 +72,18 @@ export class Grid {
         return this.#size.height - (this.#shown.view === "list" ? headHeight : 0);
     }
 
-    // Where one has scrolled to: the first line in sight, and the share of the way to the end.
+    // The first visible line, and the scroll position as a fraction from 0 to 1.
     get position() {
-        const way = this.#layout.height - this.#viewHeight;
+        const range = this.#layout.height - this.#viewHeight;
         const top = this.#scrollTop * this.#scale;
-        return { line: this.#layout.lineAt(top + 1), share: way > 0 ? Math.min(1, top / way) : 0 };
+        return {
+            line: this.#layout.lineAt(top + 1),
+            fraction: range > 0 ? Math.min(1, top / range) : 0,
+        };
     }
 
-    scrollToShare(share) {
-        this.#scrollTo(share * (this.#layout.height - this.#viewHeight) / this.#scale);
+    scrollToFraction(fraction) {
+        this.#scrollTo(fraction * (this.#layout.height - this.#viewHeight) / this.#scale);
         this.#update();
     }
 
@@ -109,8 +114,8 @@ export class Grid {
         this.#update();
     }
 
-    // The exact time is a tooltip, made when somebody points at it.
-    #explainTime(cell) {
+    // The tooltip with the exact time is created on hover.
+    #addTimeTooltip(cell) {
         if (!cell.matches(".lines .time") || cell.title) return;
         const item = this.#shown.listing.items[cell.parentElement.dataset.index];
         if (item) cell.title = fullTimeText(item[this.#shown.time]);
@@ -141,16 +146,20 @@ export class Grid {
             "div.row",
             { role: "row", "aria-rowindex": 1 },
             cells,
-            h("div.row-end", { role: "columnheader" }, h("span.unseen", {}, "More")),
+            h(
+                "div.row-end",
+                { role: "columnheader" },
+                h("span.visually-hidden", {}, "More actions"),
+            ),
         );
-        refill(this.head, [row]);
+        replaceKeepingFocus(this.head, [row]);
     }
 
-    #plan() {
-        if (this.#isPlanned) return;
-        this.#isPlanned = true;
+    #scheduleUpdate() {
+        if (this.#isUpdateScheduled) return;
+        this.#isUpdateScheduled = true;
         requestAnimationFrame(() => {
-            this.#isPlanned = false;
+            this.#isUpdateScheduled = false;
             this.#update();
         });
     }
@@ -167,8 +176,8 @@ export class Grid {
             const width = this.#size.width - 24;
             const perLine = Math.max(2, Math.floor(width / (isTouch ? 168 : 196)));
             const lineHeight = Math.round(width / perLine * 0.72) + 44;
-            this.#layout = new EvenLayout(listing.count, perLine, lineHeight);
-        } else this.#layout = new EvenLayout(listing.count, 1, isTouch ? 56 : 36);
+            this.#layout = new UniformLayout(listing.count, perLine, lineHeight);
+        } else this.#layout = new UniformLayout(listing.count, 1, isTouch ? 56 : 36);
         const { lineCount, lineHeight, perLine } = this.#layout;
         setAttributes(this.element, {
             "aria-rowcount": lineCount + 1,
@@ -176,16 +185,16 @@ export class Grid {
         });
     }
 
-    // How many pixels of the list a pixel of the scrollbar stands for (2).
+    // The number of list pixels per scrolled pixel, see (2).
     get #scale() {
         const view = this.#viewHeight;
         const { height } = this.#layout;
         return height <= bodyHeightMax ? 1 : (height - view) / (bodyHeightMax - view);
     }
 
-    // After the list has changed, or how it is shown.
+    // Call this after the listing or the view has changed.
     render() {
-        if (!this.#shown || this.#isHeld) return;
+        if (!this.#shown || this.#isFrozen) return;
         this.#layOut();
         this.#update();
     }
@@ -203,7 +212,7 @@ export class Grid {
         this.#lines.clear();
     }
 
-    // Brings the lines into the document that are in sight.
+    // Puts the visible lines into the DOM and removes the others.
     #update() {
         if (!this.#shown) return;
         const { listing, selection } = this.#shown;
@@ -211,11 +220,11 @@ export class Grid {
         const { lineCount } = layout;
         const scrollTop = this.#scrollTop;
         const top = scrollTop * this.#scale;
-        const spareCount = layout.perLine > 1 ? spareTileLineCount : spareRowCount;
-        const first = Math.max(0, layout.lineAt(top) - spareCount);
+        const overscanCount = layout.perLine > 1 ? overscanTileLineCount : overscanRowCount;
+        const first = Math.max(0, layout.lineAt(top) - overscanCount);
         const last = Math.min(
             lineCount - 1,
-            layout.lineAt(top + this.#viewHeight) + 1 + spareCount,
+            layout.lineAt(top + this.#viewHeight) + 1 + overscanCount,
         );
         const wanted = new Set();
         const cursorLine = selection.cursor < 0 ? -1 : layout.lineOf(selection.cursor);
@@ -231,18 +240,20 @@ export class Grid {
         let next = this.body.firstChild;
         for (const line of wanted) {
             let element = this.#lines.get(line);
-            if (!element) this.#lines.set(line, element = this.#makeLine(line));
+            if (!element) this.#lines.set(line, element = this.#createLine(line));
             if (element === next) next = next.nextSibling;
             else this.body.insertBefore(element, next);
             element.style.transform = `translateY(${scrollTop + layout.topOf(line) - top}px)`;
         }
-        this.#rememberTop(top);
+        this.#saveScrollAnchor(top);
         this.showSelection();
-        if (last >= first) listing.loadSight(layout.startOf(first), layout.startOf(last + 1) - 1);
+        if (last >= first) {
+            listing.loadVisibleRange(layout.startOf(first), layout.startOf(last + 1) - 1);
+        }
         this.onscroll();
     }
 
-    #rememberTop(top) {
+    #saveScrollAnchor(top) {
         const layout = this.#layout;
         const index = layout.startOf(layout.lineAt(top));
         const item = this.#shown.listing.items[index];
@@ -251,7 +262,7 @@ export class Grid {
             : null;
     }
 
-    #makeLine(line) {
+    #createLine(line) {
         const { listing, selection, view, time } = this.#shown;
         const { items } = listing;
         if (view === "list") return listRow(items[line], line, selection.has(items[line]), time);
@@ -270,7 +281,7 @@ export class Grid {
         return h("div.tile-line", { role: "row", "aria-rowindex": line + 2 }, tiles);
     }
 
-    // After another row has been selected. Costs nothing for rows that stay as they are.
+    // Updates the rows whose selection state has changed.
     showSelection() {
         const { listing, selection } = this.#shown;
         for (const element of this.body.querySelectorAll("[data-index]")) {
@@ -285,7 +296,7 @@ export class Grid {
         });
     }
 
-    // Scrolls as little as needed, then shows the selection.
+    // Scrolls an item into view by the shortest distance.
     reveal(index) {
         const layout = this.#layout;
         const line = layout.lineOf(index);
@@ -301,9 +312,9 @@ export class Grid {
         this.#update();
     }
 
-    // While a name is edited, its row must not be made anew.
-    hold(isHeld) {
-        this.#isHeld = isHeld;
+    // Suspends rendering, so that a row isn't replaced while its name is being edited.
+    freeze(isFrozen) {
+        this.#isFrozen = isFrozen;
         this.render();
     }
 

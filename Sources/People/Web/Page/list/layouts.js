@@ -1,9 +1,9 @@
-// Where the lines of a grid are, and which items each has. Pure, so that lists of any length can be tested
-// without a browser.
+// Layouts compute the position and the items of each grid line. They don't use the DOM, so they can
+// be tested without a browser.
 import { monthText } from "../base/format.js";
 
-// Lines of one height: the rows of a list, or tiles side by side.
-export class EvenLayout {
+// All lines have the same height. A line is a list row or a row of tiles.
+export class UniformLayout {
     constructor(count, perLine, lineHeight) {
         Object.assign(this, { count, perLine, lineHeight });
         this.lineCount = Math.ceil(count / perLine);
@@ -26,22 +26,22 @@ export class EvenLayout {
         return null;
     }
 
-    // The item that is so many lines further down, in the same column.
+    // Returns the item that is `lineCount` lines further down in the same column.
     move(index, lineCount) {
         return Math.max(0, Math.min(this.count - 1, index + lineCount * this.perLine));
     }
 }
 
-// Photos, the latest first, with a heading above each month. Folders come before them.
+// Lays out photos from newest to oldest, with a heading above each month. Folders come first.
 //
-// `items` may have holes, and items of another order while a new one is loaded: both belong to the month
-// before them.
+// `items` may have holes, and may be out of order while a new order is loading. Such items count as
+// part of the preceding month.
 export class MonthLayout {
-    // Of each line: its first item, and where it begins. Both end with what is behind the last line.
+    // These hold each line's first item and top offset, plus one entry for the end of the list.
     #starts = [];
-    #tops = [];
+    #topLevelNames = [];
     #titles = new Map();
-    // { year, line } of the first line of each year
+    // This holds { year, line } for the first line of each year.
     years = [];
 
     constructor(items, time, perLine, lineHeight, headingHeight) {
@@ -49,7 +49,7 @@ export class MonthLayout {
         let top = 0;
         const add = (start, height) => {
             this.#starts.push(start);
-            this.#tops.push(top);
+            this.#topLevelNames.push(top);
             top += height;
         };
         for (const { start, end, title, year } of monthsOf(items, time)) {
@@ -65,10 +65,10 @@ export class MonthLayout {
     }
 
     topOf(line) {
-        return this.#tops[line];
+        return this.#topLevelNames[line];
     }
     lineAt(top) {
-        return lastAtMost(this.#tops, top, this.lineCount);
+        return lastAtMost(this.#topLevelNames, top, this.lineCount);
     }
     // A heading has the same first item as the line below it.
     lineOf(index) {
@@ -85,7 +85,7 @@ export class MonthLayout {
         return [...this.#titles.keys()];
     }
 
-    // Of the month that a line belongs to.
+    // Returns the title of the month that contains a line.
     titleAbove(line) {
         return this.titleOf(this.titleLines.findLast((title) => title <= line)) ?? "";
     }
@@ -104,7 +104,7 @@ export class MonthLayout {
     }
 }
 
-// The last place before `count` whose number isn't larger. The numbers go up.
+// Returns the last index below `count` whose number is at most `wanted`. The numbers are sorted.
 function lastAtMost(numbers, wanted, count) {
     let [low, high] = [0, count - 1];
     while (low < high) {
@@ -117,7 +117,7 @@ function lastAtMost(numbers, wanted, count) {
 
 function monthsOf(items, time) {
     const months = [];
-    let monthStart = null; // as the items have their times, so that texts can be compared
+    let monthStart = null; // in ISO 8601 like the items' times, so that strings can be compared
     const begin = (start, title, year) => {
         if (months.length > 0) months.at(-1).end = start;
         months.push({ start, end: items.length, title, year });

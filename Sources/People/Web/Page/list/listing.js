@@ -1,9 +1,10 @@
-// The items of a folder, or of another list, in the order of their rows.
+// The items of a folder or another list, in display order.
 //
-// 1. A folder of up to one page is complete, and sorted here: folders first, "2" before "10".
-// 2. A larger folder keeps the server's order. `items` has holes, whose pages are loaded when somebody comes
-//    near them.
-// 3. A list whose total isn't known grows at its end.
+// 1. A folder that fits in one page is complete, and is sorted here: folders first, "2" before
+//    "10".
+// 2. A larger folder keeps the server's order. `items` has holes, whose pages load as the user
+//    scrolls near them.
+// 3. A list with an unknown total grows at its end.
 
 const nameOrder = new Intl.Collator("en", { numeric: true, sensitivity: "accent" });
 
@@ -11,30 +12,31 @@ const nameOrder = new Intl.Collator("en", { numeric: true, sensitivity: "accent"
 export function compareItems({ by, isDescending, time }) {
     const key = { time, size: "size" }[by];
     const sign = isDescending ? -1 : 1;
-    return (one, other) => {
-        if (one.type !== other.type) return one.type === "folder" ? -1 : 1;
-        const [first, second] = [one[key] ?? 0, other[key] ?? 0];
+    return (a, b) => {
+        if (a.type !== b.type) return a.type === "folder" ? -1 : 1;
+        const [first, second] = [a[key] ?? 0, b[key] ?? 0];
         if (key && first !== second) return first < second ? -sign : sign;
-        return (key ? 1 : sign) * nameOrder.compare(one.name, other.name);
+        return (key ? 1 : sign) * nameOrder.compare(a.name, b.name);
     };
 }
 
 export class Listing {
     items = [];
     isLoaded = false;
-    problem = null;
+    error = null;
     // Called after each change.
     onchange = () => {};
     #isComplete = false;
-    #pages = new Map(); // those asked for, by number; a refresh forgets them
-    #cursors = new Map(); // where a page begins
+    #pages = new Map(); // the requested pages by number; reset by a refresh
+    #cursors = new Map(); // page number → its cursor
     #refreshCount = 0;
     #pageSize;
-    #sight = null; // the rows to load next: [first, last]
-    #isLoadingSight = false;
-    #text = ""; // the answer that is shown; nothing has to be drawn for the same one
+    #visibleRange = null; // the rows to load next: [first, last]
+    #isLoadingRange = false;
+    #text = ""; // the displayed response as JSON, to skip rendering an identical one
 
-    // `load` takes a query and gives an answer of the server; without `order`, the server's stays.
+    // `load` takes a query string and returns the server's response. Without `order`, the server's
+    // order is kept.
     constructor(load, order, pageSize = 1000) {
         this.load = load;
         this.order = order;
@@ -48,35 +50,35 @@ export class Listing {
         return !this.#isComplete;
     }
 
-    // Loads the beginning anew. Later pages stay as they were until they come into sight.
+    // Reloads the first page. Later pages are reloaded when they become visible.
     async refresh() {
         this.#refreshCount += 1;
         const refresh = this.#refreshCount;
-        let answer;
+        let response;
         try {
-            answer = await this.load(this.#query());
-        } catch (problem) {
+            response = await this.load(this.#query());
+        } catch (error) {
             if (refresh !== this.#refreshCount) return;
-            this.problem = problem;
+            this.error = error;
             this.onchange();
             return;
         }
         if (refresh !== this.#refreshCount) return;
-        const items = answer.items ?? answer.results;
-        const text = JSON.stringify(answer);
-        // A large folder may have changed behind its first page.
-        if (text === this.#text && !this.problem && !(this.order && answer.has_more)) return;
+        const items = response.items ?? response.results;
+        const text = JSON.stringify(response);
+        // A large folder may have changed beyond its first page.
+        if (text === this.#text && !this.error && !(this.order && response.has_more)) return;
         this.#text = text;
-        this.problem = null;
-        this.#isComplete = !answer.has_more;
+        this.error = null;
+        this.#isComplete = !response.has_more;
         this.#pages = new Map([[0, Promise.resolve()]]);
-        this.#cursors = new Map([[1, answer.cursor]]);
+        this.#cursors = new Map([[1, response.cursor]]);
         if (this.#isComplete) {
             this.items = this.order ? items.sort(compareItems(this.order)) : items;
         } else {
-            if (this.isLoaded) this.items = this.items.slice(); // what is shown meanwhile
+            if (this.isLoaded) this.items = this.items.slice(); // keep showing the old rows meanwhile
             this.items.splice(0, items.length, ...items);
-            if (answer.total) this.items.length = answer.total;
+            if (response.total) this.items.length = response.total;
         }
         this.isLoaded = true;
         this.onchange();
@@ -88,23 +90,24 @@ export class Listing {
             (by ? `&sort=${by}&order=${isDescending ? "desc" : "asc"}` : "");
     }
 
-    // Loads the rows in sight. Rows that are scrolled past during a request are never requested.
-    async loadSight(first, last) {
-        this.#sight = [first, last];
-        if (this.#isLoadingSight) return;
-        this.#isLoadingSight = true;
-        while (this.#sight) {
-            const rows = this.#sight;
-            this.#sight = null;
-            await this.need(...rows);
+    // Loads the visible rows. Rows that are scrolled past during a request are never requested.
+    async loadVisibleRange(first, last) {
+        this.#visibleRange = [first, last];
+        if (this.#isLoadingRange) return;
+        this.#isLoadingRange = true;
+        while (this.#visibleRange) {
+            const rows = this.#visibleRange;
+            this.#visibleRange = null;
+            await this.loadRange(...rows);
         }
-        this.#isLoadingSight = false;
+        this.#isLoadingRange = false;
     }
 
-    // Loads what is missing of these rows. Pages load in turn, so that each has the cursor of the last.
-    async need(first, last) {
+    // Loads the missing pages of a range. They load one by one, so that each has the previous
+    // page's cursor.
+    async loadRange(first, last) {
         if (this.#isComplete || !this.isLoaded) return;
-        // One page more at the end of a list that grows (3).
+        // A growing list loads a little ahead, see (3).
         const end = this.order ? Math.min(last, this.count - 1) : last + 50;
         for (
             let page = Math.floor(first / this.#pageSize);
@@ -120,27 +123,27 @@ export class Listing {
         const [pages, order] = [this.#pages, this.order];
         const cursor = this.#cursors.get(page);
         if (cursor === null || (!cursor && !this.order)) return;
-        // Pages behind unknown ones are counted by the server, which takes longer.
-        const place = cursor ? `&cursor=${encodeURIComponent(cursor)}` : `&page=${page + 1}`;
+        // Without a cursor the server has to count rows, which is slower.
+        const position = cursor ? `&cursor=${encodeURIComponent(cursor)}` : `&page=${page + 1}`;
         try {
-            const answer = await this.load(this.#query() + place);
+            const response = await this.load(this.#query() + position);
             if (this.#isComplete || order !== this.order) return;
-            // An answer from before a refresh only fills holes, until the page is loaded again.
+            // A response from before a refresh only fills holes, until the page is reloaded.
             const isCurrent = pages === this.#pages;
-            if (isCurrent) this.#cursors.set(page + 1, answer.cursor);
-            (answer.items ?? answer.results).forEach((item, place) => {
-                const index = page * this.#pageSize + place;
+            if (isCurrent) this.#cursors.set(page + 1, response.cursor);
+            (response.items ?? response.results).forEach((item, offset) => {
+                const index = page * this.#pageSize + offset;
                 if (isCurrent) this.items[index] = item;
                 else if (index < this.count) this.items[index] ??= item;
             });
             this.onchange();
         } catch {
-            pages.delete(page); // the next look at these rows tries again
+            pages.delete(page); // retried when these rows are next visible
         }
     }
 
     loadAll() {
-        return this.need(0, this.count - 1);
+        return this.loadRange(0, this.count - 1);
     }
 
     indexOf(id) {
@@ -155,7 +158,7 @@ export class Listing {
         this.onchange();
     }
 
-    // MARK: Changes that the server will confirm
+    // MARK: Optimistic updates
 
     insert(items) {
         this.#text = "";

@@ -1,15 +1,15 @@
-// What an item looks like: as a row of a list, and as a tile.
+// Renders an item as a list row, a tile or a timeline photo.
 import { accessText } from "../sharing/access.js";
 import { h, icon } from "../base/dom.js";
 import { countText, dayText, extensionOf, fullTimeText, isSameDay } from "../base/format.js";
 import { kindOf, sizeText, timeText } from "../base/format.js";
-import { showInTurn } from "../photos/thumbnails.js";
-import { downloadAddress, thumbnailAddress } from "../api/client.js";
+import { queueThumbnail } from "../photos/thumbnails.js";
+import { downloadURL, thumbnailURL } from "../api/client.js";
 
-// Up to this size, a tile shows the picture itself if the server can't make a small one.
+// If the server can't create a thumbnail, a tile shows the original image up to this size.
 const previewByteCountMax = 4_000_000;
 
-// Cut in the middle where it is too long, because names often differ at their end.
+// Long names are truncated in the middle, because names often differ at the end.
 export function nameLabel(name) {
     if (name.length < 20) return h("span.label", {}, h("span", {}, name));
     const end = name.length - name.slice(-9).trimStart().length;
@@ -21,13 +21,23 @@ export function nameLabel(name) {
     );
 }
 
-function marks(item) {
+function indicators(item) {
     return [
-        item.type === "folder" && h("span.unseen", {}, "folder"),
+        item.type === "folder" && h("span.visually-hidden", {}, "folder"),
         item.starred &&
-        h("span.sign", { title: "Starred" }, icon("star"), h("span.unseen", {}, "starred")),
+        h(
+            "span.indicator",
+            { title: "Starred" },
+            icon("star"),
+            h("span.visually-hidden", {}, "starred"),
+        ),
         item.is_shared &&
-        h("span.sign", { title: "Shared" }, icon("people"), h("span.unseen", {}, "shared")),
+        h(
+            "span.indicator",
+            { title: "Shared" },
+            icon("people"),
+            h("span.visually-hidden", {}, "shared"),
+        ),
     ];
 }
 
@@ -35,18 +45,18 @@ function moreButton() {
     return h("button.icon-button.more-button", {
         type: "button",
         tabindex: "-1",
-        "aria-label": "More",
+        "aria-label": "More actions",
     }, icon("more"));
 }
 
 function sizeCell(item) {
     if (item.type === "file") return sizeText(item.size ?? 0);
     if (item.child_count === undefined) return "";
-    return item.child_count === 0 ? "empty" : countText(item.child_count, "item");
+    return item.child_count === 0 ? "Empty" : countText(item.child_count, "item");
 }
 
-// What rows and tiles have in common: the grid finds an item by `data-index`, and `data-drop` is the folder
-// that takes what is dropped there.
+// Rows and tiles share these attributes. The grid finds items by `data-index`, and `data-drop`
+// makes a folder a drop target.
 function rowAttributes(item, index, isSelected) {
     return {
         id: `item-${index}`,
@@ -57,13 +67,13 @@ function rowAttributes(item, index, isSelected) {
     };
 }
 
-// With whom it is shared, in the list of that, or the folder of something that was found.
-function noteOn(item) {
+// Returns who an item is shared with or by, or the folder of a search result.
+function subtitle(item) {
     if (item.shares) {
         const text = accessText({ items: item.shares });
-        return h("span.path.whom", { title: text }, text);
+        return h("span.path.shared-with", { title: text }, text);
     }
-    if (item.shared_by) return h("span.path.whom", {}, `from ${item.shared_by}`);
+    if (item.shared_by) return h("span.path.shared-with", {}, `Shared by ${item.shared_by}`);
     return item.path &&
         h("span.path", {}, item.path.split("/").filter(Boolean).join(" / ") || "Files");
 }
@@ -83,10 +93,10 @@ export function listRow(item, index, isSelected, time) {
         h(
             "div.name",
             { role: "gridcell" },
-            h("span.pick", {}, icon(kindOf(item))),
+            h("span.select-box", {}, icon(kindOf(item))),
             nameLabel(item.name),
-            marks(item),
-            noteOn(item),
+            indicators(item),
+            subtitle(item),
         ),
         h("div.time", { role: "gridcell" }, item[time] ? timeText(item[time]) : ""),
         h("div.size", { role: "gridcell" }, sizeCell(item)),
@@ -94,44 +104,46 @@ export function listRow(item, index, isSelected, time) {
     );
 }
 
-function tilePicture(item) {
+function thumbnail(item) {
     const kind = kindOf(item);
-    if (!["image", "video"].includes(kind) && extensionOf(item.name) !== "pdf") return sheet(item);
+    if (!["image", "video"].includes(kind) && extensionOf(item.name) !== "pdf") {
+        return fileIcon(item);
+    }
     if (item.blur_hash) import("../photos/placeholder.js").catch(() => {});
-    const symbol = item.blur_hash
+    const placeholder = item.blur_hash
         ? h("cairn-blur", { hash: item.blur_hash, "aria-hidden": true })
-        : sheet(item);
-    if (!item.blur_hash) symbol.classList.add("waiting"); // seen only if the picture takes a while
+        : fileIcon(item);
+    if (!item.blur_hash) placeholder.classList.add("delayed"); // appears only if the thumbnail is slow
     const image = h("img", {
         alt: "",
         decoding: "async",
         draggable: "false",
-        onload: () => symbol.remove(),
+        onload: () => placeholder.remove(),
         onerror: () => {
-            const whole = downloadAddress(item);
+            const original = downloadURL(item);
             const isLast = kind !== "image" || item.size > previewByteCountMax ||
-                image.getAttribute("src") === whole;
-            if (!isLast) return showInTurn(image, whole);
+                image.getAttribute("src") === original;
+            if (!isLast) return queueThumbnail(image, original);
             image.remove();
-            symbol.classList.remove("waiting");
+            placeholder.classList.remove("delayed");
         },
     });
-    showInTurn(image, thumbnailAddress(item));
-    return [symbol, image];
+    queueThumbnail(image, thumbnailURL(item));
+    return [placeholder, image];
 }
 
-function sheet(item) {
+function fileIcon(item) {
     const kind = kindOf(item);
     const extension = item.type === "file" ? extensionOf(item.name).slice(0, 5) : "";
     return h(
-        "span.sheet",
+        "span.file-icon",
         { "aria-hidden": true },
         icon(kind),
         extension && h("span.extension", {}, extension),
     );
 }
 
-// Above the photos of a month.
+// Renders the heading of a month in the timeline.
 export function heading(title, line) {
     return h(
         "div.month",
@@ -140,7 +152,7 @@ export function heading(title, line) {
     );
 }
 
-// In a timeline. The first one of a day has the day above it.
+// Renders a photo in the timeline. The first photo of each day has a date label.
 export function photo(item, index, isSelected, time, previous) {
     if (!item) return h("div.photo.missing", { role: "gridcell", id: `item-${index}` });
     const isFirst = previous?.type !== "file" || !isSameDay(previous[time], item[time]);
@@ -151,11 +163,11 @@ export function photo(item, index, isSelected, time, previous) {
             ...rowAttributes(item, index, isSelected),
             title: `${item.name}\n${fullTimeText(item[time])}`,
         },
-        h("div.picture", {}, tilePicture(item)),
-        h("span.pick"),
-        h("div.caption", {}, nameLabel(item.name), marks(item), moreButton()),
+        h("div.thumbnail", {}, thumbnail(item)),
+        h("span.select-box"),
+        h("div.caption", {}, nameLabel(item.name), indicators(item), moreButton()),
         item.type === "file" && isFirst && h("span.day", {}, dayText(item[time])),
-        kindOf(item) === "video" && h("span.sign.play", {}, icon("play")),
+        kindOf(item) === "video" && h("span.indicator.play", {}, icon("play")),
     );
 }
 
@@ -164,8 +176,8 @@ export function tile(item, index, isSelected) {
     return h(
         "div.tile",
         { role: "gridcell", ...rowAttributes(item, index, isSelected) },
-        h("div.picture", {}, tilePicture(item)),
-        h("span.pick"),
-        h("div.caption", {}, nameLabel(item.name), marks(item), moreButton()),
+        h("div.thumbnail", {}, thumbnail(item)),
+        h("span.select-box"),
+        h("div.caption", {}, nameLabel(item.name), indicators(item), moreButton()),
     );
 }

@@ -1,12 +1,12 @@
-// Which items are selected, and where the cursor of the keyboard is. Selected items are known by their ids,
-// so that they stay selected when rows move.
+// Tracks the selected items and the keyboard cursor. Items are tracked by ID, so they stay selected
+// when rows move.
 export class Selection {
     items = new Map();
     cursor = -1;
     #cursorID = null;
     #anchor = -1;
     #listing;
-    #isWaiting = false; // the cursor's row is still to be loaded, and will be selected then
+    #isWaiting = false; // the cursor's row will be selected once it has loaded
     onchange = () => {};
 
     constructor(listing) {
@@ -20,7 +20,7 @@ export class Selection {
         return item !== undefined && this.items.has(item.file_id);
     }
 
-    // What a command is about, in the order of the rows.
+    // The selected items, which commands act on.
     get list() {
         return [...this.items.values()];
     }
@@ -53,11 +53,11 @@ export class Selection {
         this.onchange();
     }
 
-    // Everything between the row where the selection began and this one.
+    // Selects the range from the anchor to `index`.
     async extend(index) {
         const [first, last] = [Math.min(this.#anchor, index), Math.max(this.#anchor, index)];
         this.#moveCursor(index);
-        await this.#listing.need(Math.max(0, first), last);
+        await this.#listing.loadRange(Math.max(0, first), last);
         this.items.clear();
         for (let row = Math.max(0, first); row <= last; row += 1) this.#put(row);
         this.onchange();
@@ -81,18 +81,18 @@ export class Selection {
     }
 
     select(ids) {
-        const places = ids.map((id) => this.#listing.indexOf(id)).filter((index) => index >= 0);
-        if (places.length === 0) return;
+        const indexes = ids.map((id) => this.#listing.indexOf(id)).filter((index) => index >= 0);
+        if (indexes.length === 0) return;
         this.items.clear();
-        for (const index of places) this.#put(index);
-        this.#moveCursor(places[0]);
+        for (const index of indexes) this.#put(index);
+        this.#moveCursor(indexes[0]);
         this.#anchor = this.cursor;
         this.onchange();
     }
 
-    // After the listing has changed: forgets what is gone, and finds the cursor's row again. A cursor whose
-    // item is gone stays where it was.
-    follow() {
+    // Call this after the listing has changed. It deselects removed items and finds the cursor's
+    // row again. If the cursor's item is gone, the cursor keeps its index.
+    reconcile() {
         const listing = this.#listing;
         if (this.items.size > 0) {
             const here = new Map();

@@ -1,12 +1,12 @@
-// Places that aren't lists of files: notifications, the settings, and the servers.
+// Panels are the places that aren't file lists: notifications, settings and administration.
 import { defineCommands } from "../base/commands.js";
-import { notifyNotLoaded } from "../api/connection.js";
+import { showLoadError } from "../api/connection.js";
 import { h, setAttributes } from "../base/dom.js";
-import { notify, notifyProblem } from "../base/toasts.js";
+import { showError, showToast } from "../base/toasts.js";
 import { placeKinds } from "./places.js";
-import { ask } from "../api/client.js";
-import { applyTheme, refreshSpace } from "./sidebar.js";
-import { remember, remembered, state } from "../base/state.js";
+import { api } from "../api/client.js";
+import { applyTheme, refreshUser } from "./sidebar.js";
+import { loadPreference, savePreference, state } from "../base/state.js";
 import { view } from "../viewer/open-viewer.js";
 
 export const panelView = h("div.panel-view", { hidden: true, role: "region", tabindex: "-1" });
@@ -30,42 +30,44 @@ export function setUpPanels(go) {
             keys: ["Ctrl+,"],
             run: () => go({ kind: "settings" }),
         },
-        admin: { title: "Servers and people", icon: "server", run: () => go({ kind: "admin" }) },
+        admin: { title: "Administration", icon: "server", run: () => go({ kind: "admin" }) },
     });
 }
 
 async function openByID(id) {
     try {
-        const item = await ask("GET", `files/${id}`);
+        const item = await api("GET", `files/${id}`);
         if (item.type === "folder") goToPlace({ kind: "folder", id });
         else view(item);
-    } catch (problem) {
-        notifyProblem("It can't be opened.", problem);
+    } catch (error) {
+        showError("Couldn't open this item.", error);
     }
 }
 
 export async function showPanel(place) {
     const { title } = placeKinds[place.kind];
     document.title = `${title} – Cairn`;
-    document.querySelector(".crumbs").replaceChildren(h("ol", {}, h("li", {}, h("h1", {}, title))));
+    document.querySelector(".breadcrumbs").replaceChildren(
+        h("ol", {}, h("li", {}, h("h1", {}, title))),
+    );
     panelView.replaceChildren();
     try {
         await loaders[place.kind]();
     } catch {
-        return notifyNotLoaded("This can't be shown.");
+        return showLoadError("Couldn't load this page.");
     }
     if (state.place !== place) return;
     const panel = document.createElement(`cairn-${place.kind}`);
     panel.host = {
-        ask,
-        notify,
-        notifyProblem,
+        api,
+        showToast,
+        showError,
         openItem: openByID,
-        refreshPerson: refreshSpace,
-        person: state.person,
-        theme: remembered("theme", "system"),
+        refreshUser: refreshUser,
+        user: state.user,
+        theme: loadPreference("theme", "system"),
         setTheme: (name) => {
-            remember("theme", name);
+            savePreference("theme", name);
             applyTheme();
         },
     };

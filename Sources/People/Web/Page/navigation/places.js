@@ -1,7 +1,8 @@
-// What the page can show, and the addresses of it.
+// A place is a location that the page can navigate to. This module maps places to URLs and back.
 
-// For each kind of place: its `title` and icon, the `path` of its list, the route that a server needs for
-// it, which `time` its items show, the `view` to begin with, and what an empty one says.
+// Each kind of place has a `title`, an `icon`, the API `path` of its listing and the `route` that
+// it requires. It also names the `time` field to display, the default `view`, and the text for an
+// `empty` listing.
 export const placeKinds = {
     folder: {
         title: "Files",
@@ -9,8 +10,8 @@ export const placeKinds = {
         path: (place) => `folders/${place.id}/contents`,
         isOrdered: true,
         time: "modified_at",
-        timeTitle: "Changed",
-        empty: ["Nothing here yet", "Drop files or folders anywhere, or press “New”."],
+        timeTitle: "Modified",
+        empty: ["This folder is empty", "Drop files here, or use the “New” button."],
     },
     photos: {
         title: "Photos",
@@ -19,10 +20,10 @@ export const placeKinds = {
         route: "GET search",
         view: "timeline",
         time: "modified_at",
-        timeTitle: "Changed",
+        timeTitle: "Modified",
         empty: [
             "No photos yet",
-            "Photos and videos in any of your folders appear here by themselves.",
+            "Photos and videos from all your folders appear here.",
         ],
     },
     recent: {
@@ -31,8 +32,8 @@ export const placeKinds = {
         path: () => "recent",
         route: "GET recent",
         time: "saved_at",
-        timeTitle: "Saved",
-        empty: ["Nothing recent", "Files that you add or change appear here."],
+        timeTitle: "Uploaded",
+        empty: ["No recent files", "Files that you upload or edit appear here."],
     },
     starred: {
         title: "Starred",
@@ -40,8 +41,8 @@ export const placeKinds = {
         path: () => "starred",
         route: "GET starred",
         time: "modified_at",
-        timeTitle: "Changed",
-        empty: ["No stars yet", "Give a star to what you need often: it is then two clicks away."],
+        timeTitle: "Modified",
+        empty: ["No starred files", "Add stars to items that you want to find easily."],
     },
     shared: {
         title: "Shared with me",
@@ -50,7 +51,10 @@ export const placeKinds = {
         route: "GET shared-with-me",
         time: "shared_at",
         timeTitle: "Shared",
-        empty: ["Nothing shared with you", "What others share with you appears here by itself."],
+        empty: [
+            "Nothing shared with you",
+            "Files and folders that others share with you appear here.",
+        ],
     },
     shares: {
         title: "Shared by me",
@@ -60,8 +64,8 @@ export const placeKinds = {
         time: "shared_at",
         timeTitle: "Shared",
         empty: [
-            "You share nothing",
-            "What you share with people or by links appears here, with whom and until when.",
+            "Nothing shared yet",
+            "Files and folders that you share with people or by link appear here.",
         ],
     },
     trash: {
@@ -72,8 +76,8 @@ export const placeKinds = {
         time: "trashed_at",
         timeTitle: "Deleted",
         empty: [
-            "The trash is empty",
-            "What you delete stays here for a while, so you can take it back.",
+            "Trash is empty",
+            "Deleted items stay here for a while, so you can restore them.",
         ],
     },
     search: {
@@ -82,23 +86,23 @@ export const placeKinds = {
         path: (place) => `search?${place.query}`,
         route: "GET search",
         time: "modified_at",
-        timeTitle: "Changed",
-        empty: ["Nothing found", "Try fewer letters, or another word of the name."],
+        timeTitle: "Modified",
+        empty: ["No results", "Try a shorter or different search term."],
     },
     notifications: { title: "Notifications", icon: "bell", route: "GET notifications" },
     settings: { title: "Settings", icon: "settings" },
-    admin: { title: "Servers and people", icon: "server", route: "GET admin/status" },
+    admin: { title: "Administration", icon: "server", route: "GET admin/status" },
 };
 
-const folderAddress = /^\/drive\/folder\/([^/]+)$/;
-const linkAddress = /^\/s\/([^/]+)(?:\/folder\/([^/]+))?$/;
+const folderPattern = /^\/drive\/folder\/([^/]+)$/;
+const linkPattern = /^\/s\/([^/]+)(?:\/folder\/([^/]+))?$/;
 
 // /drive/folder/ID → { kind: "folder", id: ID }; /s/CODE → { kind: "folder", id: null, code: CODE }
 export function placeOf(location) {
     const path = `/${location.pathname.split("/").filter(Boolean).join("/")}`;
-    const link = linkAddress.exec(path);
+    const link = linkPattern.exec(path);
     if (link) return { kind: "folder", id: link[2] ?? null, code: link[1] };
-    const folder = folderAddress.exec(path);
+    const folder = folderPattern.exec(path);
     if (folder) return { kind: "folder", id: folder[1] };
     const kind = path.split("/")[2];
     if (kind === "search") return { kind, query: location.search.slice(1) };
@@ -106,14 +110,14 @@ export function placeOf(location) {
     return { kind: "folder", id: "root" };
 }
 
-export function addressOf(place) {
+export function urlOf(place) {
     if (place.code) return `/s/${place.code}${place.id ? `/folder/${place.id}` : ""}`;
     if (place.kind === "search") return `/drive/search?${place.query}`;
     if (place.kind !== "folder") return `/drive/${place.kind}`;
     return place.id === "root" ? "/drive" : `/drive/folder/${place.id}`;
 }
 
-// Whether the address is a link for a first log-in. The link's secret stands behind `#`.
+// Returns whether the URL is a link for a first login. The link's secret is in the URL fragment.
 export function hasLoginLink() {
     return location.pathname === "/welcome" && location.hash.length > 1;
 }

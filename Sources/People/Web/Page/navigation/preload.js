@@ -1,13 +1,13 @@
-// Asks for what the page shows first, before its other parts have run: they take as long as the answers. So
-// `main.js` imports this before them.
+// Starts the first requests before the other modules run, so that both happen in parallel.
+// `main.js` must import this module first.
 import { listingOf } from "../list/folder-cache.js";
 import { placeKinds, placeOf } from "./places.js";
-import { ask } from "../api/client.js";
+import { api } from "../api/client.js";
 
-export const firstPlace = placeOf(location);
-const isOfPerson = !firstPlace.code;
+export const initialPlace = placeOf(location);
+const needsUser = !initialPlace.code;
 
-export const firstPerson = isOfPerson ? ask("GET", "me") : null;
-export const firstList = isOfPerson && placeKinds[firstPlace.kind].path
-    ? listingOf(firstPlace).refresh()
+export const initialUser = needsUser ? api("GET", "me") : null;
+export const initialListing = needsUser && placeKinds[initialPlace.kind].path
+    ? listingOf(initialPlace).refresh()
     : null;

@@ -4,7 +4,7 @@ import { defineCommands } from "../base/commands.js";
 import { hasRoute } from "../api/routes.js";
 import { state } from "../base/state.js";
 
-const searchGapMilliseconds = 60; // the shortest time between two searches while typing
+const throttleMilliseconds = 60; // the minimum time between searches while typing
 const dayMilliseconds = 86_400_000;
 
 const searchInput = h("input", {
@@ -23,26 +23,26 @@ export const searchForm = h(
 );
 export const searchFilters = h("div.filters", { hidden: true });
 
-// name → { the filter's title, and what it adds to the query }
+// Each filter has a title, and the parameters that it adds to the query.
 const kindFilters = {
-    "": ["Any kind", {}],
+    "": ["Any type", {}],
     folders: ["Folders", { type: "folder" }],
     images: ["Images", { mime: "image/" }],
     videos: ["Videos", { mime: "video/" }],
     audio: ["Audio", { mime: "audio/" }],
-    documents: ["PDF", { mime: "application/pdf" }],
+    documents: ["PDFs", { mime: "application/pdf" }],
 };
 const timeFilters = {
     "": ["Any time", 0],
-    day: ["Since yesterday", 1],
+    day: ["Last 24 hours", 1],
     week: ["Last 7 days", 7],
     month: ["Last 30 days", 30],
     year: ["Last 12 months", 365],
 };
 
-let placeBefore = null; // to which Escape goes back
-const chosen = { kind: "", time: "", folder: "" };
-const folderChoice = h("option", { value: "folder" });
+let previousPlace = null; // Escape returns to this place
+const filterValues = { kind: "", time: "", folder: "" };
+const folderOption = h("option", { value: "folder" });
 
 // `go(place, isReplaced)` shows the results.
 export function setUpSearch(go) {
@@ -54,35 +54,35 @@ export function setUpSearch(go) {
         const text = searchInput.value.trim();
         if (!text) return leave();
         if (state.place.kind !== "search") {
-            placeBefore = state.place;
-            folderChoice.hidden = !placeBefore.id || placeBefore.id === "root";
-            folderChoice.textContent = `In “${document.querySelector("main").dataset.dropName}”`;
+            previousPlace = state.place;
+            folderOption.hidden = !previousPlace.id || previousPlace.id === "root";
+            folderOption.textContent = `In “${document.querySelector("main").dataset.dropName}”`;
         }
         go({ kind: "search", query: queryOf(text) }, state.place.kind === "search");
     };
     const leave = () => {
         clearTimeout(timer);
         searchInput.value = "";
-        if (state.place.kind === "search") go(placeBefore ?? { kind: "folder", id: "root" });
+        if (state.place.kind === "search") go(previousPlace ?? { kind: "folder", id: "root" });
     };
     const choice = (name, filters, label) =>
         h("select", {
             "aria-label": label,
             onchange: (event) => {
-                chosen[name] = event.target.value;
+                filterValues[name] = event.target.value;
                 search();
             },
         }, Object.entries(filters).map(([value, [title]]) => h("option", { value }, title)));
-    const everywhere = choice("folder", { "": ["Everywhere"] }, "Where");
-    everywhere.append(folderChoice);
+    const everywhere = choice("folder", { "": ["Anywhere"] }, "Location");
+    everywhere.append(folderOption);
     searchFilters.append(
         everywhere,
-        choice("kind", kindFilters, "Kind"),
-        choice("time", timeFilters, "Changed"),
+        choice("kind", kindFilters, "Type"),
+        choice("time", timeFilters, "Modified"),
     );
     searchInput.addEventListener("input", () => {
         clearTimeout(timer);
-        timer = setTimeout(search, searched + searchGapMilliseconds - performance.now());
+        timer = setTimeout(search, searched + throttleMilliseconds - performance.now());
     });
     searchForm.addEventListener("submit", (event) => {
         event.preventDefault();
@@ -105,20 +105,22 @@ export function setUpSearch(go) {
             title: "Search",
             icon: "search",
             keys: ["/", "Ctrl+F"],
-            isPossible: () => !searchForm.hidden,
+            isEnabled: () => !searchForm.hidden,
             run: () => searchInput.select(),
         },
     });
 }
 
 function queryOf(text) {
-    const days = timeFilters[chosen.time][1];
+    const days = timeFilters[filterValues.time][1];
     const since = days
         ? { modified_after: new Date(Date.now() - days * dayMilliseconds).toISOString() }
         : {};
-    const where = chosen.folder && !folderChoice.hidden ? { folder_id: placeBefore.id } : {};
+    const where = filterValues.folder && !folderOption.hidden
+        ? { folder_id: previousPlace.id }
+        : {};
     return String(
-        new URLSearchParams({ q: text, ...kindFilters[chosen.kind][1], ...since, ...where }),
+        new URLSearchParams({ q: text, ...kindFilters[filterValues.kind][1], ...since, ...where }),
     );
 }
 

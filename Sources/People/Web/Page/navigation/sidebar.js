@@ -1,35 +1,35 @@
-// The list of places, the space that is used, and the account.
-import { forgetAccount } from "../api/offline-cache.js";
-import { cairnMark, h, icon } from "../base/dom.js";
+// The sidebar has the navigation, the storage meter and the account menu.
+import { clearAccountData } from "../api/offline-cache.js";
+import { h, icon, logo } from "../base/dom.js";
 import { run } from "../base/commands.js";
 import { sizeText } from "../base/format.js";
 import { openMenu } from "../base/menus.js";
-import { notifyProblem } from "../base/toasts.js";
-import { addressOf, placeKinds } from "./places.js";
+import { showError } from "../base/toasts.js";
+import { placeKinds, urlOf } from "./places.js";
 import { hasRoute } from "../api/routes.js";
-import { ask } from "../api/client.js";
-import { remembered, state, update } from "../base/state.js";
+import { api } from "../api/client.js";
+import { loadPreference, state, update } from "../base/state.js";
 
 const clusterTitle = h("span", {}, "Cairn");
-const unseenCount = h("span.badge", { hidden: true });
+const unreadBadge = h("span.badge", { hidden: true });
 const placeLinks = h("ul", {});
-const space = h("div.space-used", { hidden: true });
+const storageMeter = h("div.storage-meter", { hidden: true });
 const accountName = h("span", {});
-const accountInitial = h("span.initial", { "aria-hidden": "true" });
+const avatar = h("span.avatar", { "aria-hidden": "true" });
 const accountButton = h(
     "button.account",
     { type: "button", "aria-haspopup": "menu", onclick: openAccountMenu },
-    accountInitial,
+    avatar,
     accountName,
     icon("up"),
 );
-// On narrow screens it opens over the page.
+// On narrow screens the sidebar opens over the page.
 export const sidebar = h(
     "nav.sidebar",
-    { popover: "auto", "aria-label": "Places" },
-    h("a.brand", { href: "/drive" }, cairnMark(), clusterTitle),
+    { popover: "auto", "aria-label": "Main navigation" },
+    h("a.brand", { href: "/drive" }, logo(), clusterTitle),
     placeLinks,
-    h("div.sidebar-end", {}, space, accountButton),
+    h("div.sidebar-end", {}, storageMeter, accountButton),
 );
 sidebar.addEventListener("click", (event) => {
     if (event.target.closest("a") && sidebar.matches(":popover-open")) sidebar.hidePopover();
@@ -66,14 +66,14 @@ export function showPlaces() {
                 h(
                     "a",
                     {
-                        href: addressOf(place),
+                        href: urlOf(place),
                         "aria-current": isCurrent ? "true" : null,
                         "data-drop": drop,
                         "data-drop-name": placeKinds[kind].title,
                     },
                     icon(placeKinds[kind].icon),
                     placeKinds[kind].title,
-                    kind === "notifications" && unseenCount,
+                    kind === "notifications" && unreadBadge,
                 ),
             );
         }),
@@ -81,31 +81,31 @@ export function showPlaces() {
 }
 
 export function showAccount() {
-    const { person } = state;
-    const name = person.display_name ?? person.name;
-    clusterTitle.textContent = person.cluster_title || "Cairn";
-    unseenCount.hidden = !person.unseen_count;
-    unseenCount.textContent = `${person.unseen_count} new`;
+    const { user } = state;
+    const name = user.display_name ?? user.name;
+    clusterTitle.textContent = user.cluster_title || "Cairn";
+    unreadBadge.hidden = !user.unseen_count;
+    unreadBadge.textContent = `${user.unseen_count} new`;
     accountName.textContent = name;
-    accountInitial.textContent = [...name][0].toUpperCase();
-    const { quota } = person;
-    space.hidden = !quota;
+    avatar.textContent = [...name][0].toUpperCase();
+    const { quota } = user;
+    storageMeter.hidden = !quota;
     if (!quota) return;
-    const share = quota.total ? quota.used / quota.total : 0;
-    space.classList.toggle("scarce", share > 0.9);
-    space.replaceChildren(
-        h("progress", { max: 1, value: share, "aria-label": "Space used" }),
+    const fraction = quota.total ? quota.used / quota.total : 0;
+    storageMeter.classList.toggle("almost-full", fraction > 0.9);
+    storageMeter.replaceChildren(
+        h("progress", { max: 1, value: fraction, "aria-label": "Storage used" }),
         h("p", {}, `${sizeText(quota.used)} of ${sizeText(quota.total)} used`),
     );
 }
 
-// The used space and the number of new notifications.
-export async function refreshSpace() {
-    if (state.person) update({ person: await ask("GET", "me") });
+// Reloads the account, which includes the storage usage and the unread count.
+export async function refreshUser() {
+    if (state.user) update({ user: await api("GET", "me") });
 }
 
 export function applyTheme() {
-    const theme = remembered("theme", "system");
+    const theme = loadPreference("theme", "system");
     if (theme === "system") delete document.documentElement.dataset.theme;
     else document.documentElement.dataset.theme = theme;
 }
@@ -113,27 +113,27 @@ export function applyTheme() {
 function openAccountMenu() {
     openMenu([
         { title: "Settings", icon: "settings", run: () => run("settings") },
-        ...(state.person.is_administrator && hasRoute("GET admin/status")
+        ...(state.user.is_administrator && hasRoute("GET admin/status")
             ? [{ title: placeKinds.admin.title, icon: "server", run: () => run("admin") }]
             : []),
-        { title: "Keys", icon: "keyboard", keys: "?", run: () => run("keys") },
+        { title: "Keyboard shortcuts", icon: "keyboard", keys: "?", run: () => run("keys") },
         null,
         { title: "Log out", icon: "leave", run: logOut },
     ], accountButton);
 }
 
 async function logOut() {
-    let problem = null;
-    await ask("POST", "logout").catch((error) => {
-        problem = error;
+    let failure = null;
+    await api("POST", "logout").catch((error) => {
+        failure = error;
     });
-    await forgetAccount();
-    if (problem && problem.status !== 401) {
-        return notifyProblem(
-            "Your session hasn't ended yet: log out again later. This browser keeps nothing of it.",
-            problem,
+    await clearAccountData();
+    if (failure && failure.status !== 401) {
+        return showError(
+            "Couldn't log you out on the server, so try again later. Your data was removed from this browser.",
+            failure,
         );
     }
-    // What this page has seen shall be gone from its memory as well.
+    // Reloading also clears the account's data from memory.
     location.assign("/drive");
 }

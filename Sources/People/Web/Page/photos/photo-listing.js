@@ -1,83 +1,82 @@
-// All photos and videos of the own drive, the latest first.
+// Lists all photos and videos in the user's drive, newest first.
 //
-// The server finds them in the order in which they came. So the page reads them all and puts them in order:
-// 1. The first page of each kind has what is new, and is read at each refresh.
-// 2. Everything else follows in the background. What wasn't found again is gone.
-// 3. Reading everything takes at most a tenth of the time, however often something changes.
-// 4. The browser keeps the latest for when there is no connection. They are answers to the same questions.
-import { keepAnswer } from "../api/offline-cache.js";
+// The server returns them in upload order, so the page loads them all and sorts them:
+// 1. The first page of each type has the new items, and is loaded on every refresh.
+// 2. The other pages load in the background. Items that are not found again are removed.
+// 3. Full reloads take at most a tenth of the time, however often the drive changes.
+// 4. The newest items are cached for offline use, as responses to the first pages' requests.
+import { cacheResponse } from "../api/offline-cache.js";
 import { compareItems, Listing } from "../list/listing.js";
 
 const photoKinds = ["image", "video"];
-const keptPhotoCountMax = 1000;
-// Those that change, and are to be seen.
+const cachedPhotoCountMax = 1000;
+// A change to one of these fields requires rendering again.
 const shownFields = ["name", "version", "modified_at", "path", "starred", "is_shared"];
 const latestFirst = compareItems({ by: "time", isDescending: true, time: "modified_at" });
 
 export class PhotoListing extends Listing {
-    #found = new Set(); // ids that were found again (2)
-    #reading = null; // a promise until everything was read
-    #isResting = false; // (3)
-    #isBehind = false; // something has changed since
+    #found = new Set(); // the IDs that were found again, see (2)
+    #reading = null; // the promise of the running full reload
+    #isCoolingDown = false; // true during the pause after a full reload, see (3)
+    #isBehind = false; // true if another full reload is due
 
     async refresh() {
-        let answers;
+        let responses;
         try {
-            answers = await Promise.all(photoKinds.map((kind) => this.#page(kind)));
-        } catch (problem) {
-            this.problem = problem;
+            responses = await Promise.all(photoKinds.map((kind) => this.#page(kind)));
+        } catch (error) {
+            this.error = error;
             return this.onchange();
         }
-        const isFirst = !this.isLoaded || this.problem;
-        this.problem = null;
+        const isFirst = !this.isLoaded || this.error;
+        this.error = null;
         this.isLoaded = true;
-        this.#put(answers.flatMap(({ results }) => results), isFirst);
-        if (this.#reading || this.#isResting) this.#isBehind = true;
-        else this.#reading = this.#readRest(answers);
+        this.#put(responses.flatMap(({ results }) => results), isFirst);
+        if (this.#reading || this.#isCoolingDown) this.#isBehind = true;
+        else this.#reading = this.#readRest(responses);
     }
 
     #page(kind, cursor) {
-        const place = cursor ? `&cursor=${encodeURIComponent(cursor)}` : "";
-        return this.load(firstPage(kind) + place);
+        const cursorQuery = cursor ? `&cursor=${encodeURIComponent(cursor)}` : "";
+        return this.load(firstPage(kind) + cursorQuery);
     }
 
-    async #readRest(answers) {
+    async #readRest(responses) {
         const start = performance.now();
-        this.#found = new Set(answers.flatMap(({ results }) => results.map(idOf)));
+        this.#found = new Set(responses.flatMap(({ results }) => results.map(idOf)));
         let pending = [];
         try {
-            await Promise.all(photoKinds.map(async (kind, place) => {
-                let { cursor } = answers[place];
+            await Promise.all(photoKinds.map(async (kind, index) => {
+                let { cursor } = responses[index];
                 while (cursor) {
-                    const answer = await this.#page(kind, cursor);
-                    for (const item of answer.results) this.#found.add(item.file_id);
-                    pending = pending.concat(answer.results);
-                    // Putting them in order takes longer the more there are, so it is done ever less often.
+                    const response = await this.#page(kind, cursor);
+                    for (const item of response.results) this.#found.add(item.file_id);
+                    pending = pending.concat(response.results);
+                    // Sorting gets slower as the list grows, so it runs only when the list doubles.
                     if (pending.length >= this.count) this.#put(pending.splice(0));
-                    cursor = answer.cursor;
+                    cursor = response.cursor;
                 }
             }));
             this.#put(pending);
             this.#keep((item) => this.#found.has(item.file_id));
-            this.#keepForLater();
+            this.#cacheForOffline();
         } catch {
-            this.#put(pending); // the next refresh begins again
+            this.#put(pending); // the next refresh starts over
         }
         this.#reading = null;
-        this.#isResting = true;
+        this.#isCoolingDown = true;
         setTimeout(() => {
-            this.#isResting = false;
+            this.#isCoolingDown = false;
             if (this.#isBehind) this.refresh();
             this.#isBehind = false;
         }, 10 * (performance.now() - start));
     }
 
-    // (4)
-    #keepForLater() {
-        const latest = this.items.slice(0, keptPhotoCountMax);
+    #cacheForOffline() {
+        const latest = this.items.slice(0, cachedPhotoCountMax);
         for (const kind of photoKinds) {
             const results = latest.filter((item) => item.mime_type.startsWith(kind));
-            keepAnswer(`search?${firstPage(kind)}`, { results, has_more: false, cursor: null });
+            cacheResponse(`search?${firstPage(kind)}`, { results, has_more: false, cursor: null });
         }
     }
 
@@ -99,8 +98,8 @@ export class PhotoListing extends Listing {
         this.onchange();
     }
 
-    // What is missing is on its way already.
-    need() {
+    // All pages load in the background anyway.
+    loadRange() {
         return null;
     }
 

@@ -1,7 +1,7 @@
-// What a picture looks like from far away, while the picture is on its way. Loaded with the first one.
-import { pixelsOf } from "./blurhash.js";
+// Shows a blurred placeholder while a thumbnail loads. This module is loaded on demand.
+import { decodeBlurHash } from "./blurhash.js";
 
-const side = 16; // pixels; the browser smooths them
+const side = 16; // pixels; the browser scales them up smoothly
 
 customElements.define(
     "cairn-blur",
@@ -9,7 +9,11 @@ customElements.define(
         connectedCallback() {
             const canvas = document.createElement("canvas");
             canvas.width = canvas.height = side;
-            const pixels = new ImageData(pixelsOf(this.getAttribute("hash"), side), side, side);
+            const pixels = new ImageData(
+                decodeBlurHash(this.getAttribute("hash"), side),
+                side,
+                side,
+            );
             canvas.getContext("2d").putImageData(pixels, 0, 0);
             this.replaceChildren(canvas);
         }

@@ -1,48 +1,48 @@
-// Loads small pictures a few at a time. The server draws each when it is asked for the first time, and browsers
-// open six connections, so that lists would wait behind a screen full of photos.
-const pictureCountMax = 4;
-// While somebody scrolls fast, pictures are gone before they are drawn.
-const restMilliseconds = 250;
-const waitingPictures = new Map(); // image → address
-const loadingPictures = new Set();
-const loadedAddresses = new Set();
-let restTimer = 0;
+// Loads thumbnails a few at a time. The server renders each on first request, and browsers open
+// only six connections, so listings would otherwise wait behind a screen full of photos.
+const concurrencyMax = 4;
+// Loading pauses during fast scrolling, when images leave the screen before they arrive.
+const pauseMilliseconds = 250;
+const queuedImages = new Map(); // image → URL
+const loadingImages = new Set();
+const loadedURLs = new Set();
+let pauseTimer = 0;
 
-// `image` may come into the document right after this. One that has left it is forgotten.
-export function showInTurn(image, address) {
-    if (loadedAddresses.has(address)) {
-        image.src = address;
+// The caller may attach `image` right after this call. A detached image is dropped from the queue.
+export function queueThumbnail(image, url) {
+    if (loadedURLs.has(url)) {
+        image.src = url;
         return;
     }
-    image.removeAttribute("src"); // one that has failed would show so meanwhile
-    waitingPictures.set(image, address);
-    queueMicrotask(loadPictures);
+    image.removeAttribute("src"); // hides the broken-image icon of a failed attempt
+    queuedImages.set(image, url);
+    queueMicrotask(loadQueued);
 }
 
-function loadPictures() {
-    for (const image of loadingPictures) {
+function loadQueued() {
+    for (const image of loadingImages) {
         if (image.isConnected) continue;
-        image.removeAttribute("src"); // ends the request
-        loadingPictures.delete(image);
-        restTimer ||= setTimeout(() => {
-            restTimer = 0;
-            loadPictures();
-        }, restMilliseconds);
+        image.removeAttribute("src"); // cancels the request
+        loadingImages.delete(image);
+        pauseTimer ||= setTimeout(() => {
+            pauseTimer = 0;
+            loadQueued();
+        }, pauseMilliseconds);
     }
-    for (const [image, address] of waitingPictures) {
-        if (!image.isConnected) waitingPictures.delete(image);
-        else if (!restTimer && loadingPictures.size < pictureCountMax) loadPicture(image, address);
+    for (const [image, url] of queuedImages) {
+        if (!image.isConnected) queuedImages.delete(image);
+        else if (!pauseTimer && loadingImages.size < concurrencyMax) loadImage(image, url);
     }
 }
 
-function loadPicture(image, address) {
-    waitingPictures.delete(image);
-    loadingPictures.add(image);
+function loadImage(image, url) {
+    queuedImages.delete(image);
+    loadingImages.add(image);
     const finish = ({ type }) => {
-        if (type === "load") loadedAddresses.add(address);
-        if (loadingPictures.delete(image)) loadPictures();
+        if (type === "load") loadedURLs.add(url);
+        if (loadingImages.delete(image)) loadQueued();
     };
     image.addEventListener("load", finish, { once: true });
     image.addEventListener("error", finish, { once: true });
-    image.src = address;
+    image.src = url;
 }

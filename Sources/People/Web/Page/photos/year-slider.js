@@ -1,4 +1,4 @@
-// Beside a timeline: its years, and a slider that runs through them.
+// The slider beside the timeline, for jumping to a month or a year.
 import { h, setAttributes } from "../base/dom.js";
 
 const labelHeight = 22;
@@ -19,22 +19,22 @@ export class YearSlider {
             step: "any",
             "aria-label": "Month",
             "aria-orientation": "vertical",
-            oninput: () => grid.scrollToShare(Number(this.input.value)),
-            onkeydown: (event) => this.#press(event),
+            oninput: () => grid.scrollToFraction(Number(this.input.value)),
+            onkeydown: (event) => this.#handleKey(event),
         });
         this.element = h("div.years", { hidden: true }, this.marks, this.input, this.month);
     }
 
-    // After the list has been scrolled, or has changed.
+    // Call this after the grid has scrolled or changed.
     follow() {
         const { layout, position } = this.#grid;
         this.element.hidden = !layout.years || layout.count === 0;
         if (this.element.hidden) return;
         const title = layout.titleAbove(position.line);
-        this.input.value = position.share;
+        this.input.value = position.fraction;
         setAttributes(this.input, { "aria-valuetext": title });
         this.month.textContent = title;
-        this.element.style.setProperty("--share", position.share);
+        this.element.style.setProperty("--fraction", position.fraction);
         this.#showMarks(layout);
     }
 
@@ -43,7 +43,7 @@ export class YearSlider {
         const key = `${layout.height} ${layout.years.length} ${height}`;
         if (key === this.#marksKey) return;
         this.#marksKey = key;
-        let free = -Infinity; // where the next label has room
+        let free = -Infinity; // the lowest offset at which the next label fits
         const marks = [];
         for (const { year, line } of layout.years) {
             const top = layout.topOf(line) / layout.height * height;
@@ -54,8 +54,8 @@ export class YearSlider {
         this.marks.replaceChildren(...marks);
     }
 
-    // The arrows go from month to month, PageUp and PageDown from year to year.
-    #press(event) {
+    // The arrow keys move by month, and PageUp and PageDown by year.
+    #handleKey(event) {
         const { layout, position } = this.#grid;
         const steps = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
         const isYear = event.key === "PageDown" || event.key === "PageUp";

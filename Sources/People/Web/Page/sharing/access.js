@@ -1,15 +1,24 @@
-// Who can see a file, in words. A share is { kind, name, permission, expires_at, … } as the server lists them.
+// Describes who has access to an item. A share is { kind, name, permission, expires_at, … }, as the
+// server lists it.
 import { countText, timeText } from "../base/format.js";
 
-export const permissionNames = {
-    read: "can look",
+export const permissionPhrases = {
+    read: "can view",
     comment: "can comment",
     write: "can edit",
-    owner: "can do everything",
-    upload: "can add files, and see none",
-    none: "has no access here",
+    owner: "can manage",
+    upload: "can upload only",
+    none: "has no access",
 };
-const strength = ["owner", "write", "comment", "read", "upload"];
+export const roleNames = {
+    read: "Viewer",
+    comment: "Commenter",
+    write: "Editor",
+    owner: "Owner",
+    upload: "File request (upload only)",
+    none: "No access",
+};
+const permissionsByStrength = ["owner", "write", "comment", "read", "upload"];
 
 // "Anna, Bob and 2 others"
 function namesText(names) {
@@ -19,50 +28,53 @@ function namesText(names) {
 }
 
 export function nameOfShare(share) {
-    return share.kind === "group" ? `everybody in ${share.name}` : share.name;
+    return share.kind === "group" ? `everyone in ${share.name}` : share.name;
 }
 
-// How `share_with` names the people of a share.
-export function addressOfShare({ kind, name, user_id }) {
+// Returns a share's recipient in the format of `share_with`.
+export function recipientOfShare({ kind, name, user_id }) {
     return `${kind}:${user_id ?? (kind === "domain" ? name.split(" ").at(-1) : name)}`;
 }
 
-// All links, and for each person or group the share that counts here. The server lists the nearest first.
-export function sharesInForce(items) {
+// Returns all links, and the effective share of each user or group. The server lists the nearest
+// share first.
+export function effectiveShares(items) {
     return items.filter((share) => {
-        const rivals = items.filter((other) => addressOfShare(other) === addressOfShare(share));
-        const best = rivals.find((other) => other.permission === other.permission_here);
-        return share.kind === "link" || share === (best ?? rivals[0]);
+        const sameRecipient = items.filter((other) =>
+            recipientOfShare(other) === recipientOfShare(share)
+        );
+        const best = sameRecipient.find((other) => other.permission === other.permission_here);
+        return share.kind === "link" || share === (best ?? sameRecipient[0]);
     });
 }
 
-// "Bob can edit, Carla and Dan can look; anyone with the link can look until 3 May."
-export function accessText({ items }, ownName) {
-    const people = sharesInForce(items).filter((share) => share.kind !== "link");
+// "Bob can edit, Carla and Dan can view; anyone with the link can view until 3 May."
+export function accessText({ items }, currentUserName) {
+    const people = effectiveShares(items).filter((share) => share.kind !== "link");
     const links = items.filter((share) => share.kind === "link" && !share.is_disabled);
-    const parts = strength.map((permission) => {
+    const parts = permissionsByStrength.map((permission) => {
         const names = people.filter((share) => share.permission === permission).map(nameOfShare);
         return names.length > 0 &&
-            `${namesText(names.map((name) => (name === ownName ? "you" : name)))} ${
-                permissionNames[permission]
+            `${namesText(names.map((name) => (name === currentUserName ? "you" : name)))} ${
+                permissionPhrases[permission]
             }`;
     }).filter(Boolean);
     const linkTexts = new Set(
         links.map((link) =>
-            `anyone with the link ${permissionNames[link.permission]}` +
-            `${link.has_password ? ", with its password" : ""}${
+            `anyone with the link ${permissionPhrases[link.permission]}` +
+            `${link.has_password ? ", with a password" : ""}${
                 link.expires_at ? `, until ${timeText(link.expires_at)}` : ""
             }`
         ),
     );
     const text = [parts.join(", "), ...linkTexts].filter(Boolean).join("; ");
-    // Names of people keep their first letter as it is.
+    // Capitalize the sentence, unless it starts with a name.
     return text
         ? `${
             text.replace(
-                /^(anyone|everybody|you)\b/,
+                /^(anyone|everyone|you)\b/,
                 (word) => word[0].toUpperCase() + word.slice(1),
             )
         }.`
-        : "Only you can see this.";
+        : "Only you have access.";
 }

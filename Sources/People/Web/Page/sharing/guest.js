@@ -1,39 +1,39 @@
-// What somebody sees who opens a link, without an account.
-import { cairnMark, h, icon } from "../base/dom.js";
-import { problemText, request } from "../api/request.js";
+// The pages that a guest sees after opening a public link.
+import { h, icon, logo } from "../base/dom.js";
+import { errorMessage, request } from "../api/request.js";
 import { field, form } from "../base/dialogs.js";
 import { download } from "../actions/file-commands.js";
-import { chooseFiles } from "../uploads/collect-files.js";
+import { pickFiles } from "../uploads/collect-files.js";
 import { kindOf, sizeText, timeText } from "../base/format.js";
-import { ask, downloadAddress } from "../api/client.js";
+import { api, downloadURL } from "../api/client.js";
 import { update } from "../base/state.js";
 import { startUpload } from "../uploads/uploads.js";
 import { view } from "../viewer/open-viewer.js";
 
-// Lets the guest in. Gives the link's file or folder, once a password that it may have is right.
+// Asks for the link's password if it has one, and returns the link's file or folder.
 export async function openLink(code) {
     document.body.classList.add("is-guest");
     const card = h("main.login");
     const show = (...parts) => {
-        card.replaceChildren(h("div.login-card", {}, cairnMark(), ...parts));
+        card.replaceChildren(h("div.login-card", {}, logo(), ...parts));
         document.body.append(card);
     };
     let link;
     try {
         link = await request("GET", `links/${code}`);
-    } catch (problem) {
+    } catch (error) {
         show(
             h(
                 "h1",
                 {},
-                problem.isTemporary ? "This link can't be opened now" : "This link doesn't work",
+                error.isTemporary ? "Couldn't open this link" : "This link isn't available",
             ),
             h(
                 "p",
                 {},
-                problem.status === 404
-                    ? "It was deleted, has ended, or was copied incompletely. Ask who sent it for another."
-                    : problemText(problem),
+                error.status === 404
+                    ? "It may have expired, been deleted or been copied incompletely. Ask the sender for a new one."
+                    : errorMessage(error),
             ),
         );
         return new Promise(() => {});
@@ -42,8 +42,8 @@ export async function openLink(code) {
     if (link.needs_password) {
         const key = await new Promise((resolve) => {
             show(
-                h("h1", {}, "This link has a password"),
-                h("p", {}, "Who sent you the link knows it."),
+                h("h1", {}, "This link is password protected"),
+                h("p", {}, "Enter the password that you got from the sender."),
                 form(
                     [field("Password", {
                         name: "password",
@@ -68,12 +68,12 @@ export async function openLink(code) {
     return link;
 }
 
-// A link that only lets files in.
-export function showLetterbox(link) {
+// Shows the page of an upload-only link (a file request).
+export function showUploadPage(link) {
     document.title = `${link.name} – Cairn`;
     const add = (isFolder) => async () =>
-        startUpload(await chooseFiles(isFolder), link.file_id, link.name);
-    // `data-drop` takes what is dropped anywhere on the page.
+        startUpload(await pickFiles(isFolder), link.file_id, link.name);
+    // `data-drop` makes the whole page a drop target.
     document.body.append(
         h(
             "main.login",
@@ -82,13 +82,13 @@ export function showLetterbox(link) {
                 "div.login-card.shared-file",
                 {},
                 icon("upload"),
-                h("h1", {}, `Add files to “${link.name}”`),
+                h("h1", {}, `Upload files to “${link.name}”`),
                 h(
                     "p",
                     {},
-                    `Drop them here, or choose them. ${
-                        link.shared_by ?? "Who sent the link"
-                    } will see them; other guests won't.`,
+                    `Drop files here, or select them below. ${
+                        link.shared_by ?? "The owner"
+                    } can see your uploads. Other guests can't.`,
                 ),
                 h(
                     "div.form",
@@ -97,13 +97,13 @@ export function showLetterbox(link) {
                         "button.primary",
                         { type: "button", onclick: add(false) },
                         icon("file"),
-                        "Choose files",
+                        "Select files",
                     ),
                     h(
-                        "button.command.framed",
+                        "button.command.outlined",
                         { type: "button", onclick: add(true) },
                         icon("folder"),
-                        "Choose a folder",
+                        "Select folder",
                     ),
                 ),
             ),
@@ -111,14 +111,14 @@ export function showLetterbox(link) {
     );
 }
 
-function filePicture(item) {
+function filePreview(item) {
     const isSmallImage = kindOf(item) === "image" && item.size < 8_000_000;
-    return isSmallImage ? h("img", { src: downloadAddress(item), alt: "" }) : icon(kindOf(item));
+    return isSmallImage ? h("img", { src: downloadURL(item), alt: "" }) : icon(kindOf(item));
 }
 
-// A link to a single file: what it is, and a large button.
+// Shows the page of a link to a single file.
 export async function showSharedFile(link) {
-    const item = await ask("GET", `files/${link.file_id}`);
+    const item = await api("GET", `files/${link.file_id}`);
     document.title = `${item.name} – Cairn`;
     document.body.append(
         h(
@@ -127,13 +127,13 @@ export async function showSharedFile(link) {
             h(
                 "div.login-card.shared-file",
                 {},
-                filePicture(item),
+                filePreview(item),
                 h("h1", {}, item.name),
                 h(
                     "p",
                     {},
-                    `${sizeText(item.size)}, changed ${timeText(item.modified_at)}${
-                        link.expires_at ? `. The link ends ${timeText(link.expires_at)}.` : ""
+                    `${sizeText(item.size)}, modified ${timeText(item.modified_at)}${
+                        link.expires_at ? `. Link expires ${timeText(link.expires_at)}.` : ""
                     }`,
                 ),
                 h(
@@ -150,10 +150,10 @@ export async function showSharedFile(link) {
                         "Download",
                     ),
                     h(
-                        "button.command.framed",
+                        "button.command.outlined",
                         { type: "button", onclick: () => view(item) },
                         icon("eye"),
-                        "Look at it",
+                        "Preview",
                     ),
                 ),
             ),

@@ -1,26 +1,26 @@
-// The dialog in which people and links are let in.
-import { accessText, permissionNames, sharesInForce } from "./access.js";
-import { addressOfShare, nameOfShare } from "./access.js";
-import { h, icon, refill } from "../base/dom.js";
-import { problemText } from "../api/request.js";
+// The share dialog, and the commands for public links.
+import { accessText, effectiveShares, permissionPhrases } from "./access.js";
+import { nameOfShare, recipientOfShare, roleNames } from "./access.js";
+import { h, icon, replaceKeepingFocus } from "../base/dom.js";
+import { errorMessage } from "../api/request.js";
 import { defineCommands } from "../base/commands.js";
 import { field, form, openDialog } from "../base/dialogs.js";
 import { timeText } from "../base/format.js";
 import { openMenu } from "../base/menus.js";
-import { notify, notifyProblem } from "../base/toasts.js";
+import { showError, showToast } from "../base/toasts.js";
 import { hasRoute } from "../api/routes.js";
-import { ask } from "../api/client.js";
-import { remember, remembered, state } from "../base/state.js";
+import { api } from "../api/client.js";
+import { loadPreference, savePreference, state } from "../base/state.js";
 
-const givenPermissions = ["write", "comment", "read"];
-const daysOfShares = { "No end": 0, "One day": 1, "One week": 7, "One month": 30 };
+const assignablePermissions = ["write", "comment", "read"];
+const expiryOptions = { "Never": 0, "In 1 day": 1, "In 7 days": 7, "In 30 days": 30 };
 
-function endAfter(days) {
+function expiryAfter(days) {
     return Number(days) ? new Date(Date.now() + days * 86_400_000).toISOString() : null;
 }
 
 export function setUpSharing() {
-    const isPossible = (items) =>
+    const isEnabled = (items) =>
         items.length === 1 && state.place.kind !== "trash" && !state.guest &&
         hasRoute("GET shares");
     defineCommands({
@@ -28,14 +28,14 @@ export function setUpSharing() {
             title: "Share",
             icon: "people",
             keys: ["Alt+A"],
-            isPossible,
+            isEnabled,
             run: ([item]) => openSharing(item),
         },
         copyLink: {
             title: "Copy link",
             icon: "link",
             keys: ["Alt+L"],
-            isPossible,
+            isEnabled,
             run: ([item]) => copyLink(item),
         },
     });
@@ -43,16 +43,16 @@ export function setUpSharing() {
 
 // MARK: Links
 
-// Browsers only let a page copy soon after a click, so the text may come later than the call.
+// Browsers allow copying only shortly after a click, so the text is passed as a promise.
 async function copyText(promise) {
     const blob = promise.then((text) => new Blob([text], { type: "text/plain" }));
     blob.catch(() => {}); // reported through `promise`
     try {
         await navigator.clipboard.write([new ClipboardItem({ "text/plain": blob })]);
     } catch {
-        const text = await promise; // a refusal of the server goes to the caller
-        openDialog("The link", [
-            field("Copy it from here", {
+        const text = await promise; // a server error propagates to the caller
+        openDialog("Copy link", [
+            field("Link", {
                 value: text,
                 readonly: true,
                 onfocus: (event) => event.target.select(),
@@ -63,67 +63,69 @@ async function copyText(promise) {
     return true;
 }
 
-// The server keeps only a hash of a link, so the browser that made it remembers it.
-const rememberedLinkCountMax = 500;
+// The server stores only a link's hash, so the browser that created the link saves its URL.
+const savedLinkCountMax = 500;
 
-function rememberLink(share) {
+function saveLink(share) {
     const links = Object.entries({
-        ...remembered("links", {}),
+        ...loadPreference("links", {}),
         [share.share_id]: share.share_link,
     });
-    remember("links", Object.fromEntries(links.slice(-rememberedLinkCountMax)));
+    savePreference("links", Object.fromEntries(links.slice(-savedLinkCountMax)));
 }
 
 async function copyKnownLink(share) {
-    const address = Promise.resolve(remembered("links", {})[share.share_id]);
-    if (await copyText(address)) notify("The link is copied.");
+    const url = Promise.resolve(loadPreference("links", {})[share.share_id]);
+    if (await copyText(url)) showToast("Link copied.");
 }
 
-// One that lets anybody look, and was made here before.
+// Finds an unrestricted view-only link that this browser has created.
 async function knownLink(item) {
-    const { items } = await ask("GET", `shares?resource_id=${item.file_id}`);
+    const { items } = await api("GET", `shares?resource_id=${item.file_id}`);
     return items.find((share) =>
         share.kind === "link" && share.resource_id === item.file_id && !share.is_disabled &&
         !share.has_password && !share.expires_at && !share.download_limit &&
-        share.permission === "read" && share.share_id in remembered("links", {})
+        share.permission === "read" && share.share_id in loadPreference("links", {})
     );
 }
 
-async function makeLink(item, options) {
+async function createLink(item, options) {
     const body = { resource_id: item.file_id, permission: "read", ...options };
-    const share = await ask("POST", "shares/public", body);
-    rememberLink(share);
+    const share = await api("POST", "shares/public", body);
+    saveLink(share);
     return share;
 }
 
-// With `options` always a new one, without them the same one again where that is possible.
+// Creates a new link if `options` are given. Otherwise an existing link is reused if possible.
 async function copyLink(item, options = null) {
     let known = null;
     const found = (async () => {
         known = options ? null : await knownLink(item);
-        return known ?? await makeLink(item, options);
+        return known ?? await createLink(item, options);
     })();
     try {
-        const address = found.then(({ share_id }) => remembered("links", {})[share_id]);
-        if (!await copyText(address)) return;
+        const url = found.then(({ share_id }) => loadPreference("links", {})[share_id]);
+        if (!await copyText(url)) return;
         const share = await found;
-        const whom = options?.password ? "Anyone who has it and the password" : "Anyone who has it";
+        const audience = options?.password
+            ? "Anyone with the link and password"
+            : "Anyone with the link";
         const undo = () =>
-            ask("DELETE", `shares/${share.share_id}`).catch((problem) =>
-                notifyProblem("The link is still there.", problem)
+            api("DELETE", `shares/${share.share_id}`).catch((error) =>
+                showError("Couldn't delete the link.", error)
             );
-        notify(
-            `The link is copied. ${whom} ${permissionNames[share.permission]}.`,
+        showToast(
+            `Link copied. ${audience} ${permissionPhrases[share.permission]}.`,
             known ? null : { title: "Undo", run: undo },
         );
-    } catch (problem) {
-        notifyProblem("No link was made.", problem);
+    } catch (error) {
+        showError("Couldn't create a link.", error);
     }
 }
 
-// Asks for what a link allows, then makes and copies it.
-function openLinkForm(item, onmade) {
-    openDialog(`Link to “${item.name}”`, (close) =>
+// Asks for the link's settings, then creates and copies it.
+function openLinkSettings(item, oncreated) {
+    openDialog(`Link settings for “${item.name}”`, (close) =>
         form(
             [
                 h(
@@ -134,63 +136,63 @@ function openLinkForm(item, onmade) {
                         "select",
                         { name: "permission" },
                         [
-                            ...givenPermissions.toReversed(),
+                            ...assignablePermissions.toReversed(),
                             ...(item.type === "folder" ? ["upload"] : []),
-                        ].map((name) => h("option", { value: name }, permissionNames[name])),
+                        ].map((name) => h("option", { value: name }, roleNames[name])),
                     ),
                 ),
                 h(
                     "label.field",
                     {},
-                    h("span", {}, "Ends after"),
+                    h("span", {}, "Expires"),
                     h(
                         "select",
                         { name: "days" },
-                        Object.entries(daysOfShares).map(([title, days]) =>
+                        Object.entries(expiryOptions).map(([title, days]) =>
                             h("option", { value: days }, title)
                         ),
                     ),
                 ),
-                field("Password, if you want one", {
-                    name: "password", // shown, because it has to be told to somebody
+                field("Password (optional)", {
+                    name: "password", // not masked, because the user has to pass it on
                     autocapitalize: "none",
                     spellcheck: "false",
                 }),
                 item.type === "file" &&
-                field("Downloads at most, if you want a limit", {
+                field("Download limit (optional)", {
                     name: "limit",
                     type: "number",
                     min: 1,
                 }),
             ],
-            "Make and copy the link",
+            "Create and copy link",
             async ({ permission, days, password, limit }) => {
                 close();
                 await copyLink(item, {
                     permission,
-                    expiry: endAfter(days),
+                    expiry: expiryAfter(days),
                     ...(password && { password }),
                     ...(limit && { download_limit: Number(limit) }),
                 });
-                onmade();
+                oncreated();
             },
         ));
 }
 
 // MARK: People
 
-// What somebody can do about a file or folder that isn't shown: { title, run }, or null.
-export function accessRequest(id, problem) {
-    if (!id || problem.status !== 404 || state.guest) return null;
+// Returns the "Request access" action, { title, run }, for an item that can't be opened, or null.
+export function accessRequest(id, error) {
+    if (!id || error.status !== 404 || state.guest) return null;
     const run = () =>
-        ask("POST", "access-requests", { resource_id: id }).then(
+        api("POST", "access-requests", { resource_id: id }).then(
             () =>
-                notify(
-                    "If it exists, its owner has your request. You get a notification when it is shared.",
+                showToast(
+                    "Request sent. You'll be notified if the owner shares this item with you.",
                 ),
-            (failure) => notifyProblem("The request wasn't sent.", failure),
+            (failure) => showError("Couldn't send the request.", failure),
         );
-    return { title: "Ask for access", run };
+    return { title: "Request access", run };
 }
 
 export function openSharing(item) {
@@ -198,14 +200,17 @@ export function openSharing(item) {
     const list = h("ul.shares", {});
     const show = async () => {
         try {
-            const access = await ask("GET", `shares?resource_id=${item.file_id}`);
+            const access = await api("GET", `shares?resource_id=${item.file_id}`);
             summary.replaceChildren(
                 icon(access.items.length > 0 ? "people" : "lock"),
-                accessText(access, state.person?.display_name),
+                accessText(access, state.user?.display_name),
             );
-            refill(list, sharesInForce(access.items).map((share) => shareRow(share, item, show)));
-        } catch (problem) {
-            summary.textContent = problemText(problem);
+            replaceKeepingFocus(
+                list,
+                effectiveShares(access.items).map((share) => shareRow(share, item, show)),
+            );
+        } catch (error) {
+            summary.textContent = errorMessage(error);
         }
     };
     openDialog(`Share “${item.name}”`, [
@@ -219,12 +224,12 @@ export function openSharing(item) {
                 "button.primary",
                 { type: "button", onclick: () => copyLink(item).then(show) },
                 icon("link"),
-                "Copy a link",
+                "Copy link",
             ),
             h(
                 "button.command",
-                { type: "button", onclick: () => openLinkForm(item, show) },
-                "With password or end…",
+                { type: "button", onclick: () => openLinkSettings(item, show) },
+                "Link settings",
             ),
         ),
     ], "sharing");
@@ -236,18 +241,18 @@ function peopleForm(item, onshared) {
     const name = h("input", {
         name: "name",
         list: "people",
-        placeholder: "Name of a person or group",
-        "aria-label": "Name of a person or group",
+        placeholder: "Add people or groups",
+        "aria-label": "Add people or groups",
         autocomplete: "off",
         autocapitalize: "none",
     });
     name.addEventListener("input", async () => {
         if (name.value.length < 1 || !hasRoute("GET users")) return;
-        const { items, groups = [] } = await ask("GET", `users?q=${encodeURIComponent(name.value)}`)
+        const { items, groups = [] } = await api("GET", `users?q=${encodeURIComponent(name.value)}`)
             .catch(
                 () => ({ items: [] }),
             );
-        const names = [...items.map((person) => person.name), ...groups];
+        const names = [...items.map((user) => user.name), ...groups];
         suggestions.replaceChildren(...names.map((value) => h("option", { value })));
     });
     return form(
@@ -258,14 +263,14 @@ function peopleForm(item, onshared) {
             suggestions,
             h(
                 "select",
-                { name: "permission", "aria-label": "What they may do" },
-                givenPermissions.map((value) => h("option", { value }, permissionNames[value])),
+                { name: "permission", "aria-label": "Role" },
+                assignablePermissions.map((value) => h("option", { value }, roleNames[value])),
             ),
         )],
         "Share",
         async ({ name: wanted, permission }) => {
-            if (!wanted.trim()) throw { message: "Type a name first." };
-            await ask("POST", "shares", {
+            if (!wanted.trim()) throw { message: "Enter a name." };
+            await api("POST", "shares", {
                 resource_id: item.file_id,
                 share_with: [wanted.trim()],
                 permission,
@@ -281,59 +286,59 @@ function shareRow(share, item, onchanged) {
     const isLink = share.kind === "link";
     const change = async (method, body, path = `shares/${share.share_id}`) => {
         try {
-            await ask(method, path, body);
-        } catch (problem) {
-            notifyProblem("Nothing has changed.", problem);
+            await api(method, path, body);
+        } catch (error) {
+            showError("Couldn't save the change.", error);
         }
         onchanged();
     };
     const notes = [
-        isInherited && `through “${share.resource_name}”`,
-        share.expires_at && `until ${timeText(share.expires_at)}`,
-        share.has_password && "with a password",
-        share.is_disabled && "switched off",
+        isInherited && `inherited from “${share.resource_name}”`,
+        share.expires_at && `expires ${timeText(share.expires_at)}`,
+        share.has_password && "password protected",
+        share.is_disabled && "disabled",
         share.download_limit && `${share.download_count} of ${share.download_limit} downloads`,
     ].filter(Boolean).join(", ");
-    // A share from above stays as it is, and gets an exception here.
-    const exceptions = [...givenPermissions, "none"].map((permission) => ({
-        title: permissionNames[permission],
+    // An inherited share isn't changed. It is overridden for this item.
+    const exceptions = [...assignablePermissions, "none"].map((permission) => ({
+        title: roleNames[permission],
         isChecked: share.permission === permission,
         run: () =>
             change("POST", {
                 resource_id: item.file_id,
-                share_with: [addressOfShare(share)],
+                share_with: [recipientOfShare(share)],
                 permission,
                 expiry: permission === "none" ? null : share.expires_at,
             }, "shares"),
     }));
     const changes = [
-        ...givenPermissions.map((permission) => ({
-            title: permissionNames[permission],
+        ...assignablePermissions.map((permission) => ({
+            title: roleNames[permission],
             isChecked: share.permission === permission,
             run: () => change("PATCH", { permission }),
         })),
         null,
-        ...Object.entries(daysOfShares).map(([title, days]) =>
+        ...Object.entries(expiryOptions).map(([title, days]) =>
             Boolean(days || share.expires_at) && {
-                title: days ? `End in ${title.toLowerCase()}` : title,
-                run: () => change("PATCH", { expiry: endAfter(days) }),
+                title: days ? `Expire ${title.toLowerCase()}` : "Remove expiry date",
+                run: () => change("PATCH", { expiry: expiryAfter(days) }),
             }
         ),
         null,
-        isLink && share.share_id in remembered("links", {}) &&
-        { title: "Copy", icon: "link", run: () => copyKnownLink(share) },
+        isLink && share.share_id in loadPreference("links", {}) &&
+        { title: "Copy link", icon: "link", run: () => copyKnownLink(share) },
         isLink &&
         {
-            title: share.is_disabled ? "Switch on" : "Switch off",
+            title: share.is_disabled ? "Enable link" : "Disable link",
             icon: "pause",
             run: () => change("PATCH", { is_disabled: !share.is_disabled }),
         },
         {
             title: isLink
-                ? "Delete the link"
+                ? "Delete link"
                 : share.permission === "none"
-                ? "As in the folder above"
-                : "Take access away",
+                ? "Inherit from parent folder"
+                : "Remove access",
             icon: "close",
             isDanger: share.permission !== "none",
             run: () => change("DELETE"),
@@ -346,18 +351,18 @@ function shareRow(share, item, onchanged) {
         "li",
         {},
         isLink
-            ? h("span.initial", {}, icon("link"))
-            : h("span.initial", { "aria-hidden": "true" }, [...share.name][0].toUpperCase()),
-        h("div", {}, h("p", {}, name), notes && h("p.details-hint", {}, notes)),
-        isInherited && isLink ? h("span.details-hint", {}, permissionNames[share.permission]) : h(
+            ? h("span.avatar", {}, icon("link"))
+            : h("span.avatar", { "aria-hidden": "true" }, [...share.name][0].toUpperCase()),
+        h("div", {}, h("p", {}, name), notes && h("p.hint", {}, notes)),
+        isInherited && isLink ? h("span.hint", {}, roleNames[share.permission]) : h(
             "button.command",
             {
                 type: "button",
                 "aria-haspopup": "menu",
-                "aria-label": `${name} ${permissionNames[share.permission]}: change`,
+                "aria-label": `${name}: ${roleNames[share.permission]}. Change access`,
                 onclick: openPermissions,
             },
-            permissionNames[share.permission],
+            roleNames[share.permission],
             icon("down"),
         ),
     );

@@ -1,14 +1,14 @@
-// Files and folders out of drops, file fields and the clipboard, as { files: [{ path, file }], folders: [path] }.
+// Collects dropped, picked and pasted files as { files: [{ path, file }], folders: [path] }.
 
-// Has to be called before the drop event ends, because the browser takes the items away then.
-export function gatherDrop(transfer) {
+// Call this during the drop event, because the browser clears the items afterwards.
+export function collectDrop(transfer) {
     const entries = [...transfer.items].map((item) => item.webkitGetAsEntry?.()).filter(Boolean);
-    if (entries.length === 0) return Promise.resolve(gatherFiles(transfer.files));
+    if (entries.length === 0) return Promise.resolve(collectFiles(transfer.files));
     const found = { files: [], folders: [] };
-    return Promise.all(entries.map((entry) => gatherEntry(entry, "", found))).then(() => found);
+    return Promise.all(entries.map((entry) => collectEntry(entry, "", found))).then(() => found);
 }
 
-async function gatherEntry(entry, parent, found) {
+async function collectEntry(entry, parent, found) {
     const path = parent + entry.name;
     if (entry.isFile) {
         const file = await new Promise((resolve, reject) => entry.file(resolve, reject));
@@ -18,15 +18,15 @@ async function gatherEntry(entry, parent, found) {
     found.folders.push(path);
     const reader = entry.createReader();
     for (;;) {
-        // A call gives up to a hundred entries; none are left when it gives none.
+        // Each call returns up to 100 entries, and an empty array at the end.
         const entries = await new Promise((resolve, reject) => reader.readEntries(resolve, reject));
         if (entries.length === 0) return;
-        await Promise.all(entries.map((child) => gatherEntry(child, `${path}/`, found)));
+        await Promise.all(entries.map((child) => collectEntry(child, `${path}/`, found)));
     }
 }
 
-// Handles to what is dropped, where the browser has them: they still work after the tab was closed. Has to be
-// called before the drop event ends, too.
+// Returns file system handles if the browser supports them. They stay valid after the tab is
+// closed. Call this during the drop event too.
 export async function handlesOfDrop(transfer) {
     const handles = await Promise.all(
         [...transfer.items].map((item) => item.getAsFileSystemHandle?.()),
@@ -34,9 +34,9 @@ export async function handlesOfDrop(transfer) {
     return handles.filter(Boolean);
 }
 
-export async function gatherHandles(handles) {
+export async function collectHandles(handles) {
     const found = { files: [], folders: [] };
-    const gather = async (handle, path) => {
+    const collect = async (handle, path) => {
         if (handle.kind === "file") {
             if (handle.name !== ".DS_Store") {
                 found.files.push({ path, file: await handle.getFile() });
@@ -44,34 +44,34 @@ export async function gatherHandles(handles) {
             return;
         }
         found.folders.push(path);
-        for await (const child of handle.values()) await gather(child, `${path}/${child.name}`);
+        for await (const child of handle.values()) await collect(child, `${path}/${child.name}`);
     };
-    for (const handle of handles) await gather(handle, handle.name);
+    for (const handle of handles) await collect(handle, handle.name);
     return found;
 }
 
-// From a file field, also one for folders, or from the clipboard.
-export function gatherFiles(files) {
+// `files` come from a file input, a folder input or the clipboard.
+export function collectFiles(files) {
     const found = { files: [], folders: [] };
     const folders = new Set();
     for (const file of files) {
         const path = file.webkitRelativePath || file.name;
         found.files.push({ path, file });
         const names = path.split("/").slice(0, -1);
-        names.forEach((_, place) => folders.add(names.slice(0, place + 1).join("/")));
+        names.forEach((_, index) => folders.add(names.slice(0, index + 1).join("/")));
     }
     found.folders = [...folders];
     return found;
 }
 
-// Opens the browser's window for choosing files, or a folder.
-export function chooseFiles(isFolder) {
+// Opens the browser's file or folder picker.
+export function pickFiles(isFolder) {
     return new Promise((resolve) => {
         const input = document.createElement("input");
         input.type = "file";
         input.multiple = true;
         input.webkitdirectory = isFolder;
-        input.addEventListener("change", () => resolve(gatherFiles(input.files)));
+        input.addEventListener("change", () => resolve(collectFiles(input.files)));
         input.click();
     });
 }

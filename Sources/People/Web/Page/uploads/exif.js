@@ -1,32 +1,33 @@
-// When a photo was taken, as its camera has written into it.
+// Reads a photo's capture time from its Exif data.
 //
-// Phones hand over photos as if they had just been made. So the time inside is taken for files that are new.
+// Phones report the current time as a picked photo's modification time, so recently modified photos
+// use the capture time instead.
 const newFileMilliseconds = 3_600_000;
-const headByteCountMax = 128 << 10; // cameras write it first
-const tags = { details: 0x8769, taken: 0x9003, zone: 0x9011 };
+const headByteCountMax = 128 << 10; // the Exif data is at the start
+const tags = { subdirectory: 0x8769, taken: 0x9003, zone: 0x9011 };
 
-// The file's own time, or that of the photo.
-export async function timeOfFile(file) {
+// Returns the file's modification time, or the capture time of a recently modified photo.
+export async function modificationTime(file) {
     const { lastModified } = file;
     const isNew = Date.now() - lastModified < newFileMilliseconds;
-    const taken = isNew ? await timeOfPhoto(file) : null;
+    const taken = isNew ? await captureTime(file) : null;
     return taken && taken < lastModified ? taken : new Date(lastModified);
 }
 
-export async function timeOfPhoto(file) {
+export async function captureTime(file) {
     if (file.type !== "image/jpeg") return null;
-    // A file that can't be read fails when it is sent.
+    // An unreadable file is reported when it is uploaded.
     const head = await file.slice(0, headByteCountMax).arrayBuffer().catch(() => null);
-    return head && timeInPhoto(head);
+    return head && parseCaptureTime(head);
 }
 
-// Null if there is none, or if the bytes aren't as they should be.
-export function timeInPhoto(buffer) {
+// Returns null if the time is missing or the data is malformed.
+export function parseCaptureTime(buffer) {
     try {
         const block = exifBlock(new DataView(buffer));
-        const details = block && readDirectory(block, block.uint32(4)).get(tags.details);
-        if (!details) return null;
-        const entries = readDirectory(block, block.uint32(details.at));
+        const subdirectory = block && readDirectory(block, block.uint32(4)).get(tags.subdirectory);
+        if (!subdirectory) return null;
+        const entries = readDirectory(block, block.uint32(subdirectory.at));
         const text = (tag, length) => entries.has(tag) ? block.text(entries.get(tag), length) : "";
         const time = text(tags.taken, 19);
         if (!/^\d{4}:\d\d:\d\d \d\d:\d\d:\d\d$/.test(time)) return null;
@@ -36,13 +37,13 @@ export function timeInPhoto(buffer) {
             `${day.replaceAll(":", "-")}T${hour}${/^[+-]\d\d:\d\d$/.test(zone) ? zone : ""}`,
         );
         return isNaN(date) ? null : date;
-    } catch (problem) {
-        if (problem instanceof RangeError) return null; // an offset that leads out of the file
-        throw problem;
+    } catch (error) {
+        if (error instanceof RangeError) return null; // an offset points outside the file
+        throw error;
     }
 }
 
-// A JPEG file begins with segments: a marker, a length, and that many bytes.
+// A JPEG file starts with segments, each with a marker, a length and its data.
 function exifBlock(view) {
     if (view.getUint16(0) !== 0xffd8) return null;
     for (let at = 2; view.getUint8(at) === 0xff; at += 2 + view.getUint16(at + 2)) {
@@ -52,7 +53,7 @@ function exifBlock(view) {
     return null;
 }
 
-// Offsets are counted from its beginning, whose first letters say the order of bytes.
+// Offsets are relative to the block, whose first two bytes give the byte order.
 class ExifBlock {
     constructor(view) {
         this.view = view;
@@ -64,21 +65,21 @@ class ExifBlock {
     uint32(at) {
         return this.view.getUint32(at, this.isLittleEndian);
     }
-    // Texts of up to four bytes stand in the entry itself.
+    // Strings of up to four bytes are stored in the entry itself.
     text({ at, count }, length) {
         const start = count > 4 ? this.uint32(at) : at;
         return Array.from(
             { length: Math.min(length, count) },
-            (_, place) => String.fromCharCode(this.view.getUint8(start + place)),
+            (_, index) => String.fromCharCode(this.view.getUint8(start + index)),
         ).join("");
     }
 }
 
-// tag → { count, at: where its value is }
+// Returns a map from each tag to { count, at }, where `at` is the offset of its value.
 function readDirectory(block, start) {
     const entries = new Map();
-    for (let place = 0; place < block.uint16(start); place += 1) {
-        const at = start + 2 + 12 * place;
+    for (let index = 0; index < block.uint16(start); index += 1) {
+        const at = start + 2 + 12 * index;
         entries.set(block.uint16(at), { count: block.uint32(at + 4), at: at + 8 });
     }
     return entries;

@@ -1,50 +1,50 @@
-// Sends the bytes of files: small ones packed together, large ones in chunks.
+// Uploads file contents: small files in batches, large files in chunks.
 //
-// A chunk is named by its hash. So the server says which ones it lacks, and an upload that begins again sends
-// only these.
+// A chunk is identified by its hash. The server reports which chunks it lacks, so a restarted
+// upload sends only those.
 
-import { timeOfFile } from "./exif.js";
+import { modificationTime } from "./exif.js";
 
-const packedFileByteCountMax = 256 << 10;
-const packByteCountMax = 4 << 20; // the server takes 8 MiB
-const packFileCountMax = 1000;
+const batchedFileByteCountMax = 256 << 10;
+const batchByteCountMax = 4 << 20; // the server's limit is 8 MiB
+const batchFileCountMax = 1000;
 const chunkByteCount = 4 << 20;
-// The server takes a list of some 15,000 chunks, so those of very large files are larger.
+// The server accepts about 15,000 chunks per file, so very large files use larger chunks.
 const largeFileByteCount = 32 * 2 ** 30;
 
-// A file here is { file, name, folder, path }. Splits them into packs of small ones, and others.
-export function packFiles(files) {
-    const packs = [];
+// Splits files, given as { file, name, folder, path }, into batches of small files and the others.
+export function batchFiles(files) {
+    const batches = [];
     let byteCount = Infinity;
-    for (const item of files.filter(({ file }) => file.size <= packedFileByteCountMax)) {
+    for (const item of files.filter(({ file }) => file.size <= batchedFileByteCountMax)) {
         byteCount += item.file.size;
-        if (byteCount > packByteCountMax || packs.at(-1).length === packFileCountMax) {
-            packs.push([]);
+        if (byteCount > batchByteCountMax || batches.at(-1).length === batchFileCountMax) {
+            batches.push([]);
             byteCount = item.file.size;
         }
-        packs.at(-1).push(item);
+        batches.at(-1).push(item);
     }
-    return { packs, others: files.filter(({ file }) => file.size > packedFileByteCountMax) };
+    return { batches, others: files.filter(({ file }) => file.size > batchedFileByteCountMax) };
 }
 
-async function detailsOf({ file, name, folder }) {
+async function metadataOf({ file, name, folder }) {
     return {
         name,
         size: file.size,
         parent_folder_id: folder,
-        modified_at: (await timeOfFile(file)).toISOString(),
+        modified_at: (await modificationTime(file)).toISOString(),
         ...(file.type && { mime_type: file.type }),
     };
 }
 
-// Gives a result for each file: { file_id }, or { error }. The browser reads the files while it sends them.
-export async function sendPack(pack, ask) {
-    const details = await Promise.all(pack.map(detailsOf));
-    const parts = pack.flatMap((item, place) => [
-        `${JSON.stringify(details[place])}\n`,
+// Returns { file_id } or { error } for each file. The browser reads the files as it sends them.
+export async function sendBatch(batch, api) {
+    const metadata = await Promise.all(batch.map(metadataOf));
+    const parts = batch.flatMap((item, index) => [
+        `${JSON.stringify(metadata[index])}\n`,
         item.file,
     ]);
-    const { results } = await ask("POST", "files/batch", new Blob(parts));
+    const { results } = await api("POST", "files/batch", new Blob(parts));
     return results;
 }
 
@@ -55,11 +55,11 @@ async function hashOf(blob) {
     );
 }
 
-// `onsent` is told of bytes that are on the server. `ask` limits how many requests run at once.
-export async function sendFile(item, ask, onsent) {
+// `onsent` gets the number of newly stored bytes. `api` limits the number of concurrent requests.
+export async function sendFile(item, api, onsent) {
     const { file } = item;
-    // Browsers only offer hashes to pages that came encrypted.
-    if (!crypto.subtle) return sendWhole(item, ask, onsent);
+    // Web Crypto is available only in secure contexts.
+    if (!crypto.subtle) return sendWhole(item, api, onsent);
     const size = file.size > largeFileByteCount ? 4 * chunkByteCount : chunkByteCount;
     const chunks = [];
     for (let start = 0; start < file.size; start += size) {
@@ -67,14 +67,14 @@ export async function sendFile(item, ask, onsent) {
     }
     const hashes = [];
     for (const chunk of chunks) hashes.push(await hashOf(chunk));
-    const details = {
-        ...await detailsOf(item),
+    const metadata = {
+        ...await metadataOf(item),
         chunk_hashes: hashes,
         chunk_sizes: chunks.map((chunk) => chunk.size),
     };
     let counted = 0;
     for (let attempt = 1;; attempt += 1) {
-        const upload = await ask("POST", "files/upload/init", details);
+        const upload = await api("POST", "files/upload/init", metadata);
         const missing = new Set(upload.missing_chunks);
         let sent = 0;
         const count = (chunk) => {
@@ -82,30 +82,30 @@ export async function sendFile(item, ask, onsent) {
             if (sent > counted) onsent(sent - counted);
             counted = Math.max(counted, sent);
         };
-        await Promise.all(chunks.map(async (chunk, place) => {
-            const hash = hashes[place];
+        await Promise.all(chunks.map(async (chunk, index) => {
+            const hash = hashes[index];
             if (missing.delete(hash)) {
-                await ask("PUT", `files/upload/${upload.upload_id}/chunks/${hash}`, chunk);
+                await api("PUT", `files/upload/${upload.upload_id}/chunks/${hash}`, chunk);
             }
             count(chunk);
         }));
         try {
-            return await ask("POST", "files/upload/complete", { upload_id: upload.upload_id });
-        } catch (problem) {
-            // The upload expired, or a chunk was lost meanwhile: ask again what is missing.
-            if (!["no_upload", "chunks_missing"].includes(problem.code) || attempt === 3) {
-                throw problem;
+            return await api("POST", "files/upload/complete", { upload_id: upload.upload_id });
+        } catch (error) {
+            // The upload expired or a chunk was lost, so ask again which chunks are missing.
+            if (!["no_upload", "chunks_missing"].includes(error.code) || attempt === 3) {
+                throw error;
             }
         }
     }
 }
 
-async function sendWhole(item, ask, onsent) {
-    const time = (await timeOfFile(item.file)).toISOString();
+async function sendWhole(item, api, onsent) {
+    const time = (await modificationTime(item.file)).toISOString();
     const path = `folders/${item.folder}/files/${
         encodeURIComponent(item.name)
     }?modified_at=${time}`;
-    const made = await ask("PUT", path, item.file);
+    const created = await api("PUT", path, item.file);
     onsent(item.file.size);
-    return made;
+    return created;
 }

@@ -1,52 +1,54 @@
-// The drawer with uploads. It appears with the first one and stays until it is closed.
+// The upload panel appears with the first upload, and stays until the user closes it.
 import { h, icon, iconButton, setAttributes } from "../base/dom.js";
 import { countText, durationText, sizeText } from "../base/format.js";
 import { openDialog } from "../base/dialogs.js";
 import { announce } from "../base/toasts.js";
-import { isFinished, steerUpload, uploads } from "./uploads.js";
+import { controlUpload, isFinished, uploads } from "./uploads.js";
 
-const listOfUploads = h("ul.uploads");
+const uploadList = h("ul.uploads");
 const drawerTitle = h("h2", {});
-const foldButton = iconButton(
+const collapseButton = iconButton(
     "down",
-    "Fold",
-    () => fold(!drawer.classList.contains("folded")),
+    "Minimize",
+    () => collapse(!drawer.classList.contains("collapsed")),
     { "aria-expanded": true },
 );
 const closeButton = iconButton("close", "Close", () => {
     for (const [id, upload] of uploads) if (isFinished(upload)) uploads.delete(id);
-    showTransfers();
+    showUploads();
 });
 export const drawer = h(
     "section.drawer",
     { "aria-label": "Uploads", hidden: true },
-    h("header", {}, drawerTitle, foldButton, closeButton),
-    listOfUploads,
+    h("header", {}, drawerTitle, collapseButton, closeButton),
+    uploadList,
 );
 const uploadRows = new Map();
-const foldMilliseconds = 10_000;
+const collapseMilliseconds = 10_000;
 let wasRunning = false;
-let foldTimer = 0;
+let collapseTimer = 0;
 
-export function showTransfers(changed) {
+export function showUploads(changed) {
     const all = [...uploads.values()];
     const running = all.filter((upload) => !isFinished(upload));
     drawer.hidden = all.length === 0;
     closeButton.hidden = running.length > 0;
     const failureCount = all.reduce((sum, { progress }) => sum + progress.failureCount, 0);
     drawerTitle.textContent = running.length > 0
-        ? `Uploading ${countText(leftCount(running), "file")}`
+        ? `Uploading ${countText(remainingCount(running), "file")}`
         : failureCount > 0
         ? `${countText(failureCount, "file")} not uploaded`
         : all.every(isSkipped)
         ? "Nothing uploaded"
-        : "Uploads are done";
+        : "Upload complete";
     const isRunning = running.length > 0;
     if (isRunning !== wasRunning) {
         announce(drawerTitle.textContent);
-        clearTimeout(foldTimer);
-        if (isRunning) fold(false);
-        else if (failureCount === 0) foldTimer = setTimeout(() => fold(true), foldMilliseconds);
+        clearTimeout(collapseTimer);
+        if (isRunning) collapse(false);
+        else if (failureCount === 0) {
+            collapseTimer = setTimeout(() => collapse(true), collapseMilliseconds);
+        }
     }
     wasRunning = isRunning;
     for (const [id, row] of uploadRows) {
@@ -56,69 +58,69 @@ export function showTransfers(changed) {
     }
     if (!changed) return;
     if (!uploadRows.has(changed.id)) {
-        const row = makeUploadRow(changed);
+        const row = createUploadRow(changed);
         uploadRows.set(changed.id, row);
-        listOfUploads.prepend(row.element);
+        uploadList.prepend(row.element);
     }
     showProgress(uploadRows.get(changed.id), changed);
-    if (changed.progress.state === "asking") askAboutTaken(changed);
+    if (changed.progress.state === "asking") askAboutConflicts(changed);
 }
 
-function fold(isFolded) {
-    drawer.classList.toggle("folded", isFolded);
-    setAttributes(foldButton, { "aria-expanded": !isFolded });
+function collapse(isCollapsed) {
+    drawer.classList.toggle("collapsed", isCollapsed);
+    setAttributes(collapseButton, { "aria-expanded": !isCollapsed });
 }
 
-// All files were there already, and stay as they are.
+// Returns whether all files already existed and were skipped.
 function isSkipped({ progress }) {
     return progress.skippedCount > 0 && progress.fileCount === 0;
 }
 
-// An upload whose tab was closed, with a way to go on.
-export function showInterrupted(upload, resume, forget) {
+// Offers to resume an upload whose tab was closed.
+export function showInterrupted(upload, resume, discard) {
     const name = upload.tops.length === 1 ? upload.tops[0] : countText(upload.tops.length, "item");
     const finish = (run) => () => {
         row.remove();
-        if (uploads.size === 0 && listOfUploads.children.length === 0) drawer.hidden = true;
+        if (uploads.size === 0 && uploadList.children.length === 0) drawer.hidden = true;
         run();
     };
     const row = h(
         "li.upload",
         {},
-        h("span.upload-sign", {}, icon("pause")),
+        h("span.upload-icon", {}, icon("pause")),
         h(
             "div.upload-main",
             {},
             h("p.upload-name", {}, h("strong", {}, name), ` to ${upload.folderName}`),
-            h("p.upload-state", {}, "The page was closed before this was done."),
+            h("p.upload-state", {}, "The page was closed before this upload finished."),
             h(
-                "button.command.framed",
+                "button.command.outlined",
                 { type: "button", onclick: finish(resume) },
                 icon("play"),
-                "Go on",
+                "Resume",
             ),
         ),
-        iconButton("close", "Forget it", finish(forget)),
+        iconButton("close", "Discard", finish(discard)),
     );
     drawer.hidden = false;
-    drawerTitle.textContent = "Not finished yet";
-    listOfUploads.prepend(row);
+    drawerTitle.textContent = "Upload interrupted";
+    uploadList.prepend(row);
 }
 
-function leftCount(running) {
+function remainingCount(running) {
     return running.reduce((sum, { progress }) => sum + progress.fileCount - progress.doneCount, 0);
 }
 
-function makeUploadRow(upload) {
+function createUploadRow(upload) {
     const name = upload.title ?? countText(upload.tops.length, "item");
     const row = {
         bar: h("progress", { max: 1, "aria-label": `Upload of ${name}` }),
         text: h("p.upload-state", {}),
         failures: h("ul.failures", {}),
-        pause: iconButton("pause", "Pause", () => steerUpload(upload.id, "pause")),
-        resume: iconButton("play", "Go on", () => steerUpload(upload.id, "resume")),
-        cancel: iconButton("close", "Cancel", () => steerUpload(upload.id, "cancel")),
-        sign: h("span.upload-sign", {}, icon("upload")),
+        pause: iconButton("pause", "Pause", () => controlUpload(upload.id, "pause")),
+        resume: iconButton("play", "Resume", () => controlUpload(upload.id, "resume")),
+        cancel: iconButton("close", "Cancel", () => controlUpload(upload.id, "cancel")),
+        sign: h("span.upload-icon", {}, icon("upload")),
     };
     row.element = h(
         "li.upload",
@@ -141,14 +143,14 @@ function makeUploadRow(upload) {
 
 function showProgress(row, upload) {
     const { progress } = upload;
-    const isOver = isFinished(upload);
+    const isEnded = isFinished(upload);
     row.bar.value = progress.byteCount ? progress.sentByteCount / progress.byteCount : 0;
-    row.bar.hidden = isOver;
+    row.bar.hidden = isEnded;
     row.pause.hidden = !["sending", "waiting"].includes(progress.state);
     row.resume.hidden = progress.state !== "paused";
-    row.cancel.hidden = isOver;
+    row.cancel.hidden = isEnded;
     row.text.textContent = progressText(upload);
-    if (isOver) {
+    if (isEnded) {
         row.sign.replaceChildren(
             icon(
                 progress.state === "done" && !progress.failureCount && !isSkipped(upload)
@@ -157,7 +159,10 @@ function showProgress(row, upload) {
             ),
         );
     }
-    row.element.classList.toggle("safe", progress.state === "done" && progress.failureCount === 0);
+    row.element.classList.toggle(
+        "complete",
+        progress.state === "done" && progress.failureCount === 0,
+    );
     if (row.failures.children.length === progress.failures.length) return;
     row.failures.replaceChildren(
         ...progress.failures.map(({ path, reason }) => h("li", {}, h("b", {}, path), ` ${reason}`)),
@@ -166,28 +171,27 @@ function showProgress(row, upload) {
 
 function progressText(upload) {
     const { progress, speed } = upload;
-    const { skippedCount, doneCount, fileCount, sentByteCount, byteCount, knownCount } = progress;
+    const { skippedCount, doneCount, fileCount, sentByteCount, byteCount, unchangedCount } =
+        progress;
     const done = `${doneCount.toLocaleString("en")} of ${countText(fileCount, "file")}`;
     switch (progress.state) {
         case "preparing":
-            return "Looking at what is there already";
+            return "Checking for existing files";
         case "asking":
-            return "Some files are there already";
+            return "Some files already exist";
         case "paused":
             return `${done} · paused`;
         case "waiting":
-            return `${done} · ${progress.reason} It goes on by itself.`;
+            return `${done} · ${progress.reason} The upload will resume automatically.`;
         case "cancelled":
-            return `Cancelled. ${countText(doneCount, "file")} had arrived.`;
+            return `Cancelled. ${countText(doneCount, "file")} uploaded.`;
         case "done": {
-            const skipped = skippedCount > 0
-                ? ` ${countText(skippedCount, "file")} skipped: there already.`
-                : "";
+            const skipped = skippedCount > 0 ? ` ${countText(skippedCount, "file")} skipped.` : "";
             if (fileCount === 0) return skipped.trim() || "Done.";
-            const known = knownCount > 0
-                ? ` ${knownCount.toLocaleString("en")} of them were there already.`
+            const known = unchangedCount > 0
+                ? ` ${countText(unchangedCount, "file")} unchanged.`
                 : "";
-            return `${done} safe on the servers.${known}${skipped}`;
+            return `${done} uploaded.${known}${skipped}`;
         }
         default: {
             const rest = speed > 0 ? ` · ${durationText((byteCount - sentByteCount) / speed)}` : "";
@@ -196,45 +200,49 @@ function progressText(upload) {
     }
 }
 
-let isAskingAboutTaken = false;
+let isAskingAboutConflicts = false;
 
-// Once for all files of an upload.
-function askAboutTaken(upload) {
-    if (isAskingAboutTaken) return;
-    isAskingAboutTaken = true;
-    const { takenCount, takenNames } = upload.progress;
+// Asks once for all name conflicts of an upload.
+function askAboutConflicts(upload) {
+    if (isAskingAboutConflicts) return;
+    isAskingAboutConflicts = true;
+    const { conflictCount, conflictNames } = upload.progress;
     let choice = "skip";
     const choose = (name, close) => () => {
         choice = name;
         close();
     };
     const dialog = openDialog(
-        `${countText(takenCount, "file")} ${takenCount === 1 ? "is" : "are"} there already`,
+        `${countText(conflictCount, "file")} already ${conflictCount === 1 ? "exists" : "exist"}`,
         (close) => [
             h(
                 "ul.names",
                 {},
-                takenNames.map((name) => h("li", {}, name)),
-                takenCount > takenNames.length &&
-                    h("li", {}, `and ${takenCount - takenNames.length} more`),
+                conflictNames.map((name) => h("li", {}, name)),
+                conflictCount > conflictNames.length &&
+                    h("li", {}, `and ${conflictCount - conflictNames.length} more`),
             ),
             h(
                 "div.choices",
                 {},
                 choiceButton(
                     "Replace",
-                    "What was there stays as an older version.",
+                    "The existing files stay in the version history.",
                     choose("replace", close),
                     true,
                 ),
-                choiceButton("Keep both", "The new ones get a number.", choose("keep", close)),
-                choiceButton("Skip", "Only upload the others.", choose("skip", close)),
+                choiceButton(
+                    "Keep both",
+                    "A number is added to the new files' names.",
+                    choose("keep", close),
+                ),
+                choiceButton("Skip", "Upload only the other files.", choose("skip", close)),
             ),
         ],
     );
     dialog.addEventListener("close", () => {
-        isAskingAboutTaken = false;
-        steerUpload(upload.id, "choose", choice);
+        isAskingAboutConflicts = false;
+        controlUpload(upload.id, "choose", choice);
     });
 }
 

@@ -1,8 +1,8 @@
-// Uploads that outlive their tab. Chromium gives a handle to what was dropped, which the page keeps until the
-// upload is done. After that, what is there already isn't sent again.
-import { gatherHandles } from "./collect-files.js";
+// Saves running uploads in IndexedDB, so that they can resume after their tab is closed. This needs
+// the file system handles that Chromium provides for dropped items.
+import { collectHandles } from "./collect-files.js";
 
-function openMemory() {
+function openDatabase() {
     return new Promise((resolve, reject) => {
         const opening = indexedDB.open("cairn", 1);
         opening.onupgradeneeded = () =>
@@ -12,46 +12,46 @@ function openMemory() {
     });
 }
 
-async function inMemory(mode, run) {
+async function withStore(mode, run) {
     try {
-        const memory = await openMemory();
+        const database = await openDatabase();
         return await new Promise((resolve, reject) => {
-            const request = run(memory.transaction("uploads", mode).objectStore("uploads"));
+            const request = run(database.transaction("uploads", mode).objectStore("uploads"));
             request.onsuccess = () => resolve(request.result);
             request.onerror = () => reject(request.error);
         });
     } catch {
-        return null; // private windows have no memory
+        return null; // private windows may have no IndexedDB
     }
 }
 
-// Keeps an upload, and a lock that other tabs see. Gives a function that forgets both.
-export async function keepUpload(upload, handles) {
+// Saves an upload, and holds a lock that other tabs can see. Returns a function that removes both.
+export async function saveUpload(upload, handles) {
     if (handles.length === 0 || !navigator.locks) return () => {};
     const key = crypto.randomUUID();
-    await inMemory("readwrite", (store) => store.put({ key, ...upload, handles }));
+    await withStore("readwrite", (store) => store.put({ key, ...upload, handles }));
     let release;
     navigator.locks.request(`cairn-upload-${key}`, () =>
         new Promise((resolve) => {
             release = resolve;
         }));
     return () => {
-        inMemory("readwrite", (store) => store.delete(key));
+        withStore("readwrite", (store) => store.delete(key));
         release?.();
     };
 }
 
-export function forgetUploads() {
-    return inMemory("readwrite", (store) => store.clear());
+export function clearSavedUploads() {
+    return withStore("readwrite", (store) => store.clear());
 }
 
-export function forgetUpload({ key }) {
-    return inMemory("readwrite", (store) => store.delete(key));
+export function deleteSavedUpload({ key }) {
+    return withStore("readwrite", (store) => store.delete(key));
 }
 
-// Those whose tab is gone.
+// Returns the saved uploads whose tab was closed.
 export async function interruptedUploads(account) {
-    const all = await inMemory("readonly", (store) => store.getAll());
+    const all = await withStore("readonly", (store) => store.getAll());
     const { held = [] } = await navigator.locks?.query() ?? {};
     const running = new Set(held.map(({ name }) => name));
     return (all ?? []).filter((upload) =>
@@ -59,10 +59,11 @@ export async function interruptedUploads(account) {
     );
 }
 
-// Has to be called by a click, because the browser asks for permission. Gives the files again.
+// Returns the upload's files. Call this from a click handler, because the browser asks for
+// permission.
 export async function openHandles({ handles }) {
     for (const handle of handles) {
         if (await handle.requestPermission({ mode: "read" }) !== "granted") return null;
     }
-    return gatherHandles(handles);
+    return collectHandles(handles);
 }

@@ -1,16 +1,16 @@
-// Sends uploads beside the page's own thread.
+// Runs uploads off the main thread.
 //
-// The page posts { type: "start", id, folder, access, files: [{ path, file }], folders: [path] }, and later
-// "pause", "resume", "cancel", or "choose" with a `choice` about files that are there already: "replace",
-// "keep" or "skip". The worker posts the state of an upload whenever it has changed.
-import { problemText, requestAgain } from "../api/request.js";
-import { timeOfPhoto } from "./exif.js";
-import { freeName, UploadFolders } from "./remote-folders.js";
-import { packFiles, sendFile, sendPack } from "./send-files.js";
+// The page posts { type: "start", id, folder, access, files: [{ path, file }], folders: [path] }.
+// Later it may post "pause", "resume", "cancel", or "choose" with a `choice` for name conflicts:
+// "replace", "keep" or "skip". The worker posts an upload's progress whenever it changes.
+import { errorMessage, requestWithRetry } from "../api/request.js";
+import { captureTime } from "./exif.js";
+import { RemoteFolders, uniqueName } from "./remote-folders.js";
+import { batchFiles, sendBatch, sendFile } from "./send-files.js";
 
-// Browsers open six connections to a server. Two stay free for the page.
+// Browsers open six connections to a server. Two are left for the page.
 const requestCountMax = 4;
-// Files whose hashes are made, or whose chunks are sent, at the same time.
+// At most this many large files are hashed or sent at the same time.
 const fileCountMax = 3;
 const reportMilliseconds = 120;
 const failureCountMax = 200;
@@ -18,7 +18,7 @@ const failureCountMax = 200;
 let requestCount = 0;
 const waitingRequests = [];
 
-async function inTurn(run) {
+async function withRequestSlot(run) {
     if (requestCount === requestCountMax) {
         await new Promise((resolve) => waitingRequests.push(resolve));
     } else requestCount += 1;
@@ -31,7 +31,7 @@ async function inTurn(run) {
     }
 }
 
-async function atOnce(items, count, run) {
+async function forEachConcurrently(items, count, run) {
     const rest = items[Symbol.iterator]();
     await Promise.all(Array.from({ length: count }, async () => {
         for (const item of rest) await run(item);
@@ -43,7 +43,7 @@ class Upload {
         state: "preparing", // then "asking", "sending", "waiting", "paused", "done", "cancelled"
         fileCount: 0,
         doneCount: 0,
-        knownCount: 0,
+        unchangedCount: 0,
         skippedCount: 0,
         byteCount: 0,
         sentByteCount: 0,
@@ -51,21 +51,21 @@ class Upload {
         failures: [],
         reason: "",
     };
-    #order;
+    #job;
     #stop = new AbortController();
     #pause = null; // { promise, resolve } while paused
     #changed = new Set(); // folders with new files
     #isReported = false;
     choose = () => {};
 
-    constructor(order) {
-        this.#order = order;
-        this.progress.fileCount = order.files.length;
-        this.progress.byteCount = order.files.reduce((sum, { file }) => sum + file.size, 0);
+    constructor(job) {
+        this.#job = job;
+        this.progress.fileCount = job.files.length;
+        this.progress.byteCount = job.files.reduce((sum, { file }) => sum + file.size, 0);
         this.run();
     }
 
-    // MARK: What the page is told
+    // MARK: Reporting progress
 
     report(changes = {}) {
         Object.assign(this.progress, changes);
@@ -74,7 +74,7 @@ class Upload {
         setTimeout(() => {
             this.#isReported = false;
             postMessage({
-                id: this.#order.id,
+                id: this.#job.id,
                 progress: this.progress,
                 changed: [...this.#changed],
             });
@@ -82,15 +82,15 @@ class Upload {
         }, reportMilliseconds);
     }
 
-    fail(path, problem) {
+    fail(path, error) {
         this.progress.failureCount += 1;
         if (this.progress.failures.length < failureCountMax) {
-            this.progress.failures.push({ path, reason: problemText(problem) });
+            this.progress.failures.push({ path, reason: errorMessage(error) });
         }
         this.report();
     }
 
-    // MARK: What the page asks for
+    // MARK: Commands from the page
 
     pause() {
         if (this.#pause) return;
@@ -117,24 +117,26 @@ class Upload {
 
     // MARK: Sending
 
-    // Waits as long as it takes for a server that doesn't answer, or a session that has ended.
-    ask = async (method, path, body) => {
+    // Retries indefinitely while the server is unreachable or the session has expired.
+    api = async (method, path, body) => {
         for (let attempt = 0;; attempt += 1) {
             await this.#pause?.promise;
             if (this.isCancelled) throw new DOMException("cancelled", "AbortError");
             try {
-                const options = { body, access: this.#order.access, signal: this.#stop.signal };
-                const answer = await inTurn(() => requestAgain(method, path, options, 3));
+                const options = { body, access: this.#job.access, signal: this.#stop.signal };
+                const response = await withRequestSlot(() =>
+                    requestWithRetry(method, path, options, 3)
+                );
                 if (this.progress.state === "waiting") {
                     this.report({ state: "sending", reason: "" });
                 }
-                return answer;
-            } catch (problem) {
-                if (this.isCancelled || !(problem.isTemporary || problem.status === 401)) {
-                    throw problem;
+                return response;
+            } catch (error) {
+                if (this.isCancelled || !(error.isTemporary || error.status === 401)) {
+                    throw error;
                 }
                 if (body instanceof Blob && !(await isReadable(body))) throw unreadable();
-                if (!this.#pause) this.report({ state: "waiting", reason: problemText(problem) });
+                if (!this.#pause) this.report({ state: "waiting", reason: errorMessage(error) });
                 await new Promise((resolve) =>
                     setTimeout(resolve, Math.min(8000, 500 * 2 ** attempt))
                 );
@@ -146,27 +148,27 @@ class Upload {
         try {
             const files = await this.#prepare();
             this.report({ state: "sending" });
-            const { packs, others } = packFiles(files);
+            const { batches, others } = batchFiles(files);
             await Promise.all([
-                atOnce(packs, requestCountMax, (pack) => this.#sendPack(pack)),
-                atOnce(others, fileCountMax, (item) => this.#sendFile(item)),
+                forEachConcurrently(batches, requestCountMax, (batch) => this.#sendBatch(batch)),
+                forEachConcurrently(others, fileCountMax, (item) => this.#sendFile(item)),
             ]);
             if (!this.isCancelled) this.report({ state: "done" });
-        } catch (problem) {
+        } catch (error) {
             if (this.isCancelled) return;
-            this.fail("", problem);
+            this.fail("", error);
             this.report({ state: "done" });
         }
     }
 
-    // Makes the folders, and settles what happens to files that are there already.
+    // Creates the folders and resolves name conflicts. Returns the files to upload.
     async #prepare() {
-        const { folder, files, folders: paths } = this.#order;
-        const folders = new UploadFolders(folder, this.ask);
-        await atOnce(paths, requestCountMax, (path) => folders.at(path));
+        const { folder, files, folders: paths } = this.#job;
+        const folders = new RemoteFolders(folder, this.api);
+        await forEachConcurrently(paths, requestCountMax, (path) => folders.at(path));
         if (paths.length > 0) this.#changed.add(folder);
         const placed = [];
-        const taken = [];
+        const conflicts = [];
         for (const { path, file } of files) {
             const slash = path.lastIndexOf("/");
             try {
@@ -178,88 +180,88 @@ class Upload {
                     items,
                     name: path.slice(slash + 1).normalize("NFC"),
                 };
-                const known = items.get(item.name);
-                if (!known) placed.push(item);
-                else if (await isSame(known, file)) this.#finish(item, { isKnown: true });
-                else taken.push(item);
-            } catch (problem) {
-                if (this.isCancelled) throw problem;
-                this.fail(path, problem);
+                const existing = items.get(item.name);
+                if (!existing) placed.push(item);
+                else if (await isSame(existing, file)) this.#finish(item, { isUnchanged: true });
+                else conflicts.push(item);
+            } catch (error) {
+                if (this.isCancelled) throw error;
+                this.fail(path, error);
             }
         }
-        if (taken.length === 0) return placed;
-        const names = taken.slice(0, 5).map(({ path }) => path);
+        if (conflicts.length === 0) return placed;
+        const names = conflicts.slice(0, 5).map(({ path }) => path);
         const choice = await new Promise((resolve) => {
             this.choose = resolve;
-            this.report({ state: "asking", takenCount: taken.length, takenNames: names });
+            this.report({ state: "asking", conflictCount: conflicts.length, conflictNames: names });
         });
         if (choice === "skip") {
             this.report({
-                skippedCount: taken.length,
-                fileCount: this.progress.fileCount - taken.length,
+                skippedCount: conflicts.length,
+                fileCount: this.progress.fileCount - conflicts.length,
                 byteCount: this.progress.byteCount -
-                    taken.reduce((sum, { file }) => sum + file.size, 0),
+                    conflicts.reduce((sum, { file }) => sum + file.size, 0),
             });
             return placed;
         }
         if (choice === "keep") {
-            for (const item of taken) {
-                item.name = freeName(item.name, item.items);
+            for (const item of conflicts) {
+                item.name = uniqueName(item.name, item.items);
                 item.items.set(item.name, item);
             }
         }
-        return placed.concat(taken);
+        return placed.concat(conflicts);
     }
 
-    #finish({ file, folder }, { isKnown = false, isCounted = false } = {}) {
+    #finish({ file, folder }, { isUnchanged = false, isCounted = false } = {}) {
         this.progress.doneCount += 1;
-        if (isKnown) this.progress.knownCount += 1;
+        if (isUnchanged) this.progress.unchangedCount += 1;
         if (!isCounted) this.progress.sentByteCount += file.size;
-        if (!isKnown) this.#changed.add(folder);
+        if (!isUnchanged) this.#changed.add(folder);
         this.report();
     }
 
-    async #sendPack(pack) {
+    async #sendBatch(batch) {
         try {
-            const results = await sendPack(pack, this.ask);
-            results.forEach((result, place) => {
-                if (result.error) this.fail(pack[place].path, result.error);
-                else this.#finish(pack[place]);
+            const results = await sendBatch(batch, this.api);
+            results.forEach((result, index) => {
+                if (result.error) this.fail(batch[index].path, result.error);
+                else this.#finish(batch[index]);
             });
-        } catch (problem) {
+        } catch (error) {
             if (this.isCancelled) return;
-            // One file that can't be read spoils its pack. Send the files one by one.
-            if (pack.length > 1) { for (const item of pack) await this.#sendPack([item]); }
-            else this.fail(pack[0].path, problem);
+            // One unreadable file fails its whole batch, so send the files one by one.
+            if (batch.length > 1) { for (const item of batch) await this.#sendBatch([item]); }
+            else this.fail(batch[0].path, error);
         }
     }
 
     async #sendFile(item) {
         try {
-            await sendFile(item, this.ask, (byteCount) => {
+            await sendFile(item, this.api, (byteCount) => {
                 this.report({ sentByteCount: this.progress.sentByteCount + byteCount });
             });
             this.#finish(item, { isCounted: true });
-        } catch (problem) {
+        } catch (error) {
             if (!this.isCancelled) {
-                this.fail(item.path, problem.name === "NotReadableError" ? unreadable() : problem);
+                this.fail(item.path, error.name === "NotReadableError" ? unreadable() : error);
             }
         }
     }
 }
 
-// Files that an earlier attempt has sent are not sent again. The server tells their time to the second, so a
-// file that was uploaded in the second of its last change may have changed once more since: that one is asked
-// about. So are files with several versions, because the time of the last upload isn't known. New photos were
-// sent with the time when they were taken.
+// Returns whether an earlier attempt has uploaded this file. The server's times have a resolution
+// of one second, so a file uploaded right after its last change may have changed again, and counts
+// as a conflict. So does a file with several versions, whose last upload time is unknown. New
+// photos were uploaded with their capture time.
 async function isSame(item, file) {
     const changed = Math.floor(file.lastModified / 1000);
-    const isSettled = item.version === 1 && Date.parse(item.created_at) / 1000 > changed + 2;
-    if (item.type !== "file" || item.size !== file.size || !isSettled) return false;
+    const isStable = item.version === 1 && Date.parse(item.created_at) / 1000 > changed + 2;
+    if (item.type !== "file" || item.size !== file.size || !isStable) return false;
     const time = Math.floor(Date.parse(item.modified_at) / 1000);
     if (time === changed) return true;
-    const taken = await timeOfPhoto(file);
-    return taken !== null && time === Math.floor(taken / 1000);
+    const captured = await captureTime(file);
+    return captured !== null && time === Math.floor(captured / 1000);
 }
 
 async function isReadable(blob) {
@@ -275,7 +277,7 @@ async function isReadable(blob) {
 function unreadable() {
     return {
         code: "unreadable",
-        message: "This file was moved or changed on this computer. Add it again.",
+        message: "This file was moved or modified during the upload. Upload it again.",
     };
 }
 

@@ -1,24 +1,24 @@
-// Uploads as the page sees them: the worker sends, this module keeps what it reports.
-import { notifyNotLoaded } from "../api/connection.js";
+// Starts and controls uploads, and tracks the progress that the worker reports.
+import { showLoadError } from "../api/connection.js";
 import { trustedScriptURL } from "../base/dom.js";
 import { state } from "../base/state.js";
-import { forgetUpload, interruptedUploads, keepUpload, openHandles } from "./upload-store.js";
+import { deleteSavedUpload, interruptedUploads, openHandles, saveUpload } from "./upload-store.js";
 
-// id → { id, title, folder, folderName, progress, speed }, in the order in which they began.
+// Maps IDs to { id, title, folder, folderName, progress, speed }, in starting order.
 export const uploads = new Map();
 let worker = null;
-let whenChanged = () => {};
-let whenSaved = () => {};
+let changeHandler = () => {};
+let saveHandler = () => {};
 let uploadCount = 0;
 
-// `onchange` is called with an upload whose progress has changed; `onsaved` with ids of folders that have
-// new files.
+// `onchange` gets an upload whose progress has changed. `onsaved` gets the IDs of folders with new
+// files.
 export function watchUploads(onchange, onsaved) {
-    whenChanged = onchange;
-    whenSaved = onsaved;
+    changeHandler = onchange;
+    saveHandler = onsaved;
 }
 
-function tellWorker(message) {
+function postToWorker(message) {
     if (!worker) {
         worker = new Worker(trustedScriptURL("./upload-worker.js"), { type: "module" });
         worker.addEventListener("message", ({ data }) => receiveProgress(data));
@@ -27,14 +27,14 @@ function tellWorker(message) {
     worker.postMessage(message);
 }
 
-// The worker's script could not be loaded, so nothing was sent. Errors of a running script have a message.
+// An error without a message means that the worker's script failed to load, so nothing was sent.
 function cancelWithoutWorker({ message }) {
     if (message) return;
     worker = null;
     for (const { id, progress } of [...uploads.values()].filter((one) => !isFinished(one))) {
         receiveProgress({ id, progress: { ...progress, state: "cancelled" }, changed: [] });
     }
-    notifyNotLoaded("Nothing was uploaded.");
+    showLoadError("Nothing was uploaded.");
 }
 
 function receiveProgress({ id, progress, changed }) {
@@ -49,19 +49,20 @@ function receiveProgress({ id, progress, changed }) {
     }
     upload.progress = progress;
     if (isFinished(upload)) upload.forget.then((forget) => forget());
-    whenChanged(upload);
-    if (changed.length > 0) whenSaved(changed);
+    changeHandler(upload);
+    if (changed.length > 0) saveHandler(changed);
 }
 
-// `found` is what `gatherDrop` and `gatherFiles` give; `handles` let the upload go on after the tab was closed.
+// The first argument comes from `collectDrop` or `collectFiles`. With `handles`, the upload can
+// resume after the tab is closed.
 export function startUpload({ files, folders }, folder, folderName, handles = []) {
     if (files.length === 0 && folders.length === 0) return;
     uploadCount += 1;
     const id = uploadCount;
-    const tops = new Set(
+    const topLevelNames = new Set(
         [...folders, ...files.map(({ path }) => path)].map((path) => path.split("/")[0]),
     );
-    const [first] = tops;
+    const [first] = topLevelNames;
     uploads.set(id, {
         id,
         folder,
@@ -69,41 +70,41 @@ export function startUpload({ files, folders }, folder, folderName, handles = []
         speed: 0,
         measuredAt: performance.now(),
         measuredByteCount: 0,
-        title: tops.size === 1 ? first : null,
-        tops: [...tops],
-        forget: keepUpload(
-            { account: state.person?.user_id, folder, folderName, tops: [...tops] },
+        title: topLevelNames.size === 1 ? first : null,
+        tops: [...topLevelNames],
+        forget: saveUpload(
+            { account: state.user?.user_id, folder, folderName, tops: [...topLevelNames] },
             handles,
         ),
         progress: {
             state: "preparing",
             fileCount: files.length,
             doneCount: 0,
-            knownCount: 0,
+            unchangedCount: 0,
             byteCount: 0,
             sentByteCount: 0,
             failureCount: 0,
             failures: [],
         },
     });
-    tellWorker({ type: "start", id, folder, access: state.access, files, folders });
-    whenChanged(uploads.get(id));
+    postToWorker({ type: "start", id, folder, access: state.access, files, folders });
+    changeHandler(uploads.get(id));
 }
 
-// Offers to go on with uploads that a closed tab has left behind: calls `offer(upload, resume, forget)`.
+// Calls `offer(upload, resume, discard)` for each upload that a closed tab left unfinished.
 export async function offerInterrupted(offer) {
-    for (const upload of await interruptedUploads(state.person.user_id)) {
+    for (const upload of await interruptedUploads(state.user.user_id)) {
         offer(upload, async () => {
             const found = await openHandles(upload);
-            await forgetUpload(upload);
+            await deleteSavedUpload(upload);
             if (found) startUpload(found, upload.folder, upload.folderName, upload.handles);
-        }, () => forgetUpload(upload));
+        }, () => deleteSavedUpload(upload));
     }
 }
 
-// "pause", "resume" or "cancel"; or "choose" with what happens to files that are there already.
-export function steerUpload(id, type, choice) {
-    tellWorker({ type, id, choice });
+// `type` is "pause", "resume", "cancel", or "choose" with a `choice` for name conflicts.
+export function controlUpload(id, type, choice) {
+    postToWorker({ type, id, choice });
 }
 
 export function isFinished({ progress }) {

@@ -1,29 +1,30 @@
-// Opens files in the viewer, and keeps the address in step: `?view=ID` is the file that is shown.
+// Opens files in the viewer and keeps the URL in sync: `?view=ID` names the open file.
 import { trashItems } from "../actions/operations.js";
-import { isPossible } from "../base/commands.js";
+import { isEnabled } from "../base/commands.js";
 import { canWriteHere, download } from "../actions/file-commands.js";
-import { changeEverywhere } from "../list/folder-cache.js";
-import { requestAgain } from "../api/request.js";
-import { notifyNotLoaded } from "../api/connection.js";
-import { announce, notifyProblem } from "../base/toasts.js";
-import { addressOf } from "../navigation/places.js";
-import { ask, downloadAddress, thumbnailAddress } from "../api/client.js";
+import { updateInListings } from "../list/folder-cache.js";
+import { requestWithRetry } from "../api/request.js";
+import { showLoadError } from "../api/connection.js";
+import { announce, showError } from "../base/toasts.js";
+import { urlOf } from "../navigation/places.js";
+import { api, downloadURL, thumbnailURL } from "../api/client.js";
 import { accessRequest } from "../sharing/share-dialog.js";
 import { state } from "../base/state.js";
 
 let shownViewer = null;
 
-function viewAddress(item) {
-    const address = addressOf(state.place);
-    return `${address}${address.includes("?") ? "&" : "?"}view=${item.file_id}`;
+function viewURL(item) {
+    const url = urlOf(state.place);
+    return `${url}${url.includes("?") ? "&" : "?"}view=${item.file_id}`;
 }
 
-// The arrows go on to the other files of the list. `onclose` may show where they have ended.
+// The arrows step through the other files of the listing. `onclose` is called when the viewer
+// closes.
 export async function view(item, onclose = () => {}) {
     try {
         await import("./viewer.js");
     } catch {
-        return notifyNotLoaded("The file can't be shown.");
+        return showLoadError("Couldn't open this file.");
     }
     const files = state.listing?.items.filter((other) => other?.type === "file") ?? [];
     const start = files.findIndex((other) => other.file_id === item.file_id);
@@ -31,31 +32,31 @@ export async function view(item, onclose = () => {}) {
     viewer.host = {
         items: start < 0 ? [item] : files,
         start: Math.max(0, start),
-        ask,
+        api,
         isConnected: async () => {
-            await ask("GET", "me").catch(() => {});
+            await api("GET", "me").catch(() => {});
             return state.isConnected;
         },
-        addressOf: downloadAddress,
-        pictureOf: (shown) => `${thumbnailAddress(shown)}&size=large`,
+        urlOf: downloadURL,
+        previewOf: (shown) => `${thumbnailURL(shown)}&size=large`,
         canWrite: canWriteHere(),
         announce,
         download: (shown) => download([shown]),
-        remove: isPossible("trash") ? (shown) => trashItems([shown]) : null,
-        save: (shown, body, tag) =>
-            requestAgain("PUT", `files/${shown.file_id}/content`, {
+        remove: isEnabled("trash") ? (shown) => trashItems([shown]) : null,
+        save: (shown, body, etag) =>
+            requestWithRetry("PUT", `files/${shown.file_id}/content`, {
                 body,
                 access: state.access,
-                headers: tag ? { "If-Match": tag } : {},
+                headers: etag ? { "If-Match": etag } : {},
             }),
-        onsaved: (saved) => changeEverywhere(saved.file_id, saved),
+        onsaved: (saved) => updateInListings(saved.file_id, saved),
         onchange: (shown) => {
-            history.replaceState(history.state, "", viewAddress(shown));
+            history.replaceState(history.state, "", viewURL(shown));
             state.selection?.select([shown.file_id]);
         },
     };
     if (!new URLSearchParams(location.search).has("view")) {
-        history.pushState({ isViewing: true }, "", viewAddress(item));
+        history.pushState({ isViewing: true }, "", viewURL(item));
     }
     shownViewer = viewer;
     document.body.append(viewer);
@@ -64,25 +65,25 @@ export async function view(item, onclose = () => {}) {
         onclose();
         if (history.state?.isViewing) history.back();
         else if (new URLSearchParams(location.search).has("view")) {
-            history.replaceState(null, "", addressOf(state.place));
+            history.replaceState(null, "", urlOf(state.place));
         }
     });
 }
 
-// The Back button closes the viewer. Gives whether that was all.
+// Closes the viewer when the user navigates back. Returns whether a viewer was open.
 export function closeViewer() {
     if (!shownViewer) return false;
-    if (shownViewer.mayLeave()) shownViewer.dialog.close();
-    else history.pushState({ isViewing: true }, "", viewAddress(shownViewer.item));
+    if (shownViewer.canLeave()) shownViewer.dialog.close();
+    else history.pushState({ isViewing: true }, "", viewURL(shownViewer.item));
     return true;
 }
 
-// For an address that names a file.
+// Opens the file that the URL names, if any.
 export async function viewFromAddress() {
     const id = new URLSearchParams(location.search).get("view");
     try {
-        if (id) view(await ask("GET", `files/${id}`));
-    } catch (problem) {
-        notifyProblem("The file can't be shown.", problem, accessRequest(id, problem));
+        if (id) view(await api("GET", `files/${id}`));
+    } catch (error) {
+        showError("Couldn't open this file.", error, accessRequest(id, error));
     }
 }

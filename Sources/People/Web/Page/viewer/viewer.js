@@ -1,9 +1,9 @@
-// Shows a file over the list. Loaded with the first file that is opened.
+// The full-screen file viewer and text editor. It is loaded on demand.
 //
-// `viewer.host` is what the page hands in: { items, start, ask, isConnected(), addressOf(item),
-// pictureOf(item), canWrite, announce(text), onchange(item), onsaved(item), save(item, body, tag),
-// download(item), remove(item) }; `remove` is null where nothing may be deleted.
-import { problemText } from "../api/request.js";
+// `viewer.host` is { items, start, api, isConnected(), urlOf(item), previewOf(item), canWrite,
+// announce(text), onchange(item), onsaved(item), save(item, body, etag), download(item),
+// remove(item) }. `remove` is null if the user may not delete.
+import { errorMessage } from "../api/request.js";
 import { h, icon, iconButton } from "../base/dom.js";
 import { extensionOf, kindOf, sizeText } from "../base/format.js";
 import { highlightCode, renderMarkdown } from "./render-text.js";
@@ -23,12 +23,12 @@ function isShownAsText(item) {
 customElements.define(
     "cairn-viewer",
     class extends HTMLElement {
-        #place = 0;
+        #index = 0;
         #isDirty = false;
         #rendering = new AbortController();
 
         connectedCallback() {
-            this.#place = this.host.start;
+            this.#index = this.host.start;
             this.name = h("h2", {});
             this.position = h("span.viewer-position", {});
             this.actions = h("div.viewer-actions", {});
@@ -48,7 +48,7 @@ customElements.define(
                 h(
                     "header",
                     {},
-                    iconButton("close", "Close", () => this.mayLeave() && this.dialog.close()),
+                    iconButton("close", "Close", () => this.canLeave() && this.dialog.close()),
                     this.name,
                     this.position,
                     this.actions,
@@ -57,10 +57,10 @@ customElements.define(
                 back,
                 next,
             );
-            this.dialog.addEventListener("keydown", (event) => this.#press(event));
+            this.dialog.addEventListener("keydown", (event) => this.#handleKey(event));
             this.#listenToSwipes();
             this.dialog.addEventListener("cancel", (event) => {
-                if (!this.mayLeave()) event.preventDefault();
+                if (!this.canLeave()) event.preventDefault();
             });
             this.dialog.addEventListener("close", () => this.remove());
             addEventListener("beforeunload", this.#warn);
@@ -95,42 +95,42 @@ customElements.define(
         }
 
         get item() {
-            return this.host.items[this.#place];
+            return this.host.items[this.#index];
         }
 
-        mayLeave() {
+        canLeave() {
             if (!this.#isDirty) return true;
-            this.notice.textContent = "Save or discard your changes first.";
+            this.alert.textContent = "Save or discard your changes first.";
             return false;
         }
 
         #go(step) {
             const { items } = this.host;
-            if (!this.mayLeave()) return;
-            this.#place = (this.#place + step + items.length) % items.length;
+            if (!this.canLeave()) return;
+            this.#index = (this.#index + step + items.length) % items.length;
             this.#show();
             this.host.announce(`${this.item.name}, ${this.position.textContent}`);
             this.host.onchange(this.item);
         }
 
-        #press(event) {
+        #handleKey(event) {
             event.stopPropagation();
             // Browsers close a dialog when Escape is pressed twice, whatever `cancel` says.
-            if (event.key === "Escape" && !this.mayLeave()) event.preventDefault();
+            if (event.key === "Escape" && !this.canLeave()) event.preventDefault();
             if (event.target.matches("textarea, video, audio, input")) return;
             if (event.key === "Delete" && this.host.remove) this.#remove();
             const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
             if (step && this.host.items.length > 1) this.#go(step);
         }
 
-        // Goes on to the next file.
+        // Moves the file to the trash and shows the next one.
         #remove() {
             const { host, item } = this;
-            if (!this.mayLeave()) return;
+            if (!this.canLeave()) return;
             host.remove(item);
-            host.items.splice(this.#place, 1);
+            host.items.splice(this.#index, 1);
             if (host.items.length === 0) return this.dialog.close();
-            this.#place %= host.items.length;
+            this.#index %= host.items.length;
             this.#show();
             host.onchange(this.item);
         }
@@ -141,23 +141,25 @@ customElements.define(
             this.#rendering.abort();
             this.name.textContent = this.dialog.ariaLabel = item.name;
             this.position.textContent = host.items.length > 1
-                ? `${(this.#place + 1).toLocaleString("en")} of ${
+                ? `${(this.#index + 1).toLocaleString("en")} of ${
                     host.items.length.toLocaleString("en")
                 }`
                 : "";
-            this.notice = h("span.viewer-notice", { role: "alert" });
+            this.alert = h("span.viewer-alert", { role: "alert" });
             this.actions.replaceChildren(
-                this.notice,
+                this.alert,
                 iconButton("download", "Download", () => host.download(item)),
-                ...(host.remove ? [iconButton("trash", "Delete", () => this.#remove())] : []),
+                ...(host.remove
+                    ? [iconButton("trash", "Move to trash", () => this.#remove())]
+                    : []),
             );
             const kind = kindOf(item);
-            const source = host.addressOf(item);
+            const source = host.urlOf(item);
             if (kind === "image" && item.mime_type !== "image/svg+xml") {
                 const image = h("img", {
                     src: source,
                     alt: item.name,
-                    onerror: () => this.#explain(),
+                    onerror: () => this.#showLoadFailure(),
                     onclick: () => this.stage.classList.toggle("enlarged"),
                 });
                 this.#fill(image);
@@ -166,7 +168,7 @@ customElements.define(
                     src: source,
                     controls: true,
                     autoplay: true,
-                    onerror: () => this.#explain(),
+                    onerror: () => this.#showLoadFailure(),
                 }));
             } else if (kind === "audio") {
                 this.#fill(
@@ -175,40 +177,40 @@ customElements.define(
                         src: source,
                         controls: true,
                         autoplay: true,
-                        onerror: () => this.#explain(),
+                        onerror: () => this.#showLoadFailure(),
                     }),
                 );
-            } else if (extensionOf(item.name) === "pdf" && host.pictureOf) {
+            } else if (extensionOf(item.name) === "pdf" && host.previewOf) {
                 this.#fill(h("img", {
-                    src: host.pictureOf(item),
+                    src: host.previewOf(item),
                     alt: `The first page of ${item.name}`,
-                    onerror: () => this.#explain(),
+                    onerror: () => this.#showLoadFailure(),
                     onclick: () => this.stage.classList.toggle("enlarged"),
                 }));
                 this.position.textContent = [this.position.textContent, "first page"]
                     .filter(Boolean).join(" · ");
             } else if (isShownAsText(item)) await this.#showText(item, source);
-            else this.#refuse();
+            else this.#showNoPreview();
         }
 
         #fill(...parts) {
             this.stage.className = `viewer-stage is-${kindOf(this.item)}`;
             this.stage.replaceChildren(...parts);
-            // What had the focus may be gone.
+            // The focused element may have been removed.
             if (!this.contains(document.activeElement)) this.stage.focus();
         }
 
-        // Why a file can't be shown: its kind, or the connection.
-        async #explain() {
+        // Shows why a file failed to load: its format, or the connection.
+        async #showLoadFailure() {
             const { item } = this;
             const isConnected = await this.host.isConnected();
             if (this.item !== item) return;
-            this.#refuse(
-                isConnected ? undefined : "The server doesn't answer, and files aren't kept here.",
+            this.#showNoPreview(
+                isConnected ? undefined : "This file isn't available offline.",
             );
         }
 
-        #refuse(reason = "This kind of file has no preview.") {
+        #showNoPreview(reason = "No preview available.") {
             const { item } = this;
             this.#fill(
                 h(
@@ -228,25 +230,25 @@ customElements.define(
 
         async #showText(item, source) {
             if (item.size > shownTextByteCountMax) {
-                return this.#refuse(
-                    "The text is too long to be shown here.",
+                return this.#showNoPreview(
+                    "This file is too large to preview.",
                 );
             }
             try {
-                const answer = await fetch(source);
-                if (!answer.ok) throw { message: "The file can't be read now. Try again." };
-                const bytes = await answer.arrayBuffer();
+                const response = await fetch(source);
+                if (!response.ok) throw { message: "Couldn't load this file. Try again." };
+                const bytes = await response.arrayBuffer();
                 if (this.item !== item) return;
                 const text = new TextDecoder("utf-8", { fatal: true }).decode(bytes);
-                this.#fillText(item, text, answer.headers.get("ETag"));
-            } catch (problem) {
+                this.#fillText(item, text, response.headers.get("ETag"));
+            } catch (error) {
                 if (this.item !== item) return;
-                if (problem instanceof TypeError) this.#explain(); // no text, or no answer
-                else this.#refuse(problemText(problem));
+                if (error instanceof TypeError) this.#showLoadFailure(); // not UTF-8, or a network error
+                else this.#showNoPreview(errorMessage(error));
             }
         }
 
-        #fillText(item, text, tag) {
+        #fillText(item, text, etag) {
             const plain = h("pre.text", {}, text);
             this.#fill(plain);
             this.#format(item, text, plain);
@@ -254,7 +256,7 @@ customElements.define(
                 this.actions.prepend(
                     h(
                         "button.command",
-                        { type: "button", onclick: () => this.#edit(item, text, tag) },
+                        { type: "button", onclick: () => this.#edit(item, text, etag) },
                         icon("pencil"),
                         h("span", {}, "Edit"),
                     ),
@@ -267,19 +269,19 @@ customElements.define(
             const { signal } = this.#rendering = new AbortController();
             const extension = extensionOf(item.name);
             if (["md", "markdown"].includes(extension)) {
-                plain.classList.add("waiting");
+                plain.classList.add("delayed");
                 const article = await renderMarkdown(text, signal);
                 if (signal.aborted) return;
                 if (article) plain.replaceWith(article);
-                else this.notice.textContent = "Couldn't format this file. Showing plain text.";
+                else this.alert.textContent = "Couldn't format this file. Showing plain text.";
             } else if (kindOf(item) === "code") {
                 const code = await highlightCode(text, extension, signal);
                 if (code && !signal.aborted) plain.replaceChildren(code);
             }
         }
 
-        // Saving is refused if somebody else has saved meanwhile.
-        #edit(item, text, tag) {
+        // The server rejects the save if another user has saved the file in the meantime.
+        #edit(item, text, etag) {
             const editor = h("textarea.editor", {
                 value: text,
                 "aria-label": item.name,
@@ -288,19 +290,19 @@ customElements.define(
             this.#rendering.abort();
             const leave = () => this.#show();
             const save = async () => {
-                this.notice.textContent = "";
+                this.alert.textContent = "";
                 try {
                     const body = new Blob([editor.value], { type: item.mime_type });
-                    const saved = await this.host.save(item, body, tag);
-                    this.host.items[this.#place] = saved;
+                    const saved = await this.host.save(item, body, etag);
+                    this.host.items[this.#index] = saved;
                     this.host.onsaved(saved);
                     leave();
                     this.host.announce("Saved.");
-                } catch (problem) {
-                    this.notice.textContent = problem.code === "changed"
-                        ? "Somebody else has saved it meanwhile. Save again to replace that; it stays as an older version."
-                        : problemText(problem);
-                    if (problem.code === "changed") tag = null;
+                } catch (error) {
+                    this.alert.textContent = error.code === "changed"
+                        ? "Someone else has changed this file. Save again to overwrite their version; it stays in the version history."
+                        : errorMessage(error);
+                    if (error.code === "changed") etag = null;
                 }
             };
             editor.addEventListener("input", () => {
@@ -312,7 +314,7 @@ customElements.define(
                 save();
             });
             this.actions.replaceChildren(
-                this.notice,
+                this.alert,
                 h("button.command", { type: "button", onclick: leave }, "Discard"),
                 h("button.primary", { type: "button", onclick: save }, "Save"),
             );

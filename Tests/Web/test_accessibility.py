@@ -1,24 +1,24 @@
-"""The page without a mouse, and without eyes."""
+"""The page works with the keyboard alone, and with a screen reader."""
 
 from conftest import row, url
 from playwright.sync_api import expect
 
 
-def spoken(page, text):
-    """What a screen reader is told without asking."""
+def expect_announcement(page, text):
+    """Expects a text in a live region."""
     expect(page.locator("[role=status]", has_text=text)).to_have_count(1)
 
 
-def test_a_folder_is_walked_by_ear(open_page, anna, folder):
-    inner = anna.make_folder("Letters", folder)
+def test_a_screen_reader_can_navigate_a_folder(open_page, anna, folder):
+    inner = anna.create_folder("Letters", folder)
     anna.put(folder, "plan.txt", b"plan")
     page = open_page(f"/drive/folder/{folder}")
-    spoken(page, ": 2 items")
+    expect_announcement(page, ": 2 items")
     page.keyboard.press("ArrowDown")
-    spoken(page, "1 item selected")
+    expect_announcement(page, "1 item selected")
     expect(page.get_by_role("row", name="Letters folder")).to_have_attribute("aria-selected", "true")
     page.keyboard.press("Enter")
-    spoken(page, "Letters: no items")
+    expect_announcement(page, "Letters: no items")
     expect(page.get_by_role("grid", name="Letters")).to_be_focused()
     assert page.url == f"{url()}/drive/folder/{inner}"
 
@@ -59,8 +59,8 @@ def test_files_are_deleted_one_after_the_other(open_page, anna, folder):
     expect(row(page, "c")).to_have_attribute("aria-selected", "true")
 
 
-def test_a_folder_that_is_marked_is_where_files_move(open_page, anna, folder):
-    target = anna.make_folder("Letters", folder)
+def test_files_move_to_the_folder_highlighted_in_the_picker(open_page, anna, folder):
+    target = anna.create_folder("Letters", folder)
     anna.put(folder, "plan.txt", b"plan")
     page = open_page(f"/drive/folder/{folder}")
     row(page, "plan.txt").click()
@@ -72,7 +72,7 @@ def test_a_folder_that_is_marked_is_where_files_move(open_page, anna, folder):
     assert anna.names(target) == ["plan.txt"]
 
 
-def test_escape_never_throws_a_text_away(open_page, anna, folder):
+def test_escape_never_discards_unsaved_changes(open_page, anna, folder):
     anna.put(folder, "plan.txt", b"plan")
     page = open_page(f"/drive/folder/{folder}")
     row(page, "plan.txt").dblclick()
@@ -82,23 +82,23 @@ def test_escape_never_throws_a_text_away(open_page, anna, folder):
         page.keyboard.press("Escape")
     expect(page.get_by_text("Save or discard your changes first.")).to_be_visible()
     page.keyboard.press("Control+s")
-    spoken(page, "Saved.")
+    expect_announcement(page, "Saved.")
     expect(page.get_by_role("region", name="Content")).to_be_focused()
     page.keyboard.press("Escape")
     expect(page.get_by_role("dialog")).to_have_count(0)
 
 
-def test_a_wrong_password_in_the_settings_is_only_that(open_page):
+def test_a_wrong_password_in_the_settings_does_not_end_the_session(open_page):
     page = open_page("/drive/settings")
     page.get_by_label("Current password").fill("wrong")
     page.get_by_label("New password").fill("a long new password")
-    page.get_by_role("button", name="Change the password").click()
-    expect(page.get_by_text("The password isn't right. Try again.")).to_be_visible()
+    page.get_by_role("button", name="Change password").click()
+    expect(page.get_by_text("Incorrect password. Try again.")).to_be_visible()
     expect(page.get_by_label("Current password")).to_be_focused()
     expect(page.get_by_role("heading", name="Settings")).to_be_visible()
 
 
-def test_a_text_that_was_saved_meanwhile_is_replaced_by_saving_twice(open_page, anna, folder):
+def test_saving_twice_overwrites_a_concurrent_edit(open_page, anna, folder):
     file = anna.put(folder, "plan.txt", b"plan")
     page = open_page(f"/drive/folder/{folder}")
     row(page, "plan.txt").dblclick()
@@ -106,7 +106,7 @@ def test_a_text_that_was_saved_meanwhile_is_replaced_by_saving_twice(open_page, 
     anna.put(folder, "plan.txt", b"theirs")
     page.keyboard.type("my ")
     page.keyboard.press("Control+s")
-    expect(page.get_by_text("Somebody else has saved it meanwhile.")).to_be_visible()
+    expect(page.get_by_text("Someone else has changed this file.")).to_be_visible()
     page.keyboard.press("Control+s")
-    spoken(page, "Saved.")
-    assert anna.ask("GET", f"files/{file}/download") == b"my plan"
+    expect_announcement(page, "Saved.")
+    assert anna.api("GET", f"files/{file}/download") == b"my plan"
