@@ -4,6 +4,9 @@
 PACKAGES = libargon2-dev libcurl4-openssl-dev libevent-dev libisal-dev libmicrohttpd-dev libprotobuf-c-dev libprotobuf-dev \
 	librocksdb-dev libssl-dev libwslay-dev libzstd-dev protobuf-c-compiler \
 	libjs-marked node-dompurify node-prismjs iproute2 nftables
+# The web page's tests need a browser, and the whole suite also needs the programs that render thumbnails.
+BROWSER_PACKAGES = chromium python3-venv
+THUMBNAIL_PACKAGES = bubblewrap ffmpeg libvips-tools
 SWIFT_VERSION_MIN = 6.2
 
 # An import that Package.swift does not list for its target is an error.
@@ -16,8 +19,8 @@ TESTED_FLAGS = $(SWIFT_FLAGS) --traits Tests -c release --scratch-path .build/te
 	-Xswiftc -assert-config -Xswiftc Debug -Xswiftc -gline-tables-only \
 	-Xswiftc -no-emit-module-separately-wmo
 
-.PHONY: help deps build cairn test test-module sim-check fuzz kill sim mutants chaos trial bench up down deb \
-	web-test deployment-check schema schema-check format lint
+.PHONY: help deps build cairn test test-slow test-module sim-check fuzz kill sim mutants chaos trial bench up down deb \
+	web-deps web-test screenshots deployment-check schema schema-check format lint
 
 help: ## List the commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -31,19 +34,39 @@ build: cairn ## Build both programs, optimised, into .build/release
 cairn: deps
 	swift build -c release $(SWIFT_FLAGS) --product cairn
 
-test: deps ## Build everything, run all tests, check the generated code
-	swift build $(TESTED_FLAGS) --build-tests
-	@$(MAKE) --no-print-directory schema-check SCHEMA_GENERATOR=$(TESTED)/schema-generator
-	@Tests/run $(TESTED)
+# These suites repeat at length, with real nodes, what shorter tests and the simulator show.
+SLOW_SUITES = ^cairnTests\.(Chaos|LocalCluster|Storage|Upgrade)SlowTests
 
-# Not optimised, so that only changed files are compiled again. Slow suites are left to `make test`.
+test: deps ## Build everything, check the generated code, run the tests, try the web page
+	@mkdir -p .build && rm -f .build/phase-times
+	@Tests/timed 'build' swift build $(TESTED_FLAGS) --build-tests
+	@Tests/timed 'generated code' \
+	    $(MAKE) --no-print-directory schema-check SCHEMA_GENERATOR=$(TESTED)/schema-generator
+	@Tests/timed 'Swift tests and simulator' Tests/run $(TESTED) --skip '$(SLOW_SUITES)'
+	@Tests/timed 'browser installation' cluster/deps $(SWIFT_VERSION_MIN) $(BROWSER_PACKAGES)
+	@CAIRN=$(TESTED)/cairn Tests/timed 'web page' Tests/Web/run -m smoke
+	@echo && cat .build/phase-times
+
+test-slow: deps ## Run the long suites with real nodes, which `make test` leaves out
+	swift build $(TESTED_FLAGS) --build-tests
+	@SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=4 Tests/timed 'slow suites' \
+	    timeout --verbose --kill-after=10s 25m \
+	    $(TESTED)/cairnPackageTests.xctest --testing-library swift-testing --filter '$(SLOW_SUITES)'
+
+# Not optimised, so that only changed files are compiled again. Suites named Slow are skipped.
 test-module: deps ## Run the quick tests of one module within seconds (MODULE=Raft)
 	@test -d Tests/$(MODULE)Tests || { echo 'Name a module, as in `make test-module MODULE=Raft`.' >&2; exit 64; }
 	CAIRN_TESTED_MODULE=$(MODULE) swift test $(SWIFT_FLAGS) --scratch-path .build/module \
 	    --disable-xctest --skip Slow
 
-web-test: cairn ## Test the web page in Chromium against three nodes (WORDS="-k keyboard" picks some)
+web-deps:
+	@cluster/deps $(SWIFT_VERSION_MIN) $(BROWSER_PACKAGES) $(THUMBNAIL_PACKAGES)
+
+web-test: cairn web-deps ## Run all tests of the web page in Chromium (WORDS="-k keyboard" picks some)
 	@Tests/Web/run $(WORDS)
+
+screenshots: cairn web-deps ## Take the screenshots in docs/images again
+	@Tests/Web/run screenshots.py
 
 DIGEST = [0-9]* [a-z-]* [0-9a-f]*
 

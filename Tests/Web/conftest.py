@@ -15,11 +15,16 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from playwright.sync_api import sync_playwright
+from playwright.sync_api import expect, sync_playwright
 
 ROOT = os.path.join(os.path.dirname(__file__), "../..")
 PORT = int(os.environ["LOCAL_PORT"])
 TLS = ssl._create_unverified_context()
+
+
+def pytest_configure(config):
+    config.addinivalue_line("markers", "smoke: part of the short run in `make test`")
+    expect.set_options(timeout=15_000)
 
 
 def cluster(*words, **variables):

@@ -10,6 +10,8 @@ from pathlib import Path
 import pytest
 from conftest import ROOT
 
+pytestmark = pytest.mark.smoke
+
 FOLDER = Path(ROOT, "Sources/People/Web/Page").resolve()
 SOURCES = {path: path.read_text() for path in sorted(FOLDER.rglob("*")) if path.is_file()}
 IMPORT = re.compile(r'^import \{([\w,\s]+)\} from "(\.\.?/[\w./-]+\.js)";$', re.MULTILINE)

@@ -68,6 +68,7 @@ def test_markdown_is_rendered(view):
     expect(article.locator("kbd")).to_have_text("F2")
 
 
+@pytest.mark.smoke
 def test_hostile_markdown_runs_nothing_loads_nothing_and_imitates_nothing(view):
     page, requests = view("hostile.md", HOSTILE)
     article = page.locator(".markdown")
