@@ -1,5 +1,6 @@
 """Rules for the page's sources, which the server bundles (see Bundler.swift)."""
 
+import json
 import os
 import re
 import subprocess
@@ -14,6 +15,12 @@ pytestmark = pytest.mark.smoke
 
 FOLDER = Path(ROOT, "Sources/People/Web/Page").resolve()
 SOURCES = {path: path.read_text() for path in sorted(FOLDER.rglob("*")) if path.is_file()}
+TESTS = Path(__file__).parent
+SCRIPTS = [path for path in SOURCES if path.suffix == ".js"] + [TESTS / "units.js"]
+# Deno doesn't know these globals.
+BROWSER_GLOBALS = set("""
+    ClipboardItem Element HTMLElement ResizeObserver clients customElements document getSelection history
+    indexedDB innerHeight innerWidth matchMedia requestAnimationFrame skipWaiting visualViewport""".split())
 IMPORT = re.compile(r'^import \{([\w,\s]+)\} from "(\.\.?/[\w./-]+\.js)";$', re.MULTILINE)
 EXPORT = re.compile(r"^export (?:const|class|function|async function) (\w+)", re.MULTILINE)
 
@@ -45,15 +52,23 @@ def test_no_text_becomes_markup_or_code():
         assert not re.search(r"innerHTML|outerHTML|insertAdjacentHTML|document\.write|\beval\(|new Function", text), name
 
 
-@pytest.mark.parametrize("words", [["fmt", "--check"], ["lint"], ["test", "--no-check", "--quiet"]], ids=lambda words: words[0])
-def test_deno_finds_no_problems(words):
-    tests = f"{os.path.dirname(__file__)}/units.js"
-    files = [path for path in SOURCES if path.suffix == ".js"]
-    config = ["--config", f"{os.path.dirname(__file__)}/deno.json"]
-    run = subprocess.run(
-        [f"{sys.prefix}/bin/deno", *words, *config, *([tests] if words[0] == "test" else [*files, tests])],
-        capture_output=True, text=True, env=os.environ | {"NO_COLOR": "1"})
+def deno(*arguments):
+    command = [f"{sys.prefix}/bin/deno", *arguments, "--config", TESTS / "deno.json"]
+    return subprocess.run(command, capture_output=True, text=True, env=os.environ | {"NO_COLOR": "1"})
+
+
+@pytest.mark.parametrize("arguments", [
+    ["fmt", "--check", *SCRIPTS], ["lint", *SCRIPTS], ["test", "--no-check", "--quiet", TESTS / "units.js"],
+], ids=lambda arguments: arguments[0])
+def test_deno_finds_no_problems(arguments):
+    run = deno(*arguments)
     assert run.returncode == 0, run.stdout + run.stderr
+
+
+def test_every_name_is_defined_or_imported():
+    findings = json.loads(deno("lint", "--json", "--rules-include=no-undef", *SCRIPTS).stdout)["diagnostics"]
+    undefined = {finding["message"].split()[0] for finding in findings if finding["code"] == "no-undef"}
+    assert undefined - BROWSER_GLOBALS == set()
 
 
 def test_the_server_knows_the_address_of_every_view():

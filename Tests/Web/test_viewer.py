@@ -39,9 +39,9 @@ The end.
 @pytest.fixture
 def view(open_page, anna, folder):
     """Opens a text in the viewer. Returns the page, and the URLs that it requests."""
-    def view(name, text):
+    def view(name, text, **options):
         anna.put(folder, name, text.encode())
-        page, requests = open_page(f"/drive/folder/{folder}"), []
+        page, requests = open_page(f"/drive/folder/{folder}", **options), []
         page.context.on("request", lambda request: requests.append(request.url))
         row(page, name).dblclick()
         return page, requests
@@ -70,7 +70,8 @@ def test_markdown_is_rendered(view):
 
 @pytest.mark.smoke
 def test_hostile_markdown_runs_nothing_loads_nothing_and_imitates_nothing(view):
-    page, requests = view("hostile.md", HOSTILE)
+    # The sanitizer must be enough by itself, so the Content Security Policy is turned off.
+    page, requests = view("hostile.md", HOSTILE, bypass_csp=True)
     article = page.locator(".markdown")
     expect(article).to_contain_text("The end.")
     elements = article.locator("*").evaluate_all("all => all.map((one) => [one.localName, one.getAttributeNames()])")
