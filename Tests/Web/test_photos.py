@@ -47,6 +47,7 @@ def test_photos_of_all_folders_are_grouped_by_month_newest_first(open_page, dora
     expect(page.locator(".month").first).to_have_text("January 2025")
     row(page, "2025-01-01.png").click()
     page.keyboard.press("Delete")
+    expect(page.get_by_text("moved to trash.")).to_be_visible()
     expect(page.locator(".month").first).to_have_text("February 2024")
     page.keyboard.press("Control+z")
     expect(page.locator(".month").first).to_have_text("January 2025")
