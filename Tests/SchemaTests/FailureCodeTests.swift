@@ -5,11 +5,11 @@ import Testing
     /// Programs of other releases decide by them.
     @Test func `names stay as they are`() {
         let names = [
-            "address_taken", "answer_forgotten", "cancelled", "disk_full", "drained", "malformed",
-            "moving",
+            "address_taken", "answer_forgotten", "cancelled", "disk_full", "drained", "halted",
+            "malformed", "moving",
             "no_access", "no_copy", "no_group", "no_leader", "no_signer", "not_now",
             "not_recovered", "not_transferred", "overloaded", "rebuilding", "refused",
-            "session_expired", "stopping", "timed_out", "too_large", "too_many_sessions",
+            "session_expired", "skipped", "stopping", "timed_out", "too_large", "too_many_sessions",
             "unauthorized", "unknown", "unreachable", "version", "witness",
         ]
         #expect(FailureCode.allCases.map(\.rawValue).sorted() == names)

@@ -10,14 +10,22 @@ final class RunningCluster {
     private(set) var servers: [RunningServer] = []
 
     private let flags: [String]
+    /// The environment of the nodes that start from now on.
+    var nodeVariables: [String: String]
 
-    init(_ count: Int, in folder: String, flags: [String] = []) throws {
+    init(
+        _ count: Int, in folder: String, flags: [String] = [], nodeVariables: [String: String] = [:]
+    ) throws {
+        self.nodeVariables = nodeVariables
         self.folder = folder
         self.flags = flags
         let first = folder + "/1"
         try FileManager.default.createDirectory(
             atPath: first, withIntermediateDirectories: true)
-        servers = [try RunningServer(try Self.freeAddresses() + flags, folder: first)]
+        servers = [
+            try RunningServer(
+                try Self.freeAddresses() + flags, folder: first, variables: nodeVariables)
+        ]
         while servers.count < count { try join() }
     }
 
@@ -38,7 +46,7 @@ final class RunningCluster {
         servers.append(
             try RunningServer(
                 Self.freeAddresses() + flags + ["--join", "127.0.0.1:\(port)", "--token", token],
-                folder: next))
+                folder: next, variables: nodeVariables))
     }
 
     var addresses: String {
@@ -88,14 +96,32 @@ final class RunningCluster {
     func restart(
         _ node: Int, flags: [String] = [], awaiting part: String = #""message":"ready""#
     ) throws {
-        let (nodes, native) = (
-            try servers[node].port(of: "nodes"), try servers[node].port(of: "native")
-        )
-        let folder = servers[node].folder
         servers[node] = try RunningServer(
-            [
-                "--node-listen", "127.0.0.1:\(nodes)", "--native-listen", "127.0.0.1:\(native)",
-            ] + flags, folder: folder, awaiting: part)
+            listenFlags(of: node) + flags, folder: servers[node].folder, variables: nodeVariables,
+            awaiting: part)
+    }
+
+    private func listenFlags(of node: Int) throws -> [String] {
+        [
+            "--node-listen", "127.0.0.1:\(try servers[node].port(of: "nodes"))",
+            "--native-listen", "127.0.0.1:\(try servers[node].port(of: "native"))",
+        ]
+    }
+
+    /// Restarts these nodes whenever they end, as a supervisor does, until all have logged `part`.
+    func supervise(_ nodes: [Int], until part: String) throws {
+        let flags = try nodes.map(listenFlags)
+        let deadline = ContinuousClock.now + .seconds(180)
+        while !nodes.allSatisfy({ !servers[$0].hasEnded && servers[$0].talk.contains(part) }) {
+            try #require(ContinuousClock.now < deadline, "\(nodes.map { servers[$0].talk })")
+            for (node, flags) in zip(nodes, flags) where servers[node].hasEnded {
+                _ = servers[node].exitCode()
+                servers[node] = try RunningServer(
+                    flags, folder: servers[node].folder, variables: nodeVariables,
+                    awaiting: #""message":"started""#)
+            }
+            usleep(50_000)
+        }
     }
 
     /// Starts a node that has ended, from 0, where it never was.

@@ -14,6 +14,7 @@ final class RunningServer {
     /// when the server says that it is ready, or what else is awaited, or has ended.
     init(
         _ flags: [String] = [], folder: String, isPlain: Bool = true,
+        variables: [String: String] = [:],
         awaiting part: String = #""message":"ready""#
     ) throws {
         self.folder = folder
@@ -35,7 +36,7 @@ final class RunningServer {
             + (flags.contains("--storage-listen") ? [] : ["--storage-listen", "127.0.0.1:0"])
             + (flags.contains("--node-listen")
                 ? [] : ["--node-listen", "127.0.0.1:0", "--native-listen", "127.0.0.1:0"]) + flags
-        child = try Child("/bin/sh", arguments, variables: [:], reading: .errors)
+        child = try Child("/bin/sh", arguments, variables: variables, reading: .errors)
         lines = LogLines(of: child)
         _ = lines.first { $0.contains(part) }
     }
@@ -82,6 +83,9 @@ final class RunningServer {
     func line(with parts: String...) -> String? {
         lines.first { line in parts.allSatisfy { line.contains($0) } }
     }
+
+    /// Whether the process has ended, by its log.
+    var hasEnded: Bool { lines.isAtEnd }
 
     var talk: String { lines.all.joined(separator: "\n") }
 
@@ -146,6 +150,7 @@ private final class LogLines: Sendable {
     }
 
     var all: [String] { state.withLock { $0.lines } }
+    var isAtEnd: Bool { state.withLock { $0.isAtEnd } }
 
     /// Nil if the log ends without such a line, or none comes in time.
     func first(where matches: (String) -> Bool) -> String? {

@@ -25,6 +25,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has {{ $value }} groups without a leader"
           action: Their reads and writes wait. `cairn admin status` says which nodes they need.
+      - alert: CairnGroupHalted
+        expr: cairn_raft_groups_halted > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} has halted {{ $value }} groups at a log entry that crashes it"
+          action: Requests to these groups fail. `cairn admin status` names the entry and the next command.
       - alert: CairnDiskFull
         expr: cairn_disk_state{state="full"} == 1
         for: 15s

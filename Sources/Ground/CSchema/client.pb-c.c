@@ -79,6 +79,12 @@ void   cairn__recovery_voter__init
   static const Cairn__RecoveryVoter init_value = CAIRN__RECOVERY_VOTER__INIT;
   *message = init_value;
 }
+void   cairn__client_skip_entry__init
+                     (Cairn__ClientSkipEntry         *message)
+{
+  static const Cairn__ClientSkipEntry init_value = CAIRN__CLIENT_SKIP_ENTRY__INIT;
+  *message = init_value;
+}
 void   cairn__client_locate__init
                      (Cairn__ClientLocate         *message)
 {
@@ -545,7 +551,7 @@ const ProtobufCMessageDescriptor cairn__client_requests__descriptor =
   (ProtobufCMessageInit) cairn__client_requests__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[19] =
+static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[20] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -775,22 +781,35 @@ static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[1
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    40,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ClientRequest, body_case),
+    offsetof(Cairn__ClientRequest, skip_entry),
+    &cairn__client_skip_entry__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__client_request__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__client_request__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 20, 9 },
-  { 0, 19 }
+  { 40, 19 },
+  { 0, 20 }
 };
 const ProtobufCMessageDescriptor cairn__client_request__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ClientRequest),
-  19,
+  20,
   cairn__client_request__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__client_request__number_ranges,
+  3,  cairn__client_request__number_ranges,
   (ProtobufCMessageInit) cairn__client_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1039,6 +1058,50 @@ const ProtobufCMessageDescriptor cairn__recovery_voter__descriptor =
   NULL, /* CODE_SIZE */
   1,  cairn__recovery_voter__number_ranges,
   (ProtobufCMessageInit) cairn__recovery_voter__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__client_skip_entry__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ClientSkipEntry, group),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ClientSkipEntry, index),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__client_skip_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__client_skip_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ClientSkipEntry),
+  2,
+  cairn__client_skip_entry__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__client_skip_entry__number_ranges,
+  (ProtobufCMessageInit) cairn__client_skip_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__client_locate__field_descriptors[1] =
@@ -2880,7 +2943,7 @@ const ProtobufCMessageDescriptor cairn__node_report__descriptor =
   (ProtobufCMessageInit) cairn__node_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__node_group_status__field_descriptors[11] =
+static const ProtobufCFieldDescriptor cairn__node_group_status__field_descriptors[12] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3014,18 +3077,30 @@ static const ProtobufCFieldDescriptor cairn__node_group_status__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    12,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__NodeGroupStatus, has_halted_at),
+    offsetof(Cairn__NodeGroupStatus, halted_at),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__node_group_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor cairn__node_group_status__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__NodeGroupStatus),
-  11,
+  12,
   cairn__node_group_status__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__node_group_status__number_ranges,

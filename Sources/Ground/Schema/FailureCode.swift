@@ -69,6 +69,10 @@ package enum FailureCode: String, CaseIterable, Sendable {
     case addressTaken = "address_taken"
     case notTransferred = "not_transferred"
     case notRecovered = "not_recovered"
+    /// An entry of the group's log crashes the nodes, and the group waits for an operator.
+    case halted
+    /// The request crashed the nodes, and an operator has turned it into this refusal.
+    case skipped
 
     /// What a caller can do about it.
     package enum Remedy: Sendable {
@@ -88,7 +92,7 @@ package enum FailureCode: String, CaseIterable, Sendable {
         case .sessionExpired, .answerForgotten, .cancelled, .unreachable, .tooLarge,
             .tooManySessions,
             .malformed, .refused, .version, .unauthorized, .noAccess, .noCopy, .addressTaken,
-            .notTransferred, .notRecovered:
+            .notTransferred, .notRecovered, .halted, .skipped:
             .none
         }
     }

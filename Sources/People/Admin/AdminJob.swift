@@ -9,7 +9,7 @@ package enum AdminJob: Sendable {
     case status, watch, doctor, audit
     case nodeList, nodeDescribe, nodeAdd, nodeSet, nodeRemove, nodeForget, nodeReplace
     case nodeDrain, nodeUndrain
-    case groupList, groupDescribe, groupTransfer, groupBalance
+    case groupList, groupDescribe, groupTransfer, groupBalance, groupSkipEntry
     case shardList, shardAdd, shardRemove, shardSplit, shardMove, shardKeep, shardPlace
     case userList, userDescribe, userAdd, userSet, userDisable, userEnable, userRemove
     case userRevoke, userToken, userTokens, userPassword, userRecover
@@ -43,6 +43,7 @@ package enum AdminJob: Sendable {
             try await NodeCommands(admin: AdminCommands(settings)).run(self)
         case .groupList, .groupDescribe, .groupTransfer, .groupBalance:
             try await GroupCommands(admin: AdminCommands(settings)).run(self)
+        case .groupSkipEntry: try await SkipEntryCommand(admin: AdminCommands(settings)).run()
         case .shardList, .shardAdd, .shardRemove, .shardSplit, .shardMove, .shardKeep, .shardPlace:
             try await ShardCommands(admin: AdminCommands(settings)).run(self)
         case .userList, .userDescribe, .userAdd, .userSet, .userDisable, .userEnable, .userRemove,

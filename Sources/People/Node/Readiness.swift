@@ -80,6 +80,8 @@ package final class Readiness: Sendable {
             return "group \(group) is being copied to this node, or has been taken from it; "
                 + "`cairn admin group describe \(group)` shows which"
         }
+        // A halted group must not take the node's other groups out of service.
+        guard status.haltedAt == nil else { return nil }
         guard status.applied > .zero, status.applied >= committed, !status.abstains else {
             return "group \(group) is being caught up; wait a moment"
         }

@@ -56,6 +56,8 @@ extension GroupClient {
             if pending.delayCount > 0 { return delay(caller, failure) }
             requests[caller]?.delayCount = 1
         case .none:
+            // This refusal is the command's outcome, so no earlier attempt was carried out.
+            if failure.reason == .skipped { requests[caller]?.mayBeDone = false }
             if failure.reason == .sessionExpired, pending.command.number > 0 {
                 groups[pending.group]?.sessions.removeAll { $0.name == pending.command.session }
                 if !pending.mayBeDone {

@@ -32,6 +32,7 @@ typedef struct Cairn__ClientExportLog Cairn__ClientExportLog;
 typedef struct Cairn__ClientRecoveryReports Cairn__ClientRecoveryReports;
 typedef struct Cairn__ClientRecover Cairn__ClientRecover;
 typedef struct Cairn__RecoveryVoter Cairn__RecoveryVoter;
+typedef struct Cairn__ClientSkipEntry Cairn__ClientSkipEntry;
 typedef struct Cairn__ClientLocate Cairn__ClientLocate;
 typedef struct Cairn__LocatedChunk Cairn__LocatedChunk;
 typedef struct Cairn__ChunkCopy Cairn__ChunkCopy;
@@ -204,7 +205,8 @@ typedef enum {
   CAIRN__CLIENT_REQUEST__BODY_RECOVER = 25,
   CAIRN__CLIENT_REQUEST__BODY_LOCATE = 27,
   CAIRN__CLIENT_REQUEST__BODY_READ_CHUNKS = 28,
-  CAIRN__CLIENT_REQUEST__BODY_VERIFY_CHUNKS = 29
+  CAIRN__CLIENT_REQUEST__BODY_VERIFY_CHUNKS = 29,
+  CAIRN__CLIENT_REQUEST__BODY_SKIP_ENTRY = 40
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CLIENT_REQUEST__BODY__CASE)
 } Cairn__ClientRequest__BodyCase;
 
@@ -235,6 +237,7 @@ struct  Cairn__ClientRequest
     Cairn__ClientLocate *locate;
     Cairn__ClientReadChunks *read_chunks;
     Cairn__ClientVerifyChunks *verify_chunks;
+    Cairn__ClientSkipEntry *skip_entry;
   };
 };
 #define CAIRN__CLIENT_REQUEST__INIT \
@@ -329,6 +332,21 @@ struct  Cairn__RecoveryVoter
 };
 #define CAIRN__RECOVERY_VOTER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__recovery_voter__descriptor) \
+    , 0, 0 }
+
+
+/*
+ * Proposes that all replicas refuse an entry. The node must lead the group and be halted at that
+ * entry. The answer comes at once; the group's status shows the result.
+ */
+struct  Cairn__ClientSkipEntry
+{
+  ProtobufCMessage base;
+  uint64_t group;
+  uint64_t index;
+};
+#define CAIRN__CLIENT_SKIP_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__client_skip_entry__descriptor) \
     , 0, 0 }
 
 
@@ -995,10 +1013,15 @@ struct  Cairn__NodeGroupStatus
    */
   size_t n_members;
   Cairn__GroupMemberStatus **members;
+  /*
+   * The replica doesn't apply this entry, because it has crashed the node repeatedly.
+   */
+  protobuf_c_boolean has_halted_at;
+  uint64_t halted_at;
 };
 #define CAIRN__NODE_GROUP_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__node_group_status__descriptor) \
-    , 0, CAIRN__GROUP_ROLE__GROUP_ROLE_FOLLOWER, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0,NULL, 0,NULL }
+    , 0, CAIRN__GROUP_ROLE__GROUP_ROLE_FOLLOWER, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0,NULL, 0,NULL, 0, 0 }
 
 
 struct  Cairn__GroupMemberStatus
@@ -1052,6 +1075,9 @@ void   cairn__client_recover__init
 /* Cairn__RecoveryVoter methods */
 void   cairn__recovery_voter__init
                      (Cairn__RecoveryVoter         *message);
+/* Cairn__ClientSkipEntry methods */
+void   cairn__client_skip_entry__init
+                     (Cairn__ClientSkipEntry         *message);
 /* Cairn__ClientLocate methods */
 void   cairn__client_locate__init
                      (Cairn__ClientLocate         *message);
@@ -1195,6 +1221,9 @@ typedef void (*Cairn__ClientRecover_Closure)
 typedef void (*Cairn__RecoveryVoter_Closure)
                  (const Cairn__RecoveryVoter *message,
                   void *closure_data);
+typedef void (*Cairn__ClientSkipEntry_Closure)
+                 (const Cairn__ClientSkipEntry *message,
+                  void *closure_data);
 typedef void (*Cairn__ClientLocate_Closure)
                  (const Cairn__ClientLocate *message,
                   void *closure_data);
@@ -1320,6 +1349,7 @@ extern const ProtobufCMessageDescriptor cairn__client_export_log__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_recovery_reports__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_recover__descriptor;
 extern const ProtobufCMessageDescriptor cairn__recovery_voter__descriptor;
+extern const ProtobufCMessageDescriptor cairn__client_skip_entry__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_locate__descriptor;
 extern const ProtobufCMessageDescriptor cairn__located_chunk__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_copy__descriptor;

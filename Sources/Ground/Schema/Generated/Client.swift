@@ -210,6 +210,7 @@ package enum ClientRequestBody: Equatable, Sendable {
     case locate(ClientLocate)
     case readChunks(ClientReadChunks)
     case verifyChunks(ClientVerifyChunks)
+    case skipEntry(ClientSkipEntry)
 }
 
 package struct ClientRequest: Message {
@@ -265,6 +266,8 @@ package struct ClientRequest: Message {
             body = unsafe try .readChunks(ClientReadChunks(Native(c.pointee.read_chunks)))
         case 29:
             body = unsafe try .verifyChunks(ClientVerifyChunks(Native(c.pointee.verify_chunks)))
+        case 40:
+            body = unsafe try .skipEntry(ClientSkipEntry(Native(c.pointee.skip_entry)))
         default: throw .missing(field: "ClientRequest.body")
         }
     }
@@ -330,6 +333,10 @@ package struct ClientRequest: Message {
             unsafe c.pointee.body_case = .init(rawValue: 29)
             unsafe c.pointee.verify_chunks = try value.fill(arena).bound(
                 to: Cairn__ClientVerifyChunks.self)
+        case .skipEntry(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 40)
+            unsafe c.pointee.skip_entry = try value.fill(arena).bound(
+                to: Cairn__ClientSkipEntry.self)
         }
         return unsafe Native(c)
     }
@@ -493,6 +500,33 @@ package struct RecoveryVoter: Message {
         let c = unsafe try arena.make(cairn__recovery_voter__init, for: "RecoveryVoter")
         unsafe c.pointee.node = node
         unsafe c.pointee.incarnation = incarnation
+        return unsafe Native(c)
+    }
+}
+
+/// Proposes that all replicas refuse an entry. The node must lead the group and be halted at that
+/// entry. The answer comes at once; the group's status shows the result.
+package struct ClientSkipEntry: Message {
+    package var group: UInt64
+    package var index: UInt64
+
+    package init(group: UInt64, index: UInt64) {
+        self.group = group
+        self.index = index
+    }
+
+    package static let layout = unsafe Layout(cairn__client_skip_entry__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ClientSkipEntry.self)
+        group = unsafe c.pointee.group
+        index = unsafe c.pointee.index
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__client_skip_entry__init, for: "ClientSkipEntry")
+        unsafe c.pointee.group = group
+        unsafe c.pointee.index = index
         return unsafe Native(c)
     }
 }
@@ -1699,11 +1733,13 @@ package struct NodeGroupStatus: Message {
     package var learners: [NodeName]
     /// What a leader knows of the others. At most 64 items.
     package var members: [GroupMemberStatus]
+    /// The replica doesn't apply this entry, because it has crashed the node repeatedly.
+    package var haltedAt: UInt64?
 
     package init(
         group: UInt64, role: GroupRole, term: UInt64, leader: UInt64? = nil, commit: UInt64,
         applied: UInt64, last: UInt64, isSettled: Bool, voters: [NodeName] = [],
-        learners: [NodeName] = [], members: [GroupMemberStatus] = []
+        learners: [NodeName] = [], members: [GroupMemberStatus] = [], haltedAt: UInt64? = nil
     ) {
         self.group = group
         self.role = role
@@ -1716,6 +1752,7 @@ package struct NodeGroupStatus: Message {
         self.voters = voters
         self.learners = learners
         self.members = members
+        self.haltedAt = haltedAt
     }
 
     package static let layout = unsafe Layout(cairn__node_group_status__init)
@@ -1739,6 +1776,7 @@ package struct NodeGroupStatus: Message {
         members = unsafe try readList(
             c.pointee.members, count: c.pointee.n_members, max: 64, "NodeGroupStatus.members"
         ) { item throws(SchemaError) in unsafe try GroupMemberStatus(Native(item)) }
+        haltedAt = unsafe c.pointee.has_halted_at != 0 ? c.pointee.halted_at : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1766,6 +1804,10 @@ package struct NodeGroupStatus: Message {
             members, max: 64, "NodeGroupStatus.members"
         ) { item throws(SchemaError) in
             unsafe try item.fill(arena).bound(to: Cairn__GroupMemberStatus.self)
+        }
+        if let haltedAt {
+            unsafe c.pointee.has_halted_at = 1
+            unsafe c.pointee.halted_at = haltedAt
         }
         return unsafe Native(c)
     }

@@ -30,6 +30,7 @@ struct GroupCommands {
                 discussion: "Nodes do that by themselves too, more slowly.",
                 sections: [AdminCommands.how, ClusterKeys.section],
                 action: .groupBalance),
+            SkipEntryCommand.command,
         ])
 
     let admin: AdminCommands

@@ -55,7 +55,10 @@ struct ClusterLook: Sendable {
         var isStarting = false
         /// The voters that answer.
         var answering: [UInt64] = []
+        /// The members that are halted, by the entry that crashes them.
+        var halted: [UInt64: [UInt64]] = [:]
 
+        var isHalted: Bool { !halted.isEmpty }
         var quorum: Int { voters.count / 2 + 1 }
         /// How many more voters may fail.
         var spareCount: Int { max(0, answering.count - quorum) }
@@ -92,7 +95,8 @@ struct ClusterLook: Sendable {
     private static func takeOnce(
         _ cluster: ClusterConnection, withMetrics: Bool
     ) async throws -> Self {
-        let (cluster, caveat) = try await cluster.orAlone()
+        let (cluster, limits) = try await cluster.orAlone()
+        var caveat = limits
         let items = try await cluster.nodes().filter { $0.row.state != .removed }
         let nodes = await withTaskGroup(of: Node.self) { tasks in
             for item in items {
@@ -103,8 +107,13 @@ struct ClusterLook: Sendable {
             return nodes.sorted { $0.number < $1.number }
         }
         let shards = try await cluster.shards()
-        return ClusterLook(
-            nodes: nodes, groups: groups(nodes, shards), source: cluster, caveat: caveat)
+        let groups = groups(nodes, shards)
+        if caveat != nil,
+            groups.contains(where: { $0.number == GroupMachines.control && $0.isHalted })
+        {
+            caveat = "The control group is halted: users cannot log in, and nothing can be changed."
+        }
+        return ClusterLook(nodes: nodes, groups: groups, source: cluster, caveat: caveat)
     }
 
     static func look(
@@ -158,6 +167,10 @@ struct ClusterLook: Sendable {
             group.lag = max(group.lag, group.commit - min(group.commit, status.applied))
             groups[status.group] = group
         }
+        for (node, status) in all {
+            guard let index = status.haltedAt else { continue }
+            groups[status.group]?.halted[index, default: []].append(node)
+        }
         for item in shards where item.row.state == .starting {
             guard var group = groups[item.shard] else { continue }
             group.isStarting = true
@@ -181,12 +194,12 @@ struct ClusterLook: Sendable {
     var isWell: Bool {
         caveat == nil && storage.lost.isEmpty && storage.fullCount == 0
             && nodes.allSatisfy { $0.isResting || $0.isComing || $0.isWell }
-            && groups.allSatisfy { $0.leader != nil && $0.lag < 10_000 }
+            && groups.allSatisfy { $0.leader != nil && $0.lag < 10_000 && !$0.isHalted }
     }
 
     /// What to do next, most important first.
     var advice: [String] {
-        var advice: [String] = []
+        var advice = groups.flatMap(\.haltAdvice)
         for group in groups where group.leader == nil {
             guard !group.isBetweenLeaders else {
                 advice.append(
@@ -275,9 +288,11 @@ struct ClusterLook: Sendable {
     // MARK: For people and programs
 
     var text: String {
+        let halt = groups.first(where: \.isHalted).map { "Group \($0.name) is halted." }
         let lines =
             [
-                isWell ? "All is well." : caveat ?? "Something is wrong.", "", nodeTable, "",
+                isWell ? "All is well." : caveat ?? halt ?? "Something is wrong.", "", nodeTable,
+                "",
                 groupTable,
             ]
             + (advice.isEmpty ? [] : ["", "Next:"] + advice.map { "  " + $0 })
@@ -349,15 +364,29 @@ extension ClusterLook.Node {
 }
 
 extension ClusterLook.Group {
+    fileprivate var haltAdvice: [String] {
+        halted.sorted { $0.key < $1.key }.map { index, nodes in
+            "group \(name) is halted on nodes \(nodes), because entry \(index) of its log crashes "
+                + "them: restart them with a release that fixes the bug, or run `cairn admin group "
+                + "skip-entry \(number) \(index) --dry-run`"
+        }
+    }
+
     var json: JSONValue {
-        object([
+        let halts = halted.sorted { $0.key < $1.key }.map { index, nodes in
+            object([
+                ("entry", JSON.number(index)),
+                ("nodes", array(nodes.map { JSONValue(JSON.number($0)) })),
+            ])
+        }
+        return object([
             ("group", JSON.number(number)), ("leader", leader.map { JSON.number($0) } ?? .null),
             ("term", JSON.number(term)),
             ("voters", array(voters.map { JSONValue(JSON.number($0)) })),
             ("learners", array(learners.map { JSONValue(JSON.number($0)) })),
             ("commit", JSON.number(commit)), ("lag", JSON.number(lag)),
             ("answering", JSON.number(answering.count)), ("mayFail", JSON.number(spareCount)),
-            ("isSettled", .boolean(isSettled)),
+            ("isSettled", .boolean(isSettled)), ("halted", array(halts)),
         ])
     }
 }

@@ -14,6 +14,9 @@ extension API {
                 status: error.code.status, code: error.code.name, message: "\(error)")
         case let error as ControlError:
             return HTTPError(status: 400, code: error.code.name, message: "\(error)")
+        case let error as Schema.Failure where error.reason == .skipped:
+            // Not 503, which invites a retry.
+            return HTTPError(status: 500, code: error.code, message: error.message)
         case let error as Schema.Failure:
             let isTooLong = error.reason == .malformed && error.outcome == .notDone
             return HTTPError(

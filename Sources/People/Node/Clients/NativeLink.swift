@@ -263,7 +263,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
             case .status, .report, .locate, .readChunks, .verifyChunks, .transfer, .mark, .export,
                 .page, .log:
                 return .success(body)
-            case .recoveryReports, .recover:
+            case .recoveryReports, .recover, .skipEntry:
                 return .failure(
                     .notDone(.noAccess, "say that you are recovering when you connect"))
             case .join, .renew, .standing:
@@ -353,6 +353,15 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
                             request.ticket,
                             error.map { .refused(.notDone(.notRecovered, "\($0)")) }
                                 ?? .done(ClientDone(answer: [])))
+                    }
+                }
+            case .skipEntry(let skip):
+                service.replicas.host.enter { [self] host in
+                    do throws(NotDone) {
+                        try host.skipEntry(LogIndex(skip.index), of: skip.group)
+                        answered(request.ticket, .done([]))
+                    } catch {
+                        answered(request.ticket, .refused(error))
                     }
                 }
             default:

@@ -147,6 +147,9 @@ package final class NativeService: Sendable {
             return .notDone(
                 .noCopy,
                 "this node has no copy of the control group to know anybody by (\(error))")
+        } catch let failure as Schema.Failure where failure.reason == .halted {
+            // With this code the client tries other nodes, and then asks each node by itself.
+            return .notDone(.noLeader, failure.message, retryAfter: .milliseconds(200))
         } catch {
             if let reason = await absence() {
                 return .notDone(.drained, reason, retryAfter: .milliseconds(200))
@@ -244,6 +247,6 @@ extension NodeGroupStatus {
             members: status.members.map {
                 GroupMemberStatus(
                     node: $0.id.rawValue, match: $0.match.rawValue, isHeard: $0.silentTicks < 20)
-            })
+            }, haltedAt: status.haltedAt?.rawValue)
     }
 }

@@ -92,6 +92,12 @@ package struct Health: Sendable {
                     + "others, where there are any; check the disk, and look for \"group\" in the log"
             )
         }
+        for status in look.host.groups {
+            guard let index = status.haltedAt else { continue }
+            add(
+                "replicas", .high,
+                "group \(status.group) is halted, because entry \(index) crashes this node")
+        }
         let leaderless = look.host.groups.filter(\.isLeaderless)
         if !leaderless.isEmpty {
             add(

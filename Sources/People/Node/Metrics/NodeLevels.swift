@@ -161,6 +161,12 @@ private struct List {
         gauge("cairn_raft_groups_fenced", "Replicas that are damaged, and being made anew.") {
             $0.host.fenced.count
         }
+        gauge(
+            "cairn_raft_groups_halted",
+            "Replicas that are halted at an entry that crashes the node."
+        ) {
+            $0.host.groups.count { $0.haltedAt != nil }
+        }
         gauge("cairn_raft_groups_installing", "Replicas that take in a snapshot.") {
             $0.host.installing.count
         }

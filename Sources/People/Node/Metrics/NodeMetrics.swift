@@ -167,6 +167,7 @@ package final class NodeMetrics: ReplicaMeter {
             case .log: "log"
             case .recoveryReports: "recovery_reports"
             case .recover: "recover"
+            case .skipEntry: "skip_entry"
             case .renew: "renew"
             case .standing: "standing"
             }
@@ -222,7 +223,7 @@ extension Raft.Notice.GiveUp {
 extension NodeNotice {
     static let alarmKinds = [
         "journal", "rolled_back", "store", "fenced", "clock", "no_room", "disk", "distrusted",
-        "rebuild", "version", "inconsistent",
+        "rebuild", "version", "inconsistent", "halted",
     ]
 
     /// Nil unless the notice needs an operator's attention.
@@ -234,6 +235,7 @@ extension NodeNotice {
         case .storeSetAside, .storeMissing: "store"
         case .fenced, .onlyCopyDamaged: "fenced"
         case .inconsistent: "inconsistent"
+        case .halted: "halted"
         case .clockDiffers: "clock"
         case .waitsForRoom: "no_room"
         case .versionsDiffer: "version"

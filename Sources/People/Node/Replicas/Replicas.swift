@@ -81,7 +81,9 @@ package final class Replicas: Sendable {
                     setup,
                     openStore: { [settings] () throws(StoreError) in
                         try store.open("\(place)/\(Node.stateFolder)", settings)
-                    }, machine: GroupMachines(keptByteCountMax: rowByteCount, watch: watch),
+                    },
+                    machine: InjectedTrap.around(
+                        GroupMachines(keptByteCountMax: rowByteCount, watch: watch)),
                     world: world,
                     whenStarted: { host in
                         // Start with a new cluster's slot map. Later changes are read from the

@@ -127,7 +127,13 @@ extension ReplicaHost {
         }
         let read = LogRead(
             purpose: .apply, first: first, last: last, byteCountMax: Self.logByteCountMax)
-        logExports.append(LogExport(group: group, read: read, whenDone: whenDone))
+        let export = LogExport(group: group, read: read) { [self] result in
+            guard case .success(let log) = result else { return whenDone(result) }
+            assumeIsolated {
+                $0.replaceSkipped(in: log, from: first, of: group, whenDone: whenDone)
+            }
+        }
+        logExports.append(export)
         dueRound()
     }
 

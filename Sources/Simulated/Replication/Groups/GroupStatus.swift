@@ -21,9 +21,12 @@ package struct GroupStatus: Sendable {
     package let isVoter: Bool
     /// The leader's view of the other members. Empty on a member that doesn't lead.
     package let members: [MemberStatus]
+    /// The entry that this member doesn't apply, because it has crashed the node repeatedly.
+    package let haltedAt: LogIndex?
 
-    init(_ group: UInt64, _ core: Replica) {
+    init(_ group: UInt64, _ core: Replica, haltedAt: LogIndex?) {
         self.group = group
+        self.haltedAt = haltedAt
         role = core.role
         term = core.term
         leader = core.leader

@@ -121,6 +121,7 @@ extension ReplicaHost {
     }
 
     func isRemoved(_ group: UInt64) {
+        gates[group] = nil
         if rebuilding.remove(group) != nil {
             let incarnation = Incarnation(world.random.next() | 1)
             return hand(.create(group, .founding(.empty), incarnation))

@@ -24,7 +24,7 @@ extension ReplicaHost {
     }
 
     package func status(of group: UInt64) -> GroupStatus? {
-        groups[group].map { GroupStatus(group, $0.core) }
+        groups[group].map { GroupStatus(group, $0.core, haltedAt: haltedEntry(of: group)) }
     }
 
     package func changeMembership(

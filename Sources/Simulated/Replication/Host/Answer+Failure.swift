@@ -36,6 +36,8 @@ extension NotDone {
             case .noGroup: (.noGroup, nil)
             case .stopping: (.stopping, nil)
             case .witness: (.witness, nil)
+            case .halted: (.halted, nil)
+            case .skipped: (.skipped, nil)
             case .refused: (.refused, nil)
             }
         return .notDone(code, "\(self)", retryAfter: retryAfter)

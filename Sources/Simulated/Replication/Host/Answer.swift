@@ -20,6 +20,7 @@ package enum Answer: Equatable, Sendable {
             case .forgotten: .forgotten(.answerForgotten(windowCount: Sessions.windowCount))
             case .tooManySessions: .refused(.tooManySessions(max: Sessions.countMax))
             case .malformed: .refused(.malformed)
+            case .skipped: .refused(.skipped)
             case .inconsistent: .unknown  // healthy replicas may have applied the command
             }
     }
@@ -54,6 +55,8 @@ package enum NotDone: Error, Equatable, Sendable, CustomStringConvertible {
     case stopping
     case witness(UInt64)
     case rebuilding(UInt64, retryAfter: Duration)
+    case halted(UInt64, at: UInt64)
+    case skipped
     case refused(reason: String)
 
     package var description: String {
@@ -77,6 +80,12 @@ package enum NotDone: Error, Equatable, Sendable, CustomStringConvertible {
         case .rebuilding(let group, let delay):
             "group \(group) is damaged on this node and is being rebuilt; ask another, or try again "
                 + "after \(delay)"
+        case .halted(let group, let index):
+            "group \(group) is halted, because entry \(index) of its log crashes the server; an "
+                + "administrator finds the next step in `cairn admin status`"
+        case .skipped:
+            "this request crashed the server, and an administrator has cancelled it; do not repeat "
+                + "it until the server is upgraded"
         case .refused(let reason): reason
         }
     }

@@ -137,13 +137,16 @@ package enum Node {
                     let (restarts, removed) = try writer.assumeIsolated {
                         (try $0.begin(found), $0.removed(among: known))
                     }
+                    let decisions = try writer.assumeIsolated { try $0.decisions(restarts) }
                     run(on: stateLane) {
                         try applier.assumeIsolated { applier in
                             for (group, _) in damages { try applier.clear(group) }
                         }
                         if opened.isLost { stateFolder.isDoneWithout() }
+                        let halts = applier.assumeIsolated { $0.watchReplay(of: restarts) }
                         eventLane.run {
                             host.assumeIsolated { host in
+                                host.setUpGates(halts, decisions)
                                 do {
                                     try host.start(
                                         restarts, removed: removed, log: writer, state: applier,

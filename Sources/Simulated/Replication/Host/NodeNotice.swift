@@ -39,6 +39,10 @@ package enum NodeNotice: Sendable, CustomStringConvertible {
     /// The replica works again with all entries up to `applied`. If `missingThrough` isn't zero,
     /// the replica doesn't vote until it has all entries through that index.
     case reopened(group: UInt64, applied: LogIndex, missingThrough: LogIndex)
+    /// The node has crashed repeatedly at an entry, and its replica applies nothing from there on.
+    case halted(group: UInt64, at: LogIndex)
+    /// A halted replica is past its entry, and works again.
+    case resumed(group: UInt64, after: LogIndex)
     /// The node can't start until a disk has room. It keeps retrying.
     case waitsForRoom(reason: String)
     /// The state of this node's disks has changed. With a bad disk, the node leads no group that
@@ -99,6 +103,10 @@ package enum NodeNotice: Sendable, CustomStringConvertible {
         case .reopened(let group, let applied, let missing):
             "group \(group) holds index \(applied), and takes part without a vote until it has got "
                 + "index \(missing) from its other members"
+        case .halted(let group, let index):
+            "group \(group) is halted, because entry \(index) has crashed this node repeatedly; "
+                + "other groups are not affected. This is a bug of Cairn. Run `cairn admin status`"
+        case .resumed(let group, let index): "group \(group) has resumed after entry \(index)"
         case .waitsForRoom(let reason): "the node waits to start: \(reason)"
         case .diskIs(let state): "this node's disk \(state)"
         case .healed(let group): "group \(group) is whole again on this node"
@@ -113,13 +121,13 @@ package enum NodeNotice: Sendable, CustomStringConvertible {
         case .found(let finding): finding.isAlarming
         case .identityRestored, .journalLost, .rolledBack, .logRotted, .storeSetAside,
             .storeMissing, .fenced, .onlyCopyDamaged, .inconsistent, .clockDiffers, .waitsForRoom,
-            .versionsDiffer:
+            .versionsDiffer, .halted:
             true
         case .diskIs(let state): state != .well
         case .core(_, .memberDistrusted), .core(_, .rebuildNeeded): true
         case .core(_, .leadershipGivenUp(.diskStalled)), .core(_, .leadershipGivenUp(.diskFull)):
             true
-        case .core, .reopened, .healed, .clockAgrees, .linkRefused, .done: false
+        case .core, .reopened, .healed, .clockAgrees, .linkRefused, .done, .resumed: false
         }
     }
 }
@@ -138,18 +146,20 @@ package enum Damage: Equatable, Sendable, CustomStringConvertible {
     case logWentBack
     /// The replica was a witness and never received the commands, so it has no state.
     case withheld(from: LogIndex)
+    /// The replica has executed an entry that the other replicas have skipped.
+    case appliedSkippedEntry(LogIndex)
 
     /// Whether the damage showed in data from this node's own disk.
     var isOfDisk: Bool {
         switch self {
-        case .snapshotDamaged, .withheld: false
+        case .snapshotDamaged, .withheld, .appliedSkippedEntry: false
         case .stateDiffers, .stateUnreadable, .logUnreadable, .logWentBack: true
         }
     }
 
     var isOfState: Bool {
         switch self {
-        case .stateDiffers, .stateUnreadable, .withheld: true
+        case .stateDiffers, .stateUnreadable, .withheld, .appliedSkippedEntry: true
         case .snapshotDamaged, .logUnreadable, .logWentBack: false
         }
     }
@@ -166,6 +176,8 @@ package enum Damage: Equatable, Sendable, CustomStringConvertible {
             "its log can't be read from index \(index) on; check the disk"
         case .logWentBack: "its log has gone back in time"
         case .withheld(let index): "it was a witness at index \(index), and has no data"
+        case .appliedSkippedEntry(let index):
+            "it has applied entry \(index), which the other replicas have skipped"
         }
     }
 }

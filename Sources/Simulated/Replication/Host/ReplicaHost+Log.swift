@@ -11,6 +11,7 @@ extension ReplicaHost {
         var reads: [(group: UInt64, read: LogRead, found: LogWriter.Reading)]
         /// `restart` is nil if the journal was too full to reopen the group.
         var restarts: [(group: UInt64, found: FoundState, restart: Restart?)] = []
+        var decisions: [UInt64: [SkipDecision]] = [:]
         var tasks: [(GroupTask, GroupTask.Outcome)] = []
         var exports: [(LogExport, LogWriter.Reading)] = []
         /// The first damaged entry of each group.
@@ -70,6 +71,9 @@ extension ReplicaHost {
                         let restart =
                             done.isDisowned == false ? nil : try log.reopen(group, found)
                         done.restarts.append((group, found, restart))
+                        if let restart {
+                            done.decisions[group] = try log.decisions(of: group, restart)
+                        }
                     }
                     for task in tasks { done.tasks.append((task, try log.carryOut(task))) }
                     if scrubByteCount > 0 {
@@ -138,6 +142,7 @@ extension ReplicaHost {
         }
         for (export, found) in done.exports { export.finish(found) }
         for (group, found, restart) in done.restarts {
+            note(done.decisions[group] ?? [], of: group)
             if let restart { reopen(group, restart) } else { reopenings.append((group, found)) }
         }
         for (task, outcome) in done.tasks { self.done(task, outcome) }

@@ -136,7 +136,7 @@ extension ReplicaHost {
     package func queryHere(
         _ group: UInt64, _ query: [UInt8], ticket: UInt64, client: any RequestClient
     ) {
-        do { try admitting(group).requests.waitingCount += 1 } catch {
+        do { try admitting(group, evenIfHalted: true).requests.waitingCount += 1 } catch {
             return client.answered(ticket, .refused(error))
         }
         let read = ReadTicket(number: drawNumber())
@@ -150,13 +150,16 @@ extension ReplicaHost {
     }
 
     /// Returns the group if it can accept another request.
-    private func admitting(_ group: UInt64) throws(NotDone) -> Group {
+    private func admitting(_ group: UInt64, evenIfHalted: Bool = false) throws(NotDone) -> Group {
         guard !fenced.contains(group) else {
             throw .rebuilding(group, retryAfter: settings.tick * 4)
         }
         if isStopping { throw .stopping }
         guard let slot = groups[group], !hasFailed else { throw .noGroup(group) }
         guard !slot.ask({ $0.isWitness }) else { throw .witness(group) }
+        if !evenIfHalted, let index = haltedEntry(of: group) {
+            throw .halted(group, at: index.rawValue)
+        }
         let waiting = slot.requests.waitingCount
         guard waiting < settings.waitingCountMax else {
             throw .overloaded(

@@ -131,6 +131,8 @@ package actor ReplicaHost {
     var isFlushFull = false
     /// Jobs to retry at the next tick.
     var jobsHeld: [StateJob] = []
+    /// The gates of groups that are halted or about to skip an entry. Usually there are none.
+    var gates: [UInt64: EntryGate] = [:]
 
     // MARK: Snapshots
 
@@ -324,6 +326,7 @@ package actor ReplicaHost {
                 NodeFailure(.device, "node \(host.identity.node), while stopping: \(error)"))
         }
         stateLane.run {
+            state.assumeIsolated { $0.crashes?.allowRetry() }
             do { _ = try state.assumeIsolated { try $0.carryOut([.writeOut]) } } catch {
                 return fail(error)
             }
@@ -390,8 +393,8 @@ package actor ReplicaHost {
         }
         for entries in effects.applies {
             note(.committed, through: entries.last?.index ?? .zero, of: slot)
-            jobs.append(.apply(group, entries))
         }
+        queueApplies(effects, of: group, slot)
         for read in effects.logReads { logReads.append((group, read)) }
         for snapshot in effects.snapshots {
             take(snapshot, of: group)
@@ -434,6 +437,7 @@ package actor ReplicaHost {
         logReads.removeAll { $0.group == group }
         jobs.removeAll { $0.group == group }
         jobsHeld.removeAll { $0.group == group }
+        gates[group]?.waiting = []
         snapshotJobs.removeAll { $0.group == group }
         installing.remove(group)
         if checking == group { checking = nil }

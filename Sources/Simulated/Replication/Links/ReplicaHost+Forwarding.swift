@@ -9,6 +9,7 @@ internal import World
 /// 3. After such a refusal the next peer is asked at once, each peer at most once.
 /// 4. The outcome is unknown if the link closes or the answer is late. The client then retries, and
 ///    another peer is asked.
+/// 5. If a replica is halted and no peer serves the group, the client is told of the halt.
 struct Forwarding {
     struct Request {
         let group: UInt64
@@ -16,6 +17,8 @@ struct Forwarding {
         let whenAnswered: (ClientAnswerBody) -> Void
         /// Peers that may still be asked: (3).
         var peerCountLeft: Int
+        /// The refusal of a halted replica: (5).
+        var halt: Failure?
     }
 
     /// Bytes of requests under way. Half of a link's buffer, so the link never drops a request.
@@ -27,10 +30,11 @@ struct Forwarding {
 }
 
 extension ReplicaHost {
-    /// Whether this node votes in the group and has its state. A replica that is joining, leaving
-    /// or being rebuilt would keep clients waiting.
+    /// Whether this node votes in the group and has its state. A replica that is joining, leaving,
+    /// halted or being rebuilt would keep clients waiting.
     package func serves(_ group: UInt64) -> Bool {
-        guard let slot = groups[group], !fenced.contains(group) else { return false }
+        guard let slot = groups[group], !fenced.contains(group), haltedEntry(of: group) == nil
+        else { return false }
         let own = identity.node
         return slot.ask {
             !$0.isWitness && $0.membership.configuration.incoming.voters.contains(own)
@@ -47,7 +51,12 @@ extension ReplicaHost {
         }
         forward(
             Forwarding.Request(
-                group: group, body: body, whenAnswered: whenAnswered, peerCountLeft: peers.count))
+                group: group, body: body, whenAnswered: whenAnswered, peerCountLeft: peers.count,
+                halt: haltRefusal(of: group)?.failure))
+    }
+
+    private func haltRefusal(of group: UInt64) -> NotDone? {
+        haltedEntry(of: group).map { .halted(group, at: $0.rawValue) }
     }
 
     private func refusalToForward(_ body: ClientRequestBody) -> NotDone? {
@@ -69,7 +78,8 @@ extension ReplicaHost {
 
     private func forward(_ request: Forwarding.Request) {
         guard let peer = relayPeer(for: request.group) else {
-            return request.whenAnswered(.refused(NotDone.noGroup(request.group).failure))
+            return request.whenAnswered(
+                .refused(request.halt ?? NotDone.noGroup(request.group).failure))
         }
         let ticket = drawNumber()
         // Half of the usual time leaves the client enough to ask another peer.
@@ -84,11 +94,14 @@ extension ReplicaHost {
         guard let sent = forwarding.sent.removeValue(forKey: ticket) else { return }
         var request = sent.request
         forwarding.byteCount -= request.body.byteCount
-        if case .refused(let failure) = answer, failure.remedy != .none {
+        if case .refused(let failure) = answer, failure.remedy != .none || failure.reason == .halted
+        {
             leaveRelayPeer(sent.peer, of: request.group)
             request.peerCountLeft -= 1
-            if failure.remedy == .askAnotherNode, request.peerCountLeft > 0 {
-                return forward(request)  // (3)
+            if failure.reason == .halted { request.halt = failure }
+            if failure.remedy == .askAnotherNode || failure.reason == .halted {
+                if request.peerCountLeft > 0 { return forward(request) }  // (3)
+                return request.whenAnswered(.refused(request.halt ?? failure))
             }
         }
         request.whenAnswered(answer)
@@ -106,7 +119,8 @@ extension ReplicaHost {
     func carryOut(_ request: ClientRequest, for node: NodeID) {
         let client = ForwardingPeer(node, of: self)
         if let group = request.body.group, !serves(group) {
-            return client.answered(request.ticket, .refused(.noGroup(group)))
+            return client.answered(
+                request.ticket, .refused(haltRefusal(of: group) ?? .noGroup(group)))
         }
         ask(request.body, ticket: request.ticket, client: client)
     }

@@ -135,6 +135,8 @@ package actor Applier {
     private var isFull = false
     /// Groups whose damage is reported, and that aren't retired yet.
     var damaged: Set<UInt64> = []
+    /// Nil while a backup is restored.
+    var crashes: CrashRecord?
     /// Groups compare their digests after each entry whose index is a multiple of it.
     private let digestInterval: UInt64
     /// The limit for the `KnownHashes` of all groups. The default holds about 250,000 hashes.
@@ -257,8 +259,11 @@ package actor Applier {
                 outcome.reports.append(.inconsistent(group, reason: error.reason))
             } catch let error as Withheld {
                 giveUp(error.group, .withheld(from: error.index))
+            } catch let error as SkippedEntries.WasApplied {
+                giveUp(error.group, .appliedSkippedEntry(error.index))
             }
         }
+        crashes?.sync()
         outcome.isFlushDue = byteCountPending >= Self.byteCountPendingGoal
         outcome.isFull = isFull
         outcome.figures.byteCountPending = byteCountPending
@@ -417,6 +422,14 @@ package actor Applier {
             throw EntryTooNew(version: Command.version(of: bytes), versionMax: versionMax)
         }
         guard let command = Command(bytes) else { return (.malformed, nil) }
+        if command.kind == .skip,
+            try !SkippedEntries.rows(&group.machine.state).contains(where: {
+                $0.index == command.number
+            })
+        {
+            throw SkippedEntries.WasApplied(
+                group: group.machine.group, index: LogIndex(command.number))
+        }
         return (try carryOut(command, index, &group), command.trace)
     }
 
@@ -434,12 +447,26 @@ package actor Applier {
                 UInt64(group.base.term.epoch) << 48 | index, time: time, &group.machine.state)
         case .mark:
             return .done(encoded(ClientMarked(index: index, time: time)))
+        case .skip: return .done([])
+        case .skipped:
+            return try SkippedEntries.apply(command, at: index, time: time, &group.machine.state)
         case .errand:
+            if try SkippedEntries.isQuarantined(command.operation, time: time, &group.machine.state)
+            {
+                return .skipped
+            }
             return try operate(command, index, &group).map { .done($0) } ?? .inconsistent
         case .request:
             let (session, number) = (command.session, command.number)
             if let known = try Sessions.outcome(of: number, in: session, &group.machine.state) {
                 return known
+            }
+            if try SkippedEntries.isQuarantined(command.operation, time: time, &group.machine.state)
+            {
+                try Sessions.keep(
+                    SkippedEntries.answer, to: number, in: session, time: time, &group.machine.state
+                )
+                return .skipped
             }
             guard let answer = try operate(command, index, &group) else { return .inconsistent }
             try Sessions.keep(answer, to: number, in: session, time: time, &group.machine.state)
@@ -452,6 +479,8 @@ package actor Applier {
     private func operate(
         _ command: Command, _ index: UInt64, _ group: inout Group
     ) throws(StoreError) -> [UInt8]? {
+        crashes?.willApply(LogIndex(index), of: group.machine.group)
+        defer { crashes?.didApply() }
         do throws(StoreError) {
             return try machine.apply(
                 command.operation, index: index, time: group.time, to: &group.machine)

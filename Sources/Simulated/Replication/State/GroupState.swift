@@ -8,6 +8,8 @@ package struct GroupState {
     private(set) var digest: StateDigest
     private var hashes = KnownHashes()
     var sessions = SessionTable()
+    /// The cache of `SkippedEntries`. Nil until the rows are read.
+    var skipped: [SkippedEntries.Row]?
     /// Rows with waiting queries, and the ones among them that have changed since the last check.
     var watched: Set<[UInt8]> = []
     private var touched: Set<[UInt8]> = []

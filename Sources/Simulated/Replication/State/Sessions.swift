@@ -7,6 +7,7 @@ internal import KeyValue
 ///     1 | session | place (1) → number of a request (8), its answer
 ///     2 | last seen | session → nothing; sorts the longest idle session first
 ///     3                       → how many sessions there are (8)
+///     4 | index               → see `SkippedEntries`
 ///
 /// All numbers are big-endian. A request's place is its number modulo `windowCount`, so a new
 /// answer overwrites the oldest, and nothing has to be removed. A session's ID is the index of the
@@ -54,6 +55,8 @@ package enum Sessions {
         case malformed
         /// Nothing was done: the machine's rows contradict each other.
         case inconsistent
+        /// Nothing was done: an operator has skipped this entry, or an identical one.
+        case skipped
     }
 
     static func expire(time: UInt64, _ state: inout GroupState) throws(StoreError) {
@@ -145,7 +148,8 @@ package enum Sessions {
         guard let row = try state.read(.sessions, answerKey(session, place(of: number))) else {
             throw StoreError(.corrupt, "an answer of session \(session) is missing")
         }
-        return .done(Array(row[8...]))
+        let answer = Array(row[8...])
+        return answer == SkippedEntries.answer ? .skipped : .done(answer)
     }
 
     /// Remembers the answer to a request that was executed.

@@ -6,8 +6,8 @@ package typealias CommandTrace = RequestTrace
 /// A log entry's command for the state machine. Its layout:
 ///
 ///      0   1   format version of the cluster when the command was written
-///      1   1   kind: 1 open a session, 2 a request, 3 renew a session, 4 an errand, 5 a mark; with
-///              128 added if there is a trace
+///      1   1   kind: 1 open a session, 2 a request, 3 renew a session, 4 an errand, 5 a mark,
+///              6 skip an entry, 7 a skipped entry; with 128 added if there is a trace
 ///      2   8   time: nanoseconds since 1970, little-endian, by the leader's clock
 ///     10   8   session, little-endian; 0 where one is opened
 ///     18   8   number of the request within its session; for an errand or a mark, the
@@ -31,6 +31,11 @@ package struct Command: Equatable, Sendable {
         case errand = 4
         /// Only advances the group's time. The answer has the entry's index and that time.
         case mark = 5
+        /// An operator's decision to skip the earlier entry whose index is in `number`.
+        case skip = 6
+        /// Stands for a skipped entry, and has the hash of its operation. No log contains it, except
+        /// in a backup.
+        case skipped = 7
     }
 
     package var kind: Kind
@@ -65,7 +70,7 @@ package struct Command: Equatable, Sendable {
     package var timeMin: UInt64 {
         switch kind {
         case .errand, .mark: max(time, number)
-        case .openSession, .request, .renewSession: time
+        case .openSession, .request, .renewSession, .skip, .skipped: time
         }
     }
 

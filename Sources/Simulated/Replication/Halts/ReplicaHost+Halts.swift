@@ -1,0 +1,90 @@
+package import Raft
+internal import Schema
+internal import World
+
+/// Lets a cluster survive an entry that crashes the state machine.
+///
+/// After repeated crashes at one entry (`CrashRecord`), the node starts with that replica
+/// **halted**. A halted replica votes and replicates as usual, but applies nothing from that entry
+/// on, and refuses requests. An operator then has the leader append a **decision** to skip the entry.
+///
+/// 1. The decision is in the group's log, so every replica gets it, however late.
+/// 2. A replica that has the decision applies a refusal in place of the entry (`EntryGate`). The host
+///    looks for decisions in all entries that it appends, and in the log that a new core starts with.
+/// 3. A replica may reach the entry before it has the decision. If it crashes there, it is halted
+///    until the decision arrives. If it survives, it is rebuilt when it applies the decision
+///    (`SkippedEntries`). A read waits for the commit index, and so never sees that state.
+/// 4. Exports of the log contain the refusal, so a restore never meets the entry.
+extension ReplicaHost {
+    package func haltedEntry(of group: UInt64) -> LogIndex? { gates[group]?.haltedAt }
+
+    /// Called at the start, before any core is stepped.
+    func setUpGates(_ halts: [UInt64: LogIndex], _ decisions: [UInt64: [SkipDecision]]) {
+        for (group, decisions) in decisions { note(decisions, of: group) }
+        for (group, index) in halts.sorted(by: { $0.key < $1.key }) {
+            gates[group, default: EntryGate()].haltedAt = index
+            tell(.halted(group: group, at: index))
+        }
+    }
+
+    func note(_ decisions: [SkipDecision], of group: UInt64) {
+        if !decisions.isEmpty { gates[group, default: EntryGate()].decisions += decisions }
+    }
+
+    /// Queues the committed entries of a step for the applier, as far as the group's gate allows.
+    func queueApplies(_ effects: Effects, of group: UInt64, _ slot: Group) {
+        for write in effects.writes {
+            for entry in write.entries {
+                if let decision = SkipDecision(entry) { note([decision], of: group) }
+            }
+        }
+        guard var gate = gates.removeValue(forKey: group) else {
+            for entries in effects.applies { jobs.append(.apply(group, entries)) }
+            return
+        }
+        gate.waiting += effects.applies
+        let released = gate.release(by: slot.core)
+        if !released.isEmpty { jobs.append(.apply(group, released)) }
+        // A snapshot contains all entries that were handed out before it.
+        for case .install in effects.snapshots { gate.waiting = [] }
+        if let index = gate.haltedAt, index <= slot.core.applied {
+            gate.haltedAt = nil
+            tell(.resumed(group: group, after: index))
+        }
+        if gate.isNeeded { gates[group] = gate }
+    }
+
+    /// Proposes to skip an entry; `haltedEntry` shows the result. Callers check the other members
+    /// first (`SkipSurvey`). The call may be repeated.
+    package func skipEntry(_ index: LogIndex, of group: UInt64) throws(NotDone) {
+        guard let gate = gates[group], gate.haltedAt == index, leads(group) else {
+            throw .refused(
+                reason: "node \(identity.node) is not a leader of group \(group) that is halted at "
+                    + "entry \(index); see `cairn admin status`")
+        }
+        guard !gate.decisions.contains(where: { $0.target == index }) else { return }
+        var commands = [Command(kind: .skip, number: index.rawValue, version: entryVersion).bytes]
+        stamp(&commands, of: group)
+        step(group, .propose(ProposalID(drawNumber()), commands))
+    }
+
+    /// Replaces the skipped entries of an export by their refusals (4). Only the state knows of
+    /// decisions that were applied before this start.
+    func replaceSkipped(
+        in log: ExportedLog, from first: LogIndex, of group: UInt64,
+        whenDone: @escaping @Sendable (Result<ExportedLog, NotDone>) -> Void
+    ) {
+        guard let state, !log.entries.isEmpty else { return whenDone(.success(log)) }
+        let (lane, delay) = (lane, settings.tick * 4)
+        stateLane.run {
+            let replaced = state.assumeIsolated {
+                $0.replacingSkipped(in: log, from: first, of: group)
+            }
+            lane.run {
+                whenDone(
+                    replaced.map { .success($0) } ?? .failure(.rebuilding(group, retryAfter: delay))
+                )
+            }
+        }
+    }
+}

@@ -1,0 +1,115 @@
+internal import Crypto
+internal import KeyValue
+internal import Raft
+internal import Schema
+
+/// The entries that a group has skipped. They are part of the replicated state, beside the sessions:
+///
+///     4 | index (8) → the group's time (8), SHA-256 of the operation (32)
+///
+/// 1. A skipped request gets the same refusal whenever its session repeats it.
+/// 2. An identical operation is refused for `quarantineTime`. Otherwise a client's new attempt or a
+///    background task would crash the nodes again at once.
+/// 3. A replica that applies a decision and has no row for its target has executed that entry. Its
+///    state differs from the other replicas' states, and is given up.
+enum SkippedEntries {
+    struct Row {
+        let index: UInt64
+        let time: UInt64
+        let hash: [UInt8]
+    }
+
+    /// The error of (3).
+    struct WasApplied: Error {
+        let group: UInt64
+        let index: LogIndex
+    }
+
+    /// A day, in nanoseconds of the group's time.
+    private static let quarantineTime: UInt64 = 86_400 * 1_000_000_000
+    /// A session stores this in place of an answer (1). No encoded message begins with a zero.
+    static let answer: [UInt8] = [0] + Array("skipped".utf8)
+
+    static func hash(_ operation: ArraySlice<UInt8>) -> [UInt8] {
+        unsafe SHA256.digest(of: operation.span.bytes).withBytes { [UInt8](copying: $0) }
+    }
+
+    /// Applies the refusal that stands for a skipped entry.
+    static func apply(
+        _ refusal: Command, at index: UInt64, time: UInt64, _ state: inout GroupState
+    ) throws(StoreError) -> Sessions.Outcome {
+        var (key, value): ([UInt8], [UInt8]) = ([4], [])
+        key.append(bigEndian: index)
+        value.append(bigEndian: time)
+        try state.put(.sessions, key, value + refusal.operation)
+        state.skipped = nil
+        guard refusal.session != 0 else { return .skipped }
+        if let known = try Sessions.outcome(of: refusal.number, in: refusal.session, &state) {
+            return known
+        }
+        try Sessions.keep(answer, to: refusal.number, in: refusal.session, time: time, &state)
+        return .skipped
+    }
+
+    /// Whether the operation has to be refused (2).
+    static func isQuarantined(
+        _ operation: ArraySlice<UInt8>, time: UInt64, _ state: inout GroupState
+    ) throws(StoreError) -> Bool {
+        let rows = try rows(&state)
+        guard let last = rows.last, time - min(time, last.time) < quarantineTime else {
+            return false
+        }
+        let hash = hash(operation)
+        return rows.contains { $0.hash == hash && time - min(time, $0.time) < quarantineTime }
+    }
+
+    /// The rows in the order of the log. They are read once and then cached.
+    static func rows(_ state: inout GroupState) throws(StoreError) -> [Row] {
+        if let rows = state.skipped { return rows }
+        let rows = try state.pairs(.sessions, KeyRange(prefix: [4]), countMax: .max).map {
+            Row(
+                index: $0.key.bigEndian(at: 1), time: $0.value.bigEndian(at: 0),
+                hash: Array($0.value[8...]))
+        }
+        state.skipped = rows
+        return rows
+    }
+}
+
+extension Command {
+    /// The refusal that is applied in place of an encoded command. Nil if the command never reaches
+    /// the state machine.
+    static func skipping(_ bytes: [UInt8]) -> [UInt8]? {
+        guard var command = Command(bytes), command.kind == .request || command.kind == .errand
+        else { return nil }
+        command.time = command.timeMin
+        command.kind = .skipped
+        command.operation = SkippedEntries.hash(command.operation)[...]
+        return command.bytes
+    }
+
+    /// The entry that an encoded decision names. Nil for any other command, without decoding it.
+    static func skipTarget(of bytes: [UInt8]) -> UInt64? {
+        guard bytes.count >= headerByteCount, bytes[1] == Kind.skip.rawValue else { return nil }
+        return Command(bytes)?.number
+    }
+}
+
+extension Applier {
+    /// Nil if the state is being replaced, and so doesn't know all skipped entries of the log.
+    func replacingSkipped(
+        in log: ExportedLog, from first: LogIndex, of number: UInt64
+    ) -> ExportedLog? {
+        let end = first + log.entries.count
+        guard var group = groups[number], installing[number] == nil, group.base.index + 1 >= end,
+            let rows = try? SkippedEntries.rows(&group.machine.state)
+        else { return nil }
+        var log = log
+        for row in rows where first..<end ~= LogIndex(row.index) {
+            let place = LogIndex(row.index) - first
+            guard let refusal = Command.skipping(log.entries[place].payload) else { continue }
+            log.entries[place].payload = refusal
+        }
+        return log
+    }
+}
