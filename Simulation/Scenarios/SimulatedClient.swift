@@ -262,6 +262,10 @@ final class SimulatedClient: @unchecked Sendable {
         switch (failure.reason, action) {
         case (.sessionExpired, _) where mayExpire, (_, _) where cluster.groups[action.group] == nil:
             return nil
+        case (.halted, _) where cluster.traps.hasPoison: return nil
+        case (.skipped, .put) where cluster.traps.hasPoison,
+            (.skipped, .compareAndSet) where cluster.traps.hasPoison:
+            return nil
         case (.answerForgotten, .again(let done)):
             let highest = numberHighest[done.command.session] ?? 0
             if done.command.number + Sessions.windowCount <= highest { return nil }

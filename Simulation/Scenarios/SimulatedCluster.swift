@@ -28,6 +28,7 @@ final class SimulatedCluster: @unchecked Sendable {
     var callersWaiting = 0
     private(set) lazy var admin = Operator(self)
     private(set) lazy var backups = Backups(self)
+    private(set) lazy var traps = Traps(self)
     /// Whether the plan takes backups.
     let hasBackups: Bool
     let record: Record
@@ -304,7 +305,7 @@ final class SimulatedCluster: @unchecked Sendable {
                 _ = try Replication.Node.start(
                     setup,
                     openStore: { [self] () throws(StoreError) in try openStore(of: node) },
-                    machine: machine, world: process.world(on: network),
+                    machine: traps.machine(of: node), world: process.world(on: network),
                     whenStarted: { [self] host in
                         simulator.note("\(node.machine.name) has started")
                         host.assumeIsolated { $0.observer = watch }
@@ -342,8 +343,10 @@ final class SimulatedCluster: @unchecked Sendable {
     private func take(_ notice: NodeNotice, of node: Node) {
         simulator.note("\(node.machine.name): \(notice)")
         if case .fenced = notice { damagedCount += 1 }
+        traps.took(notice, of: node)
         switch notice {
-        case .core, .clockDiffers, .diskIs, .waitsForRoom: return
+        case .core, .clockDiffers, .diskIs, .waitsForRoom, .halted: return
+        case .fenced(_, .appliedSkippedEntry) where node.id == traps.immune: return
         default: break
         }
         if notice.isAlarming && hasHonestDisks {

@@ -17,6 +17,14 @@ import Testing
         #expect(report.digest != Run.report(of: plan).digest)
     }
 
+    @Test func `an entry that crashes all replicas is skipped, and all checks hold`() throws {
+        let plan = try Plan(
+            "client 60\nclient 60\nat 1s poison for 2s by 0\nheal 3s\nstop 8s\nend 20s\n")
+        let report = Run.report(of: plan)
+        #expect(report.flaw == nil)
+        #expect(report.faults["entry skipped"] == 1)
+    }
+
     @Test func `what once failed is kept with a word on what it was`() throws {
         let files = try Catalog(folder: "\(TestPlace.package)/Simulation/Scenarios/Regressions")
             .files

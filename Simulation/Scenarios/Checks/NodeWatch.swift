@@ -229,7 +229,7 @@ final class NodeWatch: ReplicaObserver, @unchecked Sendable {
         case .clockDiffers, .clockAgrees, .identityRestored, .storeMissing, .inconsistent: break
         case .core(_, let notice): look(at: notice)
         case .diskIs(let state): record.disk(of: node, is: state)
-        case .waitsForRoom, .linkRefused, .versionsDiffer, .done: break
+        case .waitsForRoom, .linkRefused, .versionsDiffer, .done, .halted, .resumed: break
         }
     }
 

@@ -91,6 +91,9 @@ package struct Fault: Equatable, Sendable {
         case backup
         /// The node is stopped, and started again with this program, if it ran an older one.
         case upgrade
+        /// The next operations crash every state machine that executes them. If `amount` is odd, a
+        /// node that crashes stays down for a while, and may return without the bug.
+        case poison
 
         /// Whether acknowledged data may be missing or changed after this fault.
         var damagesDisks: Bool {
@@ -137,6 +140,7 @@ package struct Fault: Equatable, Sendable {
             case .setBack:
                 Shape(nodes: 0, for: .milliseconds(500)...(.seconds(3)), by: 0...999)
             case .backup: Shape(nodes: 0, by: 0...999)
+            case .poison: Shape(nodes: 0, for: .seconds(2)...(.seconds(6)), by: 0...3)
             }
         }
     }
@@ -254,6 +258,7 @@ package struct Fault: Equatable, Sendable {
         case .lose: cluster.admin.loseQuorum(amount)
         case .setBack: cluster.admin.setBack(amount, after: duration)
         case .backup: cluster.backups.take(amount)
+        case .poison: cluster.traps.poison(amount, absentFor: duration)
         case .transfer: cluster.admin.transfer(amount, to: named[0])
         }
     }

@@ -28,6 +28,7 @@ package enum Scenario: String, CaseIterable, Sendable {
     case backups
     case upgrades
     case files
+    case traps
 
     package var summary: String {
         switch self {
@@ -64,6 +65,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             "Backups are taken of maps and drives, with all other troubles, and clocks that differ."
         case .upgrades:
             "Nodes of an older release are upgraded one by one, with a share of all other troubles."
+        case .traps: "Entries crash the state machine, and the operator skips them; machines crash."
         case .swarm: "Some of everything, differently with each seed."
         }
     }
@@ -80,7 +82,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .crashes, .network, .members, .witnesses, .snapshots, .crowd, .leases, .swarm:
             true
         case .calm, .disks, .rot, .liars, .full, .wipes, .rollbacks, .groups, .quorum, .setbacks,
-            .idle, .drives, .moves, .stewards, .backups, .upgrades, .files:
+            .idle, .drives, .moves, .stewards, .backups, .upgrades, .files, .traps:
             false
         }
     }
@@ -137,6 +139,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             plan.endAt = .seconds(36)
         }
         if self == .upgrades { plan.addUpgrades(&random) }
+        if self == .traps { plan.addTraps(&random) }
         if self == .stewards {
             plan.hasDrives = true
             plan.hasMoves = true
@@ -217,7 +220,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         if self != .calm {
             plan.valueByteCount = [0, 0, 100, 400].randomElement(using: &random) ?? 0
         }
-        if self == .snapshots || self == .crowd { plan.valueByteCount = 400 }
+        if self == .snapshots || self == .crowd || self == .traps { plan.valueByteCount = 400 }
         if self == .leases { plan.addDepositions(&random) }
         if mayUseLeases, self == .leases || random.chance(0.4) {
             plan.usesLeases = true
@@ -266,6 +269,21 @@ extension Plan {
             time += .milliseconds(1500)
         }
         sortFaults()
+    }
+
+    /// Poisons operations once, while machines crash. Backups are taken or members change meanwhile.
+    fileprivate mutating func addTraps(_ random: inout SeededGenerator) {
+        groupCount = Int.random(in: 1...2, using: &random)
+        let at = random.duration(in: .seconds(2)...(.seconds(5))).roundedToMicroseconds
+        faults.append(.draw(.poison, at: at, nodeCount: nodeCount, &random))
+        add([.crash, .kill, .stop, .isolate], every: .seconds(3), &random)
+        switch seed % 3 {
+        case 0: add([.backup], every: .milliseconds(700), &random)
+        case 1:
+            spareCount = 2
+            add([.reshape], every: .seconds(3), &random)
+        default: break
+        }
     }
 
     /// Some nodes begin with an older release, and most of them are upgraded.
