@@ -44,6 +44,14 @@ extension Model {
     mutating func take(
         _ content: Content, modified: UInt64
     ) throws(Refusal) -> ModelVersion {
+        var version = try takeBytes(content, modified: modified)
+        version.checksum = content.checksum
+        return version
+    }
+
+    private mutating func takeBytes(
+        _ content: Content, modified: UInt64
+    ) throws(Refusal) -> ModelVersion {
         switch content.source {
         case .small(let small):
             let data = small.data
@@ -85,6 +93,14 @@ extension Model {
 
     mutating func begin(_ begin: BeginUpload) throws(Refusal) -> DriveResult {
         let node = try extendable(begin.node)
+        if let draft = begin.draft, !draft.conditions.isEmpty {
+            let found = try occupant(of: begin.node, draft.name)
+            if !holds(draft.conditions, for: found),
+                draft.copiesOnConflict != true || !isVisibleFile(found)
+            {
+                throw Refusal(code: .changed)
+            }
+        }
         if uploads.count >= Int(limits.uploadCountMax) { throw Refusal(code: .tooManyUploads) }
         try requireRoom(begin.byteCount ?? 0)
         let number = takeNumber()
@@ -144,7 +160,7 @@ extension Model {
 
     // MARK: Versions
 
-    private func file(_ reference: NodeReference) throws(Refusal) -> (UInt64, Node) {
+    func file(_ reference: NodeReference) throws(Refusal) -> (UInt64, Node) {
         let number = try inTree(reference)
         guard let node = nodes[number], node.kind == .file else { throw Refusal(code: .notAFile) }
         return (number, node)

@@ -48,7 +48,7 @@ extension Model {
                 NoticeRow(
                     kind: .commented, time: time, user: actor.user, node: result.node,
                     name: result.node.flatMap { nodes[$0]?.name }, comment: result.comment))
-        case .save:
+        case .save, .write:
             guard result.isConflict == true else { return }
             notices.append(
                 NoticeRow(

@@ -42,6 +42,7 @@ package struct Model {
         package var created: UInt64
         package var modified: UInt64
         package var isKept = false
+        package var checksum: FixedBytes<32>?
     }
 
     /// What a drive was told before it was made.
@@ -154,17 +155,29 @@ package struct Model {
         self.answered = answered.results
         var results: [DriveResult] = []
         for (place, operation) in transaction.operations.enumerated() {
+            let previous = self
             do throws(Refusal) {
-                let before = self
                 let result = try carryOut(operation)
-                note(operation, result, since: before)
+                note(operation, result, since: previous)
                 made.append(result.node)
                 results.append(result)
             } catch {
+                if transaction.isIndependent == true {
+                    self = previous
+                    made.append(nil)
+                    // The model predicts the code of a refusal, and not its details.
+                    let told = answered.results.dropFirst(place).first?.refused
+                    let refused = told?.code == error.code ? told : DriveError(code: error.code)
+                    results.append(DriveResult(refused: refused))
+                    continue
+                }
                 self = before
                 return DriveAnswer(
                     refused: DriveError(code: error.code, operation: UInt32(place)))
             }
+        }
+        if transaction.isIndependent == true, results.allSatisfy({ $0.refused != nil }) {
+            return DriveAnswer(results: results)
         }
         let answer = DriveAnswer(results: results, changeLast: UInt64(changes.count))
         if let request { keep(answer, to: request) }
@@ -192,6 +205,7 @@ package struct Model {
             if let version = expectation.version, version != nodes[number]?.versionLast ?? 0 {
                 throw Refusal(code: .changed)
             }
+            if !holds(expectation.conditions, for: number) { throw Refusal(code: .changed) }
         }
         switch operation.action {
         case .create(let create): return try self.create(create)
@@ -215,6 +229,7 @@ package struct Model {
             uploads[cancel.upload] = nil
             return DriveResult(upload: cancel.upload)
         case .save(let save): return try self.save(save)
+        case .write(let write): return try self.write(write)
         case .restoreVersion(let restore): return try self.restore(restore)
         case .keepVersion(let keep): return try self.keep(keep)
         case .deleteVersion(let delete): return try self.delete(delete)
@@ -396,7 +411,7 @@ package struct Model {
         return result(number)
     }
 
-    private mutating func create(_ create: CreateNode) throws(Refusal) -> DriveResult {
+    mutating func create(_ create: CreateNode) throws(Refusal) -> DriveResult {
         let parent =
             try create.kind == .file && hasUploadLink(to: create.parent)
             ? create.parent.number ?? 0 : folder(create.parent)

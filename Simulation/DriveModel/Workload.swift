@@ -42,6 +42,7 @@ package struct Workload {
             let id = UInt8(draws.below(40))
             transaction.request = FixedBytes { _ in id }
         }
+        if transaction.operations.count > 1, draws.chance(30) { transaction.isIndependent = true }
         return transaction
     }
 
@@ -69,7 +70,8 @@ package struct Workload {
                 operation.expectations = [
                     Expectation(
                         node: NodeReference(number: number),
-                        revision: draws.chance(80) ? model.nodes[number]?.revision : 1)
+                        revision: draws.chance(80) ? model.nodes[number]?.revision : 1,
+                        conditions: conditions(number, model))
                 ]
             }
             operations.append(operation)
@@ -94,7 +96,8 @@ package struct Workload {
     static let tokens = (1...3 as ClosedRange<UInt8>).map { byte in FixedBytes<32> { _ in byte } }
 
     private mutating func action(_ model: Model) -> DriveOperationAction {
-        switch draws.below(230) {
+        switch draws.below(255) {
+        case 230..<255: return .write(write(model))
         case 160..<205: return accessAction(model)
         case 205..<230: return peopleAction(model)
         case 100..<160: return contentAction(model)
@@ -124,6 +127,39 @@ package struct Workload {
         default:
             return .setStar(SetStar(node: reference(model), isStarred: draws.chance(60)))
         }
+    }
+
+    /// By name or by number, and often where a file is already.
+    private mutating func write(_ model: Model) -> WriteFile {
+        let number = node(model)
+        var write = WriteFile(
+            node: .node(number), content: content(model),
+            modified: draws.chance(50) ? UInt64(draws.below(9)) : nil,
+            type: draws.chance(30) ? "t/0" : nil, defaultType: draws.chance(30) ? "image/1" : nil,
+            conditions: conditions(number, model), copiesOnConflict: draws.chance(30) ? true : nil)
+        if draws.chance(40) {
+            write.node = folder(model)
+            write.name = name()
+        } else if let known = model.nodes[number], draws.chance(60) {
+            write.node = .node(known.parent)
+            write.name = known.name
+        }
+        return write
+    }
+
+    private mutating func conditions(_ number: UInt64, _ model: Model) -> [FileCondition] {
+        let current = model.nodes[number]?.versionLast ?? 0
+        return (0..<draws.pick([0, 0, 1, 1, 2])).map { _ in
+            let tag = FileTag(node: number, version: draws.chance(70) ? current : 1)
+            return FileCondition(isNegated: draws.chance(30), isAny: draws.chance(25), tags: [tag])
+        }
+    }
+
+    private mutating func draft(_ model: Model) -> FileDraft {
+        let number = node(model)
+        return FileDraft(
+            name: draws.chance(70) ? name() : nil, conditions: conditions(number, model),
+            copiesOnConflict: draws.chance(30) ? true : nil)
     }
 
     private mutating func accessAction(_ model: Model) -> DriveOperationAction {
@@ -220,7 +256,8 @@ package struct Workload {
             return .beginUpload(
                 BeginUpload(
                     byteCount: draws.chance(70) ? uploadSize() : nil,
-                    node: reference(model), label: draws.chance(30) ? "photo" : nil))
+                    node: reference(model), label: draws.chance(30) ? "photo" : nil,
+                    draft: draws.chance(30) ? draft(model) : nil))
         case 7..<14:
             let upload = upload(model)
             let page = model.uploads[upload]?.pages.count ?? 0
@@ -288,6 +325,13 @@ package struct Workload {
     }
 
     private mutating func content(_ model: Model) -> Content {
+        var content = bytes(model)
+        let byte = UInt8(draws.below(4))
+        if byte > 0 { content.checksum = FixedBytes { _ in byte } }
+        return content
+    }
+
+    private mutating func bytes(_ model: Model) -> Content {
         if draws.chance(30) {
             let data = [UInt8](repeating: UInt8(draws.below(3)), count: draws.below(300))
             return Content(source: .small(SmallContent(data: data)))

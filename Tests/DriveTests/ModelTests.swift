@@ -123,6 +123,8 @@ import Testing
                     && stat.item.entry.modified == node.modified && stat.item.name == node.name
                     && stat.item.parent == node.parent && stat.item.entry.type == node.type,
                 "\(place): \(number)")
+            try #require(
+                stat.item.entry.checksum == node.versions.last?.checksum, "\(place): \(number)")
             try compareVersions(number, node, shard, draws.below(3), place)
             guard node.kind == .folder, number != WellKnown.trash else { continue }
             for order in [ListOrder.name, .size, .time, .type] {
@@ -155,6 +157,9 @@ import Testing
         let versions = try shard.versions(of: number, countMax: UInt32(1 + draw))
         try #require(
             versions.map(\.number) == node.versions.map(\.number).reversed(), "\(place): \(number)")
+        try #require(
+            versions.map(\.version.checksum) == node.versions.map(\.checksum).reversed(),
+            "\(place): \(number)")
         try #require(
             versions.map(\.isKept) == node.versions.map(\.isKept).reversed(), "\(place): \(number)")
         try #require(

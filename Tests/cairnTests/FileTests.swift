@@ -376,7 +376,7 @@ import World
             )
             let old = ["If-Match: \"\(id.split(separator: "-")[1])-7\""]
             #expect(refusal("PUT", "files/\(id)/content", text, old) == "412 changed")
-            #expect(refusal("PUT", "\(file)/a", text, ["If-None-Match: *"]) == "409 name_taken")
+            #expect(refusal("PUT", "\(file)/a", text, ["If-None-Match: *"]) == "412 changed")
             let part = try client.send("GET", "files/\(id)/download", .none, ["Range: bytes=1-2"])
             #expect(part.status == 206 && part.body == Array("ex".utf8))
             let rest = ["Range: bytes=1-\(UInt64.max)"]

@@ -199,8 +199,7 @@ final class FileUser: Caller, @unchecked Sendable {
                     group: group, encoded(DriveCommand(body: .openSlots(open))), until: deadline)
                 return .done
             case .save(let name, let content, let id, let isNamed):
-                var order = UploadOrder(
-                    drive: person.drive, target: .name(name, in: 1, replaces: true, .refuse))
+                var order = UploadOrder(drive: person.drive, target: .name(name, in: 1))
                 order.request = id
                 guard isNamed, content.byteCount > 0 else {
                     // Some clients don't know the size.
@@ -264,7 +263,8 @@ final class FileUser: Caller, @unchecked Sendable {
                 chunk.id, for: upload.number, from: MemorySource(part), in: person.drive, person)
         }
         return try await files.complete(
-            upload.number, chunks.map(\.id), in: person.drive, person, request: order.request)
+            upload.number, UploadCompletion(chunks: chunks.map(\.id)), in: person.drive, person,
+            request: order.request)
     }
 
     // MARK: Answers

@@ -205,6 +205,12 @@ void   cairn__save_file__init
   static const Cairn__SaveFile init_value = CAIRN__SAVE_FILE__INIT;
   *message = init_value;
 }
+void   cairn__write_file__init
+                     (Cairn__WriteFile         *message)
+{
+  static const Cairn__WriteFile init_value = CAIRN__WRITE_FILE__INIT;
+  *message = init_value;
+}
 void   cairn__restore_version__init
                      (Cairn__RestoreVersion         *message)
 {
@@ -323,6 +329,12 @@ void   cairn__drive_result__init
                      (Cairn__DriveResult         *message)
 {
   static const Cairn__DriveResult init_value = CAIRN__DRIVE_RESULT__INIT;
+  *message = init_value;
+}
+void   cairn__written_file__init
+                     (Cairn__WrittenFile         *message)
+{
+  static const Cairn__WrittenFile init_value = CAIRN__WRITTEN_FILE__INIT;
   *message = init_value;
 }
 void   cairn__drive_error__init
@@ -1015,7 +1027,7 @@ const ProtobufCMessageDescriptor cairn__sweep_drives__descriptor =
   (ProtobufCMessageInit) cairn__sweep_drives__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_transaction__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__drive_transaction__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1077,21 +1089,34 @@ static const ProtobufCFieldDescriptor cairn__drive_transaction__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    20,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__DriveTransaction, has_is_independent),
+    offsetof(Cairn__DriveTransaction, is_independent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_transaction__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__drive_transaction__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 20, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__drive_transaction__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveTransaction),
-  5,
+  6,
   cairn__drive_transaction__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__drive_transaction__number_ranges,
+  2,  cairn__drive_transaction__number_ranges,
   (ProtobufCMessageInit) cairn__drive_transaction__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1299,7 +1324,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[30] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[31] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1661,26 +1686,39 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    40,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveOperation, action_case),
+    offsetof(Cairn__DriveOperation, write),
+    &cairn__write_file__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
-  { 0, 30 }
+  { 40, 30 },
+  { 0, 31 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  30,
+  31,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__drive_operation__number_ranges,
+  3,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__expectation__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__expectation__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1718,18 +1756,30 @@ static const ProtobufCFieldDescriptor cairn__expectation__field_descriptors[3] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__Expectation, n_conditions),
+    offsetof(Cairn__Expectation, conditions),
+    &cairn__file_condition__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__expectation__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__expectation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__Expectation),
-  3,
+  4,
   cairn__expectation__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__expectation__number_ranges,
@@ -2692,6 +2742,122 @@ const ProtobufCMessageDescriptor cairn__save_file__descriptor =
   (ProtobufCMessageInit) cairn__save_file__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor cairn__write_file__field_descriptors[8] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__WriteFile, node),
+    &cairn__node_reference__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__WriteFile, name),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__WriteFile, content),
+    &cairn__content__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__WriteFile, has_modified),
+    offsetof(Cairn__WriteFile, modified),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__WriteFile, type),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__WriteFile, default_type),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__WriteFile, n_conditions),
+    offsetof(Cairn__WriteFile, conditions),
+    &cairn__file_condition__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    8,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__WriteFile, has_copies_on_conflict),
+    offsetof(Cairn__WriteFile, copies_on_conflict),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__write_file__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 8 }
+};
+const ProtobufCMessageDescriptor cairn__write_file__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__WriteFile),
+  8,
+  cairn__write_file__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__write_file__number_ranges,
+  (ProtobufCMessageInit) cairn__write_file__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor cairn__restore_version__field_descriptors[2] =
 {
   {
@@ -3590,7 +3756,7 @@ const ProtobufCMessageDescriptor cairn__drive_answer__descriptor =
   (ProtobufCMessageInit) cairn__drive_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3688,22 +3854,139 @@ static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[8] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    20,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveResult, written),
+    &cairn__written_file__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    21,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__DriveResult, refused),
+    &cairn__drive_error__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_result__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__drive_result__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 20, 8 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__drive_result__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveResult),
-  8,
+  10,
   cairn__drive_result__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__drive_result__number_ranges,
+  2,  cairn__drive_result__number_ranges,
   (ProtobufCMessageInit) cairn__drive_result__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[6] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__WrittenFile, parent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__WrittenFile, created),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__WrittenFile, modified),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__WrittenFile, byte_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_STRING,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__WrittenFile, type),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__WrittenFile, has_checksum),
+    offsetof(Cairn__WrittenFile, checksum),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__written_file__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor cairn__written_file__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__WrittenFile),
+  6,
+  cairn__written_file__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__written_file__number_ranges,
+  (ProtobufCMessageInit) cairn__written_file__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__drive_error__field_descriptors[6] =

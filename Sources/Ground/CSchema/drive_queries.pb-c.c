@@ -2429,7 +2429,7 @@ const ProtobufCMessageDescriptor cairn__manifest_query__descriptor =
   (ProtobufCMessageInit) cairn__manifest_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[9] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2527,18 +2527,30 @@ static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    9,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__ManifestAnswer, has_checksum),
+    offsetof(Cairn__ManifestAnswer, checksum),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__manifest_answer__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor cairn__manifest_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ManifestAnswer),
-  8,
+  9,
   cairn__manifest_answer__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__manifest_answer__number_ranges,

@@ -79,6 +79,18 @@ void   cairn__file_draft__init
   static const Cairn__FileDraft init_value = CAIRN__FILE_DRAFT__INIT;
   *message = init_value;
 }
+void   cairn__file_condition__init
+                     (Cairn__FileCondition         *message)
+{
+  static const Cairn__FileCondition init_value = CAIRN__FILE_CONDITION__INIT;
+  *message = init_value;
+}
+void   cairn__file_tag__init
+                     (Cairn__FileTag         *message)
+{
+  static const Cairn__FileTag init_value = CAIRN__FILE_TAG__INIT;
+  *message = init_value;
+}
 void   cairn__manifest_page__init
                      (Cairn__ManifestPage         *message)
 {
@@ -608,7 +620,7 @@ const ProtobufCMessageDescriptor cairn__trash_mark__descriptor =
   (ProtobufCMessageInit) cairn__trash_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[16] =
+static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[17] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -802,18 +814,30 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[16] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    17,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__EntryRow, has_checksum),
+    offsetof(Cairn__EntryRow, checksum),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__entry_row__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 16 }
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor cairn__entry_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__EntryRow),
-  16,
+  17,
   cairn__entry_row__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__entry_row__number_ranges,
@@ -1440,7 +1464,7 @@ const ProtobufCMessageDescriptor cairn__upload_mark__descriptor =
   (ProtobufCMessageInit) cairn__upload_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__file_draft__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__file_draft__field_descriptors[6] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1478,22 +1502,158 @@ static const ProtobufCFieldDescriptor cairn__file_draft__field_descriptors[3] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__FileDraft, has_checksum),
+    offsetof(Cairn__FileDraft, checksum),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__FileDraft, n_conditions),
+    offsetof(Cairn__FileDraft, conditions),
+    &cairn__file_condition__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    6,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__FileDraft, has_copies_on_conflict),
+    offsetof(Cairn__FileDraft, copies_on_conflict),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__file_draft__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor cairn__file_draft__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__FileDraft),
-  3,
+  6,
   cairn__file_draft__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__file_draft__number_ranges,
   (ProtobufCMessageInit) cairn__file_draft__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__file_condition__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileCondition, is_negated),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileCondition, is_any),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__FileCondition, n_tags),
+    offsetof(Cairn__FileCondition, tags),
+    &cairn__file_tag__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__file_condition__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__file_condition__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__FileCondition),
+  3,
+  cairn__file_condition__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__file_condition__number_ranges,
+  (ProtobufCMessageInit) cairn__file_condition__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__file_tag__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileTag, node),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileTag, version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__file_tag__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__file_tag__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__FileTag),
+  2,
+  cairn__file_tag__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__file_tag__number_ranges,
+  (ProtobufCMessageInit) cairn__file_tag__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__manifest_page__field_descriptors[3] =

@@ -38,6 +38,12 @@ package enum Base64URL {
 
 /// RFC 4648, section 4, with or without padding.
 package enum Base64 {
+    /// With padding.
+    package static func encode(_ bytes: [UInt8]) -> String {
+        let letters = Base64URL.encode(bytes).map { $0 == "-" ? "+" : $0 == "_" ? "/" : $0 }
+        return String(letters) + String(repeating: "=", count: (4 - letters.count % 4) % 4)
+    }
+
     package static func decode(_ text: some StringProtocol) -> [UInt8]? {
         let letters = text.map { $0 == "+" ? "-" : $0 == "/" ? "_" : $0 }
         let end = letters.lastIndex { $0 != "=" }.map { $0 + 1 } ?? 0

@@ -9,6 +9,15 @@ extension WallTime {
             + "\(two(time % 60))Z"
     }
 
+    /// With the fraction of the second in 3, 6 or 9 digits, unless it is zero.
+    package var preciseText: String {
+        let fraction = max(0, nanosecondsSince1970) % 1_000_000_000
+        guard fraction > 0 else { return text }
+        let digitCount = fraction % 1_000_000 == 0 ? 3 : fraction % 1_000 == 0 ? 6 : 9
+        let digits = String(1_000_000_000 + fraction).dropFirst().prefix(digitCount)
+        return "\(text.dropLast()).\(digits)Z"
+    }
+
     /// Howard Hinnant's `civil_from_days`, for days from 1970 on.
     private static func date(ofDay day: Int64) -> (Int64, Int64, Int64) {
         let days = day + 719_468
@@ -24,8 +33,8 @@ extension WallTime {
         )
     }
 
-    /// Parses a date from 1970 on, with `Z` or an offset from UTC. Fractions of seconds are
-    /// dropped.
+    /// Parses a date from 1970 on, with `Z` or an offset from UTC. Digits beyond nanoseconds
+    /// are dropped.
     package init?(text: String) {
         let bytes = Array(text.utf8)
         func number(_ range: Range<Int>) -> Int64? {
@@ -43,10 +52,15 @@ extension WallTime {
             hour < 24, minute < 60, second < 61
         else { return nil }
         var place = 19
+        var fraction: Int64 = 0
         if bytes[place] == 46 {
-            repeat {
+            var unit: Int64 = 100_000_000
+            place += 1
+            while let digit = number(place..<place + 1) {
+                fraction += digit * unit
+                unit /= 10
                 place += 1
-            } while place < bytes.count && bytes[place] < 58 && bytes[place] > 47
+            }
         }
         guard place < bytes.count else { return nil }
         var offset: Int64 = 0
@@ -65,9 +79,11 @@ extension WallTime {
         let dayOfYear = (153 * (month > 2 ? month - 3 : month + 9) + 2) / 5 + day - 1
         let dayOfEra = yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear
         let days = era * 146_097 + dayOfEra - 719_468
+        // A day that its month doesn't have would become one of the next month.
+        guard Self.date(ofDay: days).2 == day else { return nil }
         let seconds = days * 86_400 + hour * 3600 + minute * 60 + second - offset
         // 64-bit nanoseconds overflow in the year 2262.
         guard 0..<Int64.max / 1_000_000_000 ~= seconds else { return nil }
-        self.init(nanosecondsSince1970: seconds * 1_000_000_000)
+        self.init(nanosecondsSince1970: seconds * 1_000_000_000 + fraction)
     }
 }

@@ -92,24 +92,22 @@ package struct Drive: Sendable {
     private func run(
         _ command: DriveTransaction, time: UInt64, on state: any StoreReader,
         _ ancestors: Ancestors?
-    ) throws(Failure) -> (DriveAnswer, Transaction.Changes) {
+    ) throws(Failure) -> (DriveAnswer, Transaction.Changes?) {
         let transaction = try Transaction(
             drive: command.drive, actor: command.actor, time: time, limits, on: state, ancestors)
         if let known = try command.request.flatMap(transaction.answer(to:)) {
             return (known, try transaction.finish())
         }
         transaction.checked = command.checked
-        var results: [DriveResult] = []
-        for (place, operation) in command.operations.enumerated() {
-            do throws(Failure) {
-                let result = try transaction.carryOut(operation)
-                results.append(result)
-                transaction.made.append(result.node)
-            } catch {
-                guard case .refused(var reason) = error else { throw error }
-                reason.operation = UInt32(place)
-                throw .refused(reason)
+        let results: [DriveResult]
+        if command.isIndependent == true {
+            results = try transaction.carryOutEach(command.operations)
+            // As with any refusal, nothing is stored: the actor may have no access to the drive.
+            if results.allSatisfy({ $0.refused != nil }) {
+                return (DriveAnswer(results: results), nil)
             }
+        } else {
+            results = try transaction.carryOutAll(command.operations)
         }
         let answer = DriveAnswer(results: results, changeLast: transaction.drive.changeNext - 1)
         if let request = command.request { try transaction.keep(answer, to: request) }
@@ -309,7 +307,52 @@ package struct Drive: Sendable {
 }
 
 extension Transaction {
-    fileprivate func carryOut(_ operation: DriveOperation) throws(Failure) -> DriveResult {
+    fileprivate func carryOutAll(_ operations: [DriveOperation]) throws(Failure) -> [DriveResult] {
+        var results: [DriveResult] = []
+        for (place, operation) in operations.enumerated() {
+            do throws(Failure) {
+                let result = try carryOut(operation)
+                results.append(result)
+                made.append(result.node)
+            } catch {
+                guard case .refused(var reason) = error else { throw error }
+                reason.operation = UInt32(place)
+                throw .refused(reason)
+            }
+        }
+        return results
+    }
+
+    /// Carries out operations that fail alone. Most refusals come before the first changed row.
+    /// After a later one, the transaction starts over without that operation: at most once for each.
+    fileprivate func carryOutEach(_ operations: [DriveOperation]) throws(Failure) -> [DriveResult] {
+        var refusals: [Int: DriveError] = [:]
+        var results: [DriveResult] = []
+        while results.count < operations.count {
+            let place = results.count
+            let before = (drive: drive, changedRowCount: changedRowCount)
+            do throws(Failure) {
+                var result = DriveResult(refused: refusals[place])
+                if result.refused == nil { result = try carryOut(operations[place]) }
+                results.append(result)
+                made.append(result.node)
+            } catch {
+                guard case .refused(var reason) = error else { throw error }
+                // The answer has to stay small enough to be stored for retries.
+                if (reason.name?.utf8.count ?? 0) > Limits.nameByteCountMax { reason.name = nil }
+                refusals[place] = reason
+                if changedRowCount == before.changedRowCount {
+                    drive = before.drive
+                } else {
+                    discardChanges()
+                    results = []
+                }
+            }
+        }
+        return results
+    }
+
+    private func carryOut(_ operation: DriveOperation) throws(Failure) -> DriveResult {
         for expectation in operation.expectations { try check(expectation) }
         return switch operation.action {
         case .create(let create): try self.create(create)
@@ -323,6 +366,7 @@ extension Transaction {
         case .receiveChunk(let receive): try self.receive(receive)
         case .cancelUpload(let cancel): try self.cancel(cancel)
         case .save(let save): try self.save(save)
+        case .write(let write): try self.write(write)
         case .restoreVersion(let restore): try self.restore(restore)
         case .keepVersion(let keep): try self.keep(keep)
         case .deleteVersion(let delete): try self.delete(delete)
@@ -353,6 +397,9 @@ extension Transaction {
         }
         try check(expectation.revision, entry.revision)
         try check(expectation.version, entry.version ?? 0)
+        guard expectation.conditions.allSatisfy({ $0.holds(for: entry) }) else {
+            throw refusal(.changed, node: walk.number, name: walk.node.name)
+        }
     }
 
     fileprivate func answer(_ question: DriveQueryQuestion) throws(Failure)

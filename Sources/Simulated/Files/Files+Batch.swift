@@ -1,83 +1,104 @@
+internal import Crypto
 package import Schema
 
 /// A whole file, for saving many at once.
 package struct BatchFile: Sendable {
-    package let name: String
-    package let folder: UInt64
+    package let order: UploadOrder
     package let data: [UInt8]
-    package let modified: UInt64?
-    package let type: String?
 
-    package init(
-        _ name: String, in folder: UInt64, _ data: [UInt8], modified: UInt64?, type: String?
-    ) {
-        self.name = name
-        self.folder = folder
+    package init(_ order: UploadOrder, _ data: [UInt8]) {
+        self.order = order
         self.data = data
-        self.modified = modified
-        self.type = type
     }
 }
 
+// Batches.
+//
+// 1. Each file succeeds or fails alone, and files are saved in their order.
+// 2. Neighbouring small files of one drive share a command. Every other file has its own.
+// 3. The commands follow from the batch alone, never from the answers. Each has an id that follows
+//    from the batch's id. So a repeated batch sends the same commands, and none is applied twice.
 extension Files {
     /// Of one command, and what its entry in the log may take.
     private static let fileCountOfCommand = 128
     private static let byteCountOfCommand = 256 << 10
 
-    /// Saves files with few commands. Each file gets its own result, in the same order. A file of the same
-    /// name gets a new version.
+    /// Returns a result for each file, in the same order.
     package func save(
-        _ files: [BatchFile], in drive: UInt64, _ person: Person
+        _ files: [BatchFile], _ person: Person, request: FixedBytes<16>?
     ) async -> [Result<DriveResult, any Error>] {
         var results: [Result<DriveResult, any Error>] = []
-        var start = 0
-        while start < files.count {
-            var end = start
-            var byteCount = 0
-            while end < files.count, end - start < Self.fileCountOfCommand,
-                end == start || byteCount + files[end].data.count <= Self.byteCountOfCommand
-            {
-                byteCount += files[end].data.count
-                end += 1
+        var commandCount = 0
+        while results.count < files.count {
+            let id = request.map { Self.id(ofCommand: commandCount, in: $0) }
+            commandCount += 1
+            let group = smallFiles(from: files[results.count...])
+            guard group.isEmpty else {
+                results += await saveTogether(group, person, request: id)
+                continue
             }
-            results += await saveTogether(files[start..<end], in: drive, person)
-            start = end
-        }
-        return results
-    }
-
-    /// All of them in one command. If that is refused, one after the other.
-    private func saveTogether(
-        _ files: ArraySlice<BatchFile>, in drive: UInt64, _ person: Person
-    ) async -> [Result<DriveResult, any Error>] {
-        let operations = files.map { file in
-            DriveOperation(
-                action: .create(
-                    CreateNode(
-                        parent: NodeReference(number: file.folder), name: file.name, kind: .file,
-                        onClash: .refuse, modified: file.modified,
-                        type: MediaType.of(file.name, announced: file.type),
-                        content: Content(source: .small(SmallContent(data: file.data))))))
-        }
-        let isShort = files.allSatisfy { $0.data.count <= settings.smallByteCountMax }
-        if isShort, let answer = try? await change(operations, in: drive, person),
-            answer.results.count == files.count
-        {
-            return answer.results.map { .success($0) }
-        }
-        var results: [Result<DriveResult, any Error>] = []
-        for file in files {
-            var order = UploadOrder(
-                drive: drive,
-                target: .name(file.name, in: file.folder, replaces: true, .refuse))
+            let file = files[results.count]
+            var order = file.order
             order.byteCount = file.data.count
-            order.modified = file.modified
-            order.type = file.type
+            order.request = id
             do {
                 results.append(
                     .success(try await upload(order, from: MemorySource(file.data), person)))
             } catch { results.append(.failure(error)) }
         }
         return results
+    }
+
+    /// (3). The first command has the batch's own id, so that reusing it elsewhere is noticed.
+    private static func id(ofCommand number: Int, in batch: FixedBytes<16>) -> FixedBytes<16> {
+        guard number > 0 else { return batch }
+        let bytes = (0..<16).map { batch[$0] } + Array("\(number)".utf8)
+        let digest = unsafe SHA256.digest(of: bytes.span.bytes)
+        return FixedBytes { digest.bytes[$0] }
+    }
+
+    /// The first files, as far as they can share a command (2).
+    private func smallFiles(from files: ArraySlice<BatchFile>) -> [BatchFile] {
+        var group: [BatchFile] = []
+        var byteCount = 0
+        for file in files.prefix(Self.fileCountOfCommand) {
+            byteCount += file.data.count
+            guard file.data.count <= settings.smallByteCountMax,
+                byteCount <= Self.byteCountOfCommand, file.order.drive == files.first?.order.drive
+            else { break }
+            group.append(file)
+        }
+        return group
+    }
+
+    private func saveTogether(
+        _ files: [BatchFile], _ person: Person, request: FixedBytes<16>?
+    ) async -> [Result<DriveResult, any Error>] {
+        let writes = files.map { file in
+            Result { try file.order.write(smallContent(file.data, file.order)) }
+        }
+        let operations = writes.compactMap { try? $0.get() }
+        var answered: Result<[DriveResult], any Error> = .success([])
+        if !operations.isEmpty {
+            do {
+                let answer = try await change(
+                    operations, in: files[0].order.drive, person, request: request,
+                    isIndependent: true)
+                guard answer.results.count == operations.count else {
+                    throw DriveError(code: .malformed)
+                }
+                answered = .success(answer.results)
+            } catch { answered = .failure(error) }
+        }
+        var place = 0
+        return writes.map { write in
+            Result {
+                _ = try write.get()
+                let result = try answered.get()[place]
+                place += 1
+                if let refused = result.refused { throw refused }
+                return result
+            }
+        }
     }
 }

@@ -9,6 +9,8 @@ package struct FileContent: Sendable {
     package let node: UInt64
     package let version: UInt64
     package let byteCount: UInt64
+    /// SHA-256 of the bytes, if it is known.
+    package let checksum: FixedBytes<32>?
     /// The file, as it was when this was asked for.
     package let item: Item
     /// Of a small file.
@@ -32,7 +34,7 @@ extension Files {
         }
         return FileContent(
             drive: drive, node: node, version: first.version, byteCount: first.byteCount,
-            item: item, data: first.data, pages: pages)
+            checksum: first.checksum, item: item, data: first.data, pages: pages)
     }
 
     private func page(

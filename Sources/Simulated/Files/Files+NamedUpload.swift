@@ -12,18 +12,34 @@ package struct NamedUpload: Sendable {
     package let missing: [Digest]
 }
 
+/// What a client states when it completes an upload. It adds to what was stated at the beginning.
+package struct UploadCompletion: Sendable {
+    /// The order of the chunks, as the client knows it.
+    package var chunks: [Digest]?
+    package var checksum: Digest?
+    package var conditions: [FileCondition] = []
+    package var copiesOnConflict = false
+
+    package init(chunks: [Digest]?) { self.chunks = chunks }
+}
+
 // 1. A chunk is missing unless a saved file of the same drive has it, or it has come for this
 //    upload. Knowing the hash of a chunk is therefore not enough to read its bytes.
 // 2. The same order and chunks find the same upload again. So a client that crashed goes on by asking
 //    once more, and has to remember nothing.
 // 3. Of equal chunks in a file, only the first is missing.
 // 4. A chunk that all nodes have lost is missing too, so saving a file again brings it back.
+// 5. The gateway never sees the whole file. It can verify a stated checksum only for files of up to
+//    one chunk, and stores any other as it is stated.
 extension Files {
     package func begin(
         _ order: UploadOrder, _ chunks: [(id: Digest, byteCount: Int)], _ person: Person
     ) async throws -> NamedUpload {
-        let label = label(of: order, chunks)
-        let (number, pageCount) = try await upload(label, order, chunks, person)
+        let draft = FileDraft(
+            name: order.target.name, modified: order.modified, type: order.type,
+            checksum: try checksum(of: chunks, stated: order.checksum)?.fixed,
+            conditions: order.conditions, copiesOnConflict: order.copiesOnConflict ? true : nil)
+        let (number, pageCount) = try await upload(draft, order, chunks, person)
         var missing: [Digest] = []
         var seen: Set<Digest> = []
         for page in 0..<(chunks.count + Self.pageCount - 1) / Self.pageCount {
@@ -65,28 +81,31 @@ extension Files {
         return Set(zip(chunks, byteCounts).filter { $1 == nil }.map(\.0))
     }
 
+    /// (5).
+    private func checksum(
+        of chunks: [(id: Digest, byteCount: Int)], stated: Digest?
+    ) throws -> Digest? {
+        guard chunks.count <= 1 else { return stated }
+        let checksum = chunks.first?.id ?? WholeDigest().finish()
+        try check(checksum, stated)
+        return checksum
+    }
+
     /// (2).
     private func label(
-        of order: UploadOrder, _ chunks: [(id: Digest, byteCount: Int)]
-    ) -> String {
-        var digest = SHA256()
-        var words = [order.type ?? "", "\(order.modified ?? 0)"]
-        switch order.target {
-        case .name(let name, let folder, _, _): words += ["\(folder)", name]
-        case .version(let node, _): words += ["\(node)"]
-        }
-        for word in words {
-            unsafe digest.update(Array("\(word.utf8.count) \(word)".utf8).span.bytes)
-        }
-        unsafe digest.update(ChunkList.encoded(chunks).span.bytes)
-        return "\(digest.finish())"
+        of draft: FileDraft, at node: UInt64, _ chunks: [(id: Digest, byteCount: Int)]
+    ) throws -> String {
+        guard let details = try? draft.encoded() else { throw DriveError(code: .malformed) }
+        let bytes = Array("\(node) \(details.count) ".utf8) + details + ChunkList.encoded(chunks)
+        return unsafe SHA256.digest(of: bytes.span.bytes).hex
     }
 
     /// Its number, and how many of its pages are named already.
     private func upload(
-        _ label: String, _ order: UploadOrder, _ chunks: [(id: Digest, byteCount: Int)],
+        _ draft: FileDraft, _ order: UploadOrder, _ chunks: [(id: Digest, byteCount: Int)],
         _ person: Person
     ) async throws -> (UInt64, pageCount: Int) {
+        let label = try label(of: draft, at: order.target.node, chunks)
         var cursor: [UInt8]?
         repeat {
             let query = UploadsQuery(countMax: 1_000, cursor: cursor)
@@ -101,8 +120,7 @@ extension Files {
         } while cursor != nil
         let begin = BeginUpload(
             byteCount: chunks.reduce(0) { $0 + UInt64($1.byteCount) },
-            node: NodeReference(number: order.target.node), label: label,
-            draft: FileDraft(name: order.target.name, modified: order.modified, type: order.type))
+            node: NodeReference(number: order.target.node), label: label, draft: draft)
         let begun = try await change(.beginUpload(begin), in: order.drive, person)
         return (begun.upload ?? 0, 0)
     }
@@ -162,50 +180,71 @@ extension Files {
         }
     }
 
-    /// The file is there when this returns. `chunks` is their order as the client knows it.
+    /// The file is there when this returns.
     package func complete(
-        _ upload: UInt64, _ chunks: [Digest]?, in drive: UInt64, _ person: Person,
+        _ upload: UInt64, _ completion: UploadCompletion, in drive: UInt64, _ person: Person,
         request: FixedBytes<16>?
     ) async throws -> DriveResult {
-        var named: [(id: Digest, byteCount: Int)] = []
-        let manifest: ManifestRow
+        let mark: UploadMark
+        let chunks: [(id: Digest, byteCount: Int)]
         do {
-            let first = try await self.upload(upload, page: 0, in: drive, person)
-            manifest = first.upload
-            named = ChunkList.decoded(first.chunks ?? [])
-        } catch let error as DriveError where error.code == .noUpload && request != nil {
-            // Complete already, if the shard knows the request: then it gives the first answer.
-            return try await change(
-                .cancelUpload(CancelUpload(upload: upload)), in: drive, person, request: request)
+            (mark, chunks) = try await receivedChunks(of: upload, in: drive, person)
+        } catch let error as DriveError where error.code == .noUpload {
+            guard let known = try await firstAnswer(to: request, in: drive, person) else {
+                throw error
+            }
+            return known
         }
-        for page in 1..<max(1, Int(manifest.pageCount)) {
-            let answer = try await self.upload(upload, page: page, in: drive, person)
-            named += ChunkList.decoded(answer.chunks ?? [])
-        }
-        guard let mark = manifest.upload, mark.missingCount == nil else {
-            throw DriveError(
-                code: .chunksMissing, value: manifest.upload?.missingCount.map { UInt64($0) })
-        }
-        guard chunks == nil || chunks == named.map(\.id) else {
+        guard completion.chunks == nil || completion.chunks == chunks.map(\.id) else {
             throw FilesError(
                 .otherContent, "the chunks have another order than when the upload began")
         }
-        do throws(any Error) { try await checkStored(named) } catch let error as StorageError
+        let draft = mark.draft ?? FileDraft()
+        let stated = draft.checksum.map { bytes in Digest(bytes: .init { bytes[$0] }) }
+        if let stated { try check(stated, completion.checksum) }
+        let content = Content(
+            checksum: try checksum(of: chunks, stated: stated ?? completion.checksum)?.fixed,
+            source: .upload(UploadReference(number: upload)))
+        do throws(any Error) { try await checkStored(chunks) } catch let error as StorageError
             where error.kind == .refused(.missing)
         {
             // No node has the chunk, so the client has to begin anew and send it.
-            _ = try? await change(
-                .cancelUpload(CancelUpload(upload: upload)), in: drive, person)
+            await cancel(upload, in: drive, person)
             throw error
         }
-        let target: UploadOrder.Target =
-            mark.draft?.name.map { .name($0, in: mark.node, replaces: true, .refuse) }
-            ?? .version(of: mark.node, base: nil)
-        var order = UploadOrder(drive: drive, target: target)
-        order.modified = mark.draft?.modified
-        order.type = mark.draft?.type
+        var order = UploadOrder(
+            drive: drive, target: draft.name.map { .name($0, in: mark.node) } ?? .file(mark.node))
+        order.modified = draft.modified
+        order.type = draft.type
+        order.conditions = draft.conditions + completion.conditions
+        order.copiesOnConflict = draft.copiesOnConflict == true || completion.copiesOnConflict
         order.request = request
-        let content = Content(source: .upload(UploadReference(number: upload)))
-        return try await save(content, order, person, checked: nil)
+        do { return try await save(content, order, person, checked: nil) } catch let error
+            as DriveError where error.code == .changed && !draft.conditions.isEmpty
+        {
+            // The upload keeps its conditions, so it would only hold space until it expires.
+            await cancel(upload, in: drive, person)
+            throw error
+        }
+    }
+
+    /// All chunks of an upload. Throws if some are still to come.
+    private func receivedChunks(
+        of upload: UInt64, in drive: UInt64, _ person: Person
+    ) async throws -> (UploadMark, [(id: Digest, byteCount: Int)]) {
+        let first = try await self.upload(upload, page: 0, in: drive, person)
+        let manifest = first.upload
+        guard let mark = manifest.upload, mark.missingCount == nil,
+            manifest.byteCount == mark.byteCountReserved
+        else {
+            throw DriveError(
+                code: .chunksMissing, value: manifest.upload?.missingCount.map { UInt64($0) })
+        }
+        var chunks = ChunkList.decoded(first.chunks ?? [])
+        for page in 1..<max(1, Int(manifest.pageCount)) {
+            let answer = try await self.upload(upload, page: page, in: drive, person)
+            chunks += ChunkList.decoded(answer.chunks ?? [])
+        }
+        return (mark, chunks)
     }
 }

@@ -18,12 +18,6 @@ extension Files {
         return answer
     }
 
-    func child(
-        _ name: String, of folder: UInt64, in drive: UInt64, _ person: Person
-    ) async throws -> Item {
-        try await stat(StatQuery(node: folder, path: name), in: drive, person).item
-    }
-
     package func list(
         _ query: ListQuery, in drive: UInt64, _ person: Person
     ) async throws -> ListAnswer {

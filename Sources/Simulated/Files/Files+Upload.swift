@@ -1,6 +1,6 @@
 internal import Chunks
 internal import Cluster
-package import Crypto
+internal import Crypto
 internal import KeyValue
 package import Schema
 internal import Storage
@@ -28,43 +28,6 @@ package final class MemorySource: ByteSource, @unchecked Sendable {
     }
 }
 
-/// What to do with the bytes of an upload.
-package struct UploadOrder: Sendable {
-    package enum Target: Sendable {
-        /// A new file in a folder. Another file of that name gets a new version if `replaces`.
-        case name(String, in: UInt64, replaces: Bool, OnClash)
-        /// A new version, based on `base`; nil: on whatever is current.
-        case version(of: UInt64, base: UInt64?)
-
-        /// The folder of a new file, or the file itself.
-        var node: UInt64 {
-            switch self {
-            case .name(_, let folder, _, _): folder
-            case .version(let node, _): node
-            }
-        }
-
-        var name: String? {
-            if case .name(let name, _, _, _) = self { name } else { nil }
-        }
-    }
-
-    package var drive: UInt64
-    package var target: Target
-    /// Nil if the client doesn't know.
-    package var byteCount: Int?
-    package var modified: UInt64?
-    package var type: String?
-    /// SHA-256 of the whole, as the client has announced it.
-    package var checksum: Digest?
-    package var request: FixedBytes<16>?
-
-    package init(drive: UInt64, target: Target) {
-        self.drive = drive
-        self.target = target
-    }
-}
-
 // Uploads.
 //
 // 1. Small files are part of the command that saves them.
@@ -73,37 +36,59 @@ package struct UploadOrder: Sendable {
 //    shard, which protects them from collection and reserves room.
 // 4. Memory comes from the storage client's pool. While little is left, chunks are cut earlier, so that
 //    slow senders with half-filled buffers don't keep others waiting.
+// 5. One command saves the file, and nothing is read before it. So the shard recognises a repeated
+//    request before it checks any condition.
 extension Files {
     /// Chunks that a command may name itself.
     fileprivate static let shortCount = 8
     static let pageCount = 1_024
     private static let pieceByteCountMin = 64 << 10
 
+    /// `amend` runs after the last byte, for protocols that name the target behind the content.
     package func upload(
-        _ order: UploadOrder, from source: some ByteSource, _ person: Person
+        _ order: UploadOrder, from source: some ByteSource, _ person: Person,
+        amend: (inout UploadOrder) async throws -> Void = { _ in }
     ) async throws -> DriveResult {
         if person.isReadOnly { throw FilesError.readOnly }
+        var order = order
         // Not this machine's own date, which may be wrong.
         let begun = await groups.timeAgreed()
         let first = try await buffer(for: order.byteCount ?? 0)
         try await first.fill { try await source.read(into: $0) }
         if first.byteCount <= settings.smallByteCountMax, first.byteCountFree > 0 {
             let data = first.withBytes { [UInt8](copying: $0) }
-            if let checksum = order.checksum {
-                try check(unsafe SHA256.digest(of: data.span.bytes), checksum)
-            }
-            let content = Content(
-                checksum: order.checksum?.fixed, source: .small(SmallContent(data: data)))
-            return try await save(content, order, person, checked: nil)
+            try await amend(&order)
+            return try await save(smallContent(data, order), order, person, checked: nil)
         }
         var chunks = ChunkedUpload(self, order, person)
-        try await chunks.receive(first, from: source)
-        let content = try await chunks.finish()
-        return try await save(content, order, person, checked: begun)
+        do {
+            try await chunks.receive(first, from: source)
+            try await amend(&order)
+            let content = try await chunks.finish(as: order)
+            let result = try await save(content, order, person, checked: begun)
+            // A repeated request leaves its own upload unused.
+            if result.upload != chunks.upload { await chunks.cancel() }
+            return result
+        } catch let error as Schema.Failure {
+            throw error  // the shard doesn't answer, so the upload has to expire
+        } catch {
+            await chunks.cancel()
+            // The first attempt may have filled the quota that this one wants to reserve.
+            guard error is DriveError,
+                let known = try await firstAnswer(to: order.request, in: order.drive, person)
+            else { throw error }
+            return known
+        }
     }
 
-    func check(_ found: Digest, _ announced: Digest) throws {
-        guard found == announced else {
+    func smallContent(_ data: [UInt8], _ order: UploadOrder) throws -> Content {
+        let checksum = unsafe SHA256.digest(of: data.span.bytes)
+        try check(checksum, order.checksum)
+        return Content(checksum: checksum.fixed, source: .small(SmallContent(data: data)))
+    }
+
+    func check(_ found: Digest, _ announced: Digest?) throws {
+        if let announced, found != announced {
             throw FilesError(
                 .otherContent,
                 "the content has SHA-256 \(found), not \(announced) as announced; send it again")
@@ -147,64 +132,46 @@ extension Files {
     func save(
         _ content: Content, _ order: UploadOrder, _ person: Person, checked: UInt64?
     ) async throws -> DriveResult {
-        switch order.target {
-        case .version(let node, let base):
-            return try await save(
-                content, of: node, base: base, order, person, checked: checked)
-        case .name(let name, let folder, let replaces, let onClash):
-            let create = CreateNode(
-                parent: NodeReference(number: folder), name: name, kind: .file, onClash: onClash,
-                modified: order.modified,
-                type: MediaType.of(name, announced: order.type), content: content)
-            do {
-                return try await change(
-                    .create(create), in: order.drive, person, request: order.request,
-                    checked: checked)
-            } catch let error as DriveError where error.code == .nameTaken && replaces {
-                let known: Item
-                do {
-                    known = try await child(name, of: folder, in: order.drive, person)
-                } catch let error as DriveError where error.code == .noNode {
-                    // Who may only add files replaces none.
-                    var order = order
-                    order.target = .name(name, in: folder, replaces: false, .rename)
-                    return try await save(content, order, person, checked: checked)
-                }
-                guard known.entry.kind == .file else { throw error }
-                return try await save(
-                    content, of: known.entry.node, base: known.entry.version ?? 0, order, person,
-                    checked: checked)
-            }
+        var operations = [order.write(content)]
+        if order.description != nil || !order.tags.isEmpty {
+            let set = SetDetails(
+                node: NodeReference(operation: 0), description: order.description, tags: order.tags)
+            operations.append(DriveOperation(action: .setDetails(set)))
         }
+        let answer = try await change(
+            operations, in: order.drive, person, request: order.request, checked: checked)
+        return answer.results.first ?? DriveResult()
     }
 
-    private func save(
-        _ content: Content, of node: UInt64, base: UInt64?, _ order: UploadOrder,
-        _ person: Person, checked: UInt64?
-    ) async throws -> DriveResult {
-        var version = base
-        if version == nil {
-            version = try await stat(node, in: order.drive, person).item.entry.version ?? 0
-        }
-        let save = SaveFile(
-            node: NodeReference(number: node), baseVersion: version ?? 0, content: content,
-            modified: order.modified)
-        return try await change(
-            .save(save), in: order.drive, person, request: order.request, checked: checked)
+    /// The result of an earlier save with this id; nil if the shard knows none.
+    func firstAnswer(
+        to request: FixedBytes<16>?, in drive: UInt64, _ person: Person
+    ) async throws -> DriveResult? {
+        guard let request else { return nil }
+        do {
+            // No upload has this number, so the shard refuses unless it knows the request.
+            return try await change(
+                .cancelUpload(CancelUpload(upload: 0)), in: drive, person, request: request)
+        } catch let error as DriveError where error.code == .noUpload { return nil }
+    }
+
+    /// Frees an upload's reserved space. If this fails, the upload expires later.
+    func cancel(_ upload: UInt64, in drive: UInt64, _ person: Person) async {
+        _ = try? await change(.cancelUpload(CancelUpload(upload: upload)), in: drive, person)
     }
 }
 
 /// The chunks of one upload, on their way to storage nodes.
 private struct ChunkedUpload {
     private let files: Files
-    private let order: UploadOrder
+    private var order: UploadOrder
     private let person: Person
     /// Stored or under way, in the order of the file.
     private var chunks: [(id: Digest, byteCount: Int)] = []
     private var tasks: [Task<Void, any Error>] = []
-    private let whole: WholeDigest?
+    private let whole = WholeDigest()
     private let begun: Instant
-    private var upload: UInt64?
+    private(set) var upload: UInt64?
     private var pageNext: UInt32 = 0
     private var namedCount = 0
 
@@ -212,7 +179,6 @@ private struct ChunkedUpload {
         self.files = files
         self.order = order
         self.person = person
-        whole = order.checksum.map { _ in WholeDigest() }
         begun = files.clock.now()
     }
 
@@ -226,7 +192,7 @@ private struct ChunkedUpload {
                 try await chunk.fill { try await source.read(into: $0) }
             }
             let isEnd = chunk.byteCountFree > 0
-            if chunk.byteCount > 0 { try await send(chunk) }
+            if chunk.byteCount > 0 { try await send(chunk, isLast: isEnd) }
             byteCount += chunk.byteCount
             if isEnd { break }
             chunk = try await files.buffer(for: (order.byteCount ?? .max) - byteCount)
@@ -234,8 +200,10 @@ private struct ChunkedUpload {
         }
     }
 
-    private mutating func send(_ chunk: ChunkBuffer) async throws {
-        await files.hashing.giveName(chunk, chunks.count, of: whole)
+    private mutating func send(_ chunk: ChunkBuffer, isLast: Bool) async throws {
+        // The id of an only chunk is the file's checksum, so its bytes are hashed once.
+        await files.hashing.giveName(
+            chunk, chunks.count, of: isLast && chunks.isEmpty ? nil : whole)
         chunks.append((chunk.id, chunk.byteCount))
         let deadline = files.clock.now() + files.settings.chunkTime
         tasks.append(await files.storage.storing(chunk, until: deadline))
@@ -243,23 +211,30 @@ private struct ChunkedUpload {
         if chunks.count - namedCount >= Files.pageCount { try await namePage() }
     }
 
-    mutating func finish() async throws -> Content {
-        if let whole, let announced = order.checksum {
-            try files.check(whole.finish(), announced)
-        }
+    mutating func finish(as amended: UploadOrder) async throws -> Content {
+        let checksum = chunks.count == 1 ? chunks[0].id : whole.finish()
+        try files.check(checksum, amended.checksum)
+        // An upload belongs to one drive. In another one, all chunks are named again.
+        if amended.drive != order.drive { await cancel() }
+        order = amended
         // The shard refuses a command whose chunks were stored long ago.
         let isSlow = files.clock.now() - begun > .seconds(900)
         guard upload != nil || chunks.count > Files.shortCount || isSlow else {
             for task in tasks { try await task.value }
             let content = ShortContent(chunks: ChunkList.encoded(chunks))
-            return Content(checksum: order.checksum?.fixed, source: .inlineChunks(content))
+            return Content(checksum: checksum.fixed, source: .inlineChunks(content))
         }
-        if namedCount < chunks.count { try await namePage() }
+        while namedCount < chunks.count { try await namePage() }
         for task in tasks { try await task.value }
         try await files.checkStored(chunks)
         return Content(
-            checksum: order.checksum?.fixed,
-            source: .upload(UploadReference(number: upload ?? 0)))
+            checksum: checksum.fixed, source: .upload(UploadReference(number: upload ?? 0)))
+    }
+
+    mutating func cancel() async {
+        guard let number = upload else { return }
+        (upload, pageNext, namedCount) = (nil, 0, 0)
+        await files.cancel(number, in: order.drive, person)
     }
 
     /// From now on these chunks are not collected.

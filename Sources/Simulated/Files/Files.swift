@@ -65,15 +65,16 @@ package struct Files: Sendable {
         return answer
     }
 
-    /// All operations or none. The same `request` is done once, through whatever gateways it comes.
+    /// All operations or none, unless they are independent. The same `request` is done once, through
+    /// whatever gateways it comes.
     package func change(
         _ operations: [DriveOperation], in drive: UInt64, _ person: Person,
-        request: FixedBytes<16>? = nil, checked: UInt64? = nil
+        request: FixedBytes<16>? = nil, checked: UInt64? = nil, isIndependent: Bool = false
     ) async throws -> DriveAnswer {
         if person.isReadOnly { throw FilesError.readOnly }
         let transaction = DriveTransaction(
             drive: drive, actor: person.actor, operations: operations, request: request,
-            checked: checked)
+            checked: checked, isIndependent: isIndependent ? true : nil)
         do { return try await changeOnce(transaction) } catch let error as DriveError {
             guard try await makeDrive(drive, of: person, after: error) else { throw error }
             return try await changeOnce(transaction)

@@ -1,8 +1,11 @@
 /// What is in a file, by the end of its name, for clients that don't say it.
 enum MediaType {
     /// `announced`, unless it says nothing.
-    static func of(_ name: String, announced: String?) -> String? {
-        if let announced, !vague.contains(announced) { return announced }
+    static func specific(_ announced: String?) -> String? {
+        vague.contains(announced ?? "") ? nil : announced
+    }
+
+    static func of(_ name: String) -> String? {
         guard let dot = name.lastIndex(of: ".") else { return nil }
         return types[name[name.index(after: dot)...].lowercased()]
     }

@@ -49,6 +49,7 @@ typedef struct Cairn__AddChunks Cairn__AddChunks;
 typedef struct Cairn__ReceiveChunk Cairn__ReceiveChunk;
 typedef struct Cairn__CancelUpload Cairn__CancelUpload;
 typedef struct Cairn__SaveFile Cairn__SaveFile;
+typedef struct Cairn__WriteFile Cairn__WriteFile;
 typedef struct Cairn__RestoreVersion Cairn__RestoreVersion;
 typedef struct Cairn__KeepVersion Cairn__KeepVersion;
 typedef struct Cairn__DeleteVersion Cairn__DeleteVersion;
@@ -69,6 +70,7 @@ typedef struct Cairn__RequestAccess Cairn__RequestAccess;
 typedef struct Cairn__SeeNotices Cairn__SeeNotices;
 typedef struct Cairn__DriveAnswer Cairn__DriveAnswer;
 typedef struct Cairn__DriveResult Cairn__DriveResult;
+typedef struct Cairn__WrittenFile Cairn__WrittenFile;
 typedef struct Cairn__DriveError Cairn__DriveError;
 
 
@@ -423,10 +425,15 @@ struct  Cairn__DriveTransaction
    */
   protobuf_c_boolean has_checked;
   uint64_t checked;
+  /*
+   * A refused operation fails alone: its result has the reason, and the others are applied.
+   */
+  protobuf_c_boolean has_is_independent;
+  protobuf_c_boolean is_independent;
 };
 #define CAIRN__DRIVE_TRANSACTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_transaction__descriptor) \
-    , 0, NULL, 0,NULL, 0, {0,NULL}, 0, 0 }
+    , 0, NULL, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0 }
 
 
 /*
@@ -534,7 +541,8 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_SEE_NOTICES = 30,
   CAIRN__DRIVE_OPERATION__ACTION_RECEIVE_CHUNK = 31,
   CAIRN__DRIVE_OPERATION__ACTION_SET_BLUR_HASH = 32,
-  CAIRN__DRIVE_OPERATION__ACTION_REQUEST_ACCESS = 33
+  CAIRN__DRIVE_OPERATION__ACTION_REQUEST_ACCESS = 33,
+  CAIRN__DRIVE_OPERATION__ACTION_WRITE = 40
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__DRIVE_OPERATION__ACTION__CASE)
 } Cairn__DriveOperation__ActionCase;
 
@@ -577,6 +585,7 @@ struct  Cairn__DriveOperation
     Cairn__ReceiveChunk *receive_chunk;
     Cairn__SetBlurHash *set_blur_hash;
     Cairn__RequestAccess *request_access;
+    Cairn__WriteFile *write;
   };
 };
 #define CAIRN__DRIVE_OPERATION__INIT \
@@ -601,10 +610,15 @@ struct  Cairn__Expectation
    */
   protobuf_c_boolean has_version;
   uint64_t version;
+  /*
+   * At most 2 items.
+   */
+  size_t n_conditions;
+  Cairn__FileCondition **conditions;
 };
 #define CAIRN__EXPECTATION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__expectation__descriptor) \
-    , NULL, 0, 0, 0, 0 }
+    , NULL, 0, 0, 0, 0, 0,NULL }
 
 
 /*
@@ -953,6 +967,48 @@ struct  Cairn__SaveFile
 
 
 /*
+ * Saves content under a name or in a known file. An existing file gets a new version. Through an
+ * upload-only link, every name counts as absent, and a taken name gets a number.
+ */
+struct  Cairn__WriteFile
+{
+  ProtobufCMessage base;
+  /*
+   * The folder if there is a name, and otherwise the file.
+   */
+  Cairn__NodeReference *node;
+  /*
+   * At most 1 KiB.
+   */
+  char *name;
+  Cairn__Content *content;
+  protobuf_c_boolean has_modified;
+  uint64_t modified;
+  /*
+   * The media type that the client has stated. At most 127 bytes.
+   */
+  char *type;
+  /*
+   * The media type of a new file, if the client has stated none. At most 127 bytes.
+   */
+  char *default_type;
+  /*
+   * The write is refused with `changed` unless all of these hold. At most 4 items.
+   */
+  size_t n_conditions;
+  Cairn__FileCondition **conditions;
+  /*
+   * If a condition fails for an existing file, the content becomes a conflicted copy instead.
+   */
+  protobuf_c_boolean has_copies_on_conflict;
+  protobuf_c_boolean copies_on_conflict;
+};
+#define CAIRN__WRITE_FILE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__write_file__descriptor) \
+    , NULL, NULL, NULL, 0, 0, NULL, NULL, 0,NULL, 0, 0 }
+
+
+/*
  * An older content becomes a new version.
  */
 struct  Cairn__RestoreVersion
@@ -1283,7 +1339,7 @@ struct  Cairn__DriveResult
   protobuf_c_boolean has_is_conflict;
   protobuf_c_boolean is_conflict;
   /*
-   * The upload that was begun.
+   * The upload that was begun, or that a `WriteFile` has completed.
    */
   protobuf_c_boolean has_upload;
   uint64_t upload;
@@ -1291,10 +1347,40 @@ struct  Cairn__DriveResult
   uint64_t count;
   protobuf_c_boolean has_comment;
   uint64_t comment;
+  Cairn__WrittenFile *written;
+  /*
+   * In an independent transaction: why this operation had no effect.
+   */
+  Cairn__DriveError *refused;
 };
 #define CAIRN__DRIVE_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_result__descriptor) \
-    , 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL }
+
+
+/*
+ * The file as a `WriteFile` has left it. A later query might already see another person's save.
+ */
+struct  Cairn__WrittenFile
+{
+  ProtobufCMessage base;
+  uint64_t parent;
+  uint64_t created;
+  uint64_t modified;
+  uint64_t byte_count;
+  /*
+   * At most 127 bytes.
+   */
+  char *type;
+  /*
+   * Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_checksum;
+  ProtobufCBinaryData checksum;
+};
+#define CAIRN__WRITTEN_FILE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__written_file__descriptor) \
+    , 0, 0, 0, 0, NULL, 0, {0,NULL} }
 
 
 /*
@@ -1430,6 +1516,9 @@ void   cairn__cancel_upload__init
 /* Cairn__SaveFile methods */
 void   cairn__save_file__init
                      (Cairn__SaveFile         *message);
+/* Cairn__WriteFile methods */
+void   cairn__write_file__init
+                     (Cairn__WriteFile         *message);
 /* Cairn__RestoreVersion methods */
 void   cairn__restore_version__init
                      (Cairn__RestoreVersion         *message);
@@ -1490,6 +1579,9 @@ void   cairn__drive_answer__init
 /* Cairn__DriveResult methods */
 void   cairn__drive_result__init
                      (Cairn__DriveResult         *message);
+/* Cairn__WrittenFile methods */
+void   cairn__written_file__init
+                     (Cairn__WrittenFile         *message);
 /* Cairn__DriveError methods */
 void   cairn__drive_error__init
                      (Cairn__DriveError         *message);
@@ -1594,6 +1686,9 @@ typedef void (*Cairn__CancelUpload_Closure)
 typedef void (*Cairn__SaveFile_Closure)
                  (const Cairn__SaveFile *message,
                   void *closure_data);
+typedef void (*Cairn__WriteFile_Closure)
+                 (const Cairn__WriteFile *message,
+                  void *closure_data);
 typedef void (*Cairn__RestoreVersion_Closure)
                  (const Cairn__RestoreVersion *message,
                   void *closure_data);
@@ -1654,6 +1749,9 @@ typedef void (*Cairn__DriveAnswer_Closure)
 typedef void (*Cairn__DriveResult_Closure)
                  (const Cairn__DriveResult *message,
                   void *closure_data);
+typedef void (*Cairn__WrittenFile_Closure)
+                 (const Cairn__WrittenFile *message,
+                  void *closure_data);
 typedef void (*Cairn__DriveError_Closure)
                  (const Cairn__DriveError *message,
                   void *closure_data);
@@ -1699,6 +1797,7 @@ extern const ProtobufCMessageDescriptor cairn__add_chunks__descriptor;
 extern const ProtobufCMessageDescriptor cairn__receive_chunk__descriptor;
 extern const ProtobufCMessageDescriptor cairn__cancel_upload__descriptor;
 extern const ProtobufCMessageDescriptor cairn__save_file__descriptor;
+extern const ProtobufCMessageDescriptor cairn__write_file__descriptor;
 extern const ProtobufCMessageDescriptor cairn__restore_version__descriptor;
 extern const ProtobufCMessageDescriptor cairn__keep_version__descriptor;
 extern const ProtobufCMessageDescriptor cairn__delete_version__descriptor;
@@ -1719,6 +1818,7 @@ extern const ProtobufCMessageDescriptor cairn__request_access__descriptor;
 extern const ProtobufCMessageDescriptor cairn__see_notices__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_result__descriptor;
+extern const ProtobufCMessageDescriptor cairn__written_file__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_error__descriptor;
 
 PROTOBUF_C__END_DECLS

@@ -771,10 +771,15 @@ struct  Cairn__ManifestAnswer
    * The file itself, for whoever begins to read it: with page 0.
    */
   Cairn__Item *item;
+  /*
+   * The version's checksum, if it is known. Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_checksum;
+  ProtobufCBinaryData checksum;
 };
 #define CAIRN__MANIFEST_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__manifest_answer__descriptor) \
-    , 0, 0, {0,NULL}, 0, 0, 0, 0, {0,NULL}, NULL }
+    , 0, 0, {0,NULL}, 0, 0, 0, 0, {0,NULL}, NULL, 0, {0,NULL} }
 
 
 struct  Cairn__UploadQuery

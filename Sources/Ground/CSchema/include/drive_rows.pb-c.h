@@ -27,6 +27,8 @@ typedef struct Cairn__VersionRow Cairn__VersionRow;
 typedef struct Cairn__ManifestRow Cairn__ManifestRow;
 typedef struct Cairn__UploadMark Cairn__UploadMark;
 typedef struct Cairn__FileDraft Cairn__FileDraft;
+typedef struct Cairn__FileCondition Cairn__FileCondition;
+typedef struct Cairn__FileTag Cairn__FileTag;
 typedef struct Cairn__ManifestPage Cairn__ManifestPage;
 typedef struct Cairn__RequestRow Cairn__RequestRow;
 typedef struct Cairn__Principal Cairn__Principal;
@@ -384,10 +386,15 @@ struct  Cairn__EntryRow
    * Of a picture: its colours, as https://blurha.sh describes. At most 64 bytes.
    */
   char *blur_hash;
+  /*
+   * The checksum of a file's current version, repeated here for listings. Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_checksum;
+  ProtobufCBinaryData checksum;
 };
 #define CAIRN__ENTRY_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__entry_row__descriptor) \
-    , 0, CAIRN__NODE_KIND__NODE_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL }
+    , 0, CAIRN__NODE_KIND__NODE_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL} }
 
 
 struct  Cairn__FolderShape
@@ -514,7 +521,8 @@ struct  Cairn__VersionRow
   uint64_t device;
   uint64_t modified;
   /*
-   * SHA-256 of the whole, as the client says. Exactly 32 bytes.
+   * SHA-256 of the bytes. The gateway computes it, except that an upload in several chunks only
+   * states it. So it must never serve to find content. Exactly 32 bytes.
    */
   protobuf_c_boolean has_checksum;
   ProtobufCBinaryData checksum;
@@ -613,10 +621,58 @@ struct  Cairn__FileDraft
    * At most 255 bytes.
    */
   char *type;
+  /*
+   * Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_checksum;
+  ProtobufCBinaryData checksum;
+  /*
+   * Checked when the upload begins, and again when it is completed. At most 2 items.
+   */
+  size_t n_conditions;
+  Cairn__FileCondition **conditions;
+  protobuf_c_boolean has_copies_on_conflict;
+  protobuf_c_boolean copies_on_conflict;
 };
 #define CAIRN__FILE_DRAFT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__file_draft__descriptor) \
-    , NULL, 0, 0, NULL }
+    , NULL, 0, 0, NULL, 0, {0,NULL}, 0,NULL, 0, 0 }
+
+
+/*
+ * HTTP's `If-Match`, or `If-None-Match` if it is negated.
+ */
+struct  Cairn__FileCondition
+{
+  ProtobufCMessage base;
+  protobuf_c_boolean is_negated;
+  /*
+   * Anything that exists matches.
+   */
+  protobuf_c_boolean is_any;
+  /*
+   * A file matches if its current version is one of these. At most 16 items.
+   */
+  size_t n_tags;
+  Cairn__FileTag **tags;
+};
+#define CAIRN__FILE_CONDITION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__file_condition__descriptor) \
+    , 0, 0, 0,NULL }
+
+
+/*
+ * One version of one file: the meaning of an ETag.
+ */
+struct  Cairn__FileTag
+{
+  ProtobufCMessage base;
+  uint64_t node;
+  uint64_t version;
+};
+#define CAIRN__FILE_TAG__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__file_tag__descriptor) \
+    , 0, 0 }
 
 
 struct  Cairn__ManifestPage
@@ -1012,6 +1068,12 @@ void   cairn__upload_mark__init
 /* Cairn__FileDraft methods */
 void   cairn__file_draft__init
                      (Cairn__FileDraft         *message);
+/* Cairn__FileCondition methods */
+void   cairn__file_condition__init
+                     (Cairn__FileCondition         *message);
+/* Cairn__FileTag methods */
+void   cairn__file_tag__init
+                     (Cairn__FileTag         *message);
 /* Cairn__ManifestPage methods */
 void   cairn__manifest_page__init
                      (Cairn__ManifestPage         *message);
@@ -1092,6 +1154,12 @@ typedef void (*Cairn__UploadMark_Closure)
 typedef void (*Cairn__FileDraft_Closure)
                  (const Cairn__FileDraft *message,
                   void *closure_data);
+typedef void (*Cairn__FileCondition_Closure)
+                 (const Cairn__FileCondition *message,
+                  void *closure_data);
+typedef void (*Cairn__FileTag_Closure)
+                 (const Cairn__FileTag *message,
+                  void *closure_data);
 typedef void (*Cairn__ManifestPage_Closure)
                  (const Cairn__ManifestPage *message,
                   void *closure_data);
@@ -1159,6 +1227,8 @@ extern const ProtobufCMessageDescriptor cairn__version_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__manifest_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__upload_mark__descriptor;
 extern const ProtobufCMessageDescriptor cairn__file_draft__descriptor;
+extern const ProtobufCMessageDescriptor cairn__file_condition__descriptor;
+extern const ProtobufCMessageDescriptor cairn__file_tag__descriptor;
 extern const ProtobufCMessageDescriptor cairn__manifest_page__descriptor;
 extern const ProtobufCMessageDescriptor cairn__request_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__principal__descriptor;

@@ -510,16 +510,19 @@ package struct DriveTransaction: Message {
     /// When the gateway began to check that the chunks of short contents are stored. Refused without it,
     /// or if that is half an hour ago: by then they may be collected.
     package var checked: UInt64?
+    /// A refused operation fails alone: its result has the reason, and the others are applied.
+    package var isIndependent: Bool?
 
     package init(
         drive: UInt64, actor: Actor, operations: [DriveOperation] = [],
-        request: FixedBytes<16>? = nil, checked: UInt64? = nil
+        request: FixedBytes<16>? = nil, checked: UInt64? = nil, isIndependent: Bool? = nil
     ) {
         self.drive = drive
         self.actor = actor
         self.operations = operations
         self.request = request
         self.checked = checked
+        self.isIndependent = isIndependent
     }
 
     package static let layout = unsafe Layout(cairn__drive_transaction__init)
@@ -536,6 +539,8 @@ package struct DriveTransaction: Message {
             unsafe try c.pointee.has_request != 0
             ? readFixedBytes(c.pointee.request, "DriveTransaction.request") : nil
         checked = unsafe c.pointee.has_checked != 0 ? c.pointee.checked : nil
+        isIndependent =
+            unsafe c.pointee.has_is_independent != 0 ? c.pointee.is_independent != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -554,6 +559,10 @@ package struct DriveTransaction: Message {
         if let checked {
             unsafe c.pointee.has_checked = 1
             unsafe c.pointee.checked = checked
+        }
+        if let isIndependent {
+            unsafe c.pointee.has_is_independent = 1
+            unsafe c.pointee.is_independent = isIndependent ? 1 : 0
         }
         return unsafe Native(c)
     }
@@ -744,6 +753,7 @@ package enum DriveOperationAction: Equatable, Sendable {
     case receiveChunk(ReceiveChunk)
     case setBlurHash(SetBlurHash)
     case requestAccess(RequestAccess)
+    case write(WriteFile)
 }
 
 package struct DriveOperation: Message {
@@ -823,6 +833,8 @@ package struct DriveOperation: Message {
             action = unsafe try .setBlurHash(SetBlurHash(Native(c.pointee.set_blur_hash)))
         case 33:
             action = unsafe try .requestAccess(RequestAccess(Native(c.pointee.request_access)))
+        case 40:
+            action = unsafe try .write(WriteFile(Native(c.pointee.write)))
         default: throw .missing(field: "DriveOperation.action")
         }
     }
@@ -932,6 +944,9 @@ package struct DriveOperation: Message {
             unsafe c.pointee.action_case = .init(rawValue: 33)
             unsafe c.pointee.request_access = try value.fill(arena).bound(
                 to: Cairn__RequestAccess.self)
+        case .write(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 40)
+            unsafe c.pointee.write = try value.fill(arena).bound(to: Cairn__WriteFile.self)
         }
         return unsafe Native(c)
     }
@@ -944,11 +959,17 @@ package struct Expectation: Message {
     package var revision: UInt64?
     /// Its current version; 0 for none.
     package var version: UInt64?
+    /// At most 2 items.
+    package var conditions: [FileCondition]
 
-    package init(node: NodeReference, revision: UInt64? = nil, version: UInt64? = nil) {
+    package init(
+        node: NodeReference, revision: UInt64? = nil, version: UInt64? = nil,
+        conditions: [FileCondition] = []
+    ) {
         self.node = node
         self.revision = revision
         self.version = version
+        self.conditions = conditions
     }
 
     package static let layout = unsafe Layout(cairn__expectation__init)
@@ -958,6 +979,9 @@ package struct Expectation: Message {
         node = unsafe try NodeReference(Native(c.pointee.node))
         revision = unsafe c.pointee.has_revision != 0 ? c.pointee.revision : nil
         version = unsafe c.pointee.has_version != 0 ? c.pointee.version : nil
+        conditions = unsafe try readList(
+            c.pointee.conditions, count: c.pointee.n_conditions, max: 2, "Expectation.conditions"
+        ) { item throws(SchemaError) in unsafe try FileCondition(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -970,6 +994,11 @@ package struct Expectation: Message {
         if let version {
             unsafe c.pointee.has_version = 1
             unsafe c.pointee.version = version
+        }
+        unsafe (c.pointee.conditions, c.pointee.n_conditions) = try arena.list(
+            conditions, max: 2, "Expectation.conditions"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__FileCondition.self)
         }
         return unsafe Native(c)
     }
@@ -1620,6 +1649,93 @@ package struct SaveFile: Message {
     }
 }
 
+/// Saves content under a name or in a known file. An existing file gets a new version. Through an
+/// upload-only link, every name counts as absent, and a taken name gets a number.
+package struct WriteFile: Message {
+    /// The folder if there is a name, and otherwise the file.
+    package var node: NodeReference
+    /// At most 1 KiB.
+    package var name: String?
+    package var content: Content
+    package var modified: UInt64?
+    /// The media type that the client has stated. At most 127 bytes.
+    package var type: String?
+    /// The media type of a new file, if the client has stated none. At most 127 bytes.
+    package var defaultType: String?
+    /// The write is refused with `changed` unless all of these hold. At most 4 items.
+    package var conditions: [FileCondition]
+    /// If a condition fails for an existing file, the content becomes a conflicted copy instead.
+    package var copiesOnConflict: Bool?
+
+    package init(
+        node: NodeReference, name: String? = nil, content: Content, modified: UInt64? = nil,
+        type: String? = nil, defaultType: String? = nil, conditions: [FileCondition] = [],
+        copiesOnConflict: Bool? = nil
+    ) {
+        self.node = node
+        self.name = name
+        self.content = content
+        self.modified = modified
+        self.type = type
+        self.defaultType = defaultType
+        self.conditions = conditions
+        self.copiesOnConflict = copiesOnConflict
+    }
+
+    package static let layout = unsafe Layout(cairn__write_file__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__WriteFile.self)
+        node = unsafe try NodeReference(Native(c.pointee.node))
+        name =
+            unsafe try c.pointee.name != nil
+            ? readText(c.pointee.name, max: 1024, "WriteFile.name") : nil
+        content = unsafe try Content(Native(c.pointee.content))
+        modified = unsafe c.pointee.has_modified != 0 ? c.pointee.modified : nil
+        type =
+            unsafe try c.pointee.type != nil
+            ? readText(c.pointee.type, max: 127, "WriteFile.type") : nil
+        defaultType =
+            unsafe try c.pointee.default_type != nil
+            ? readText(c.pointee.default_type, max: 127, "WriteFile.default_type") : nil
+        conditions = unsafe try readList(
+            c.pointee.conditions, count: c.pointee.n_conditions, max: 4, "WriteFile.conditions"
+        ) { item throws(SchemaError) in unsafe try FileCondition(Native(item)) }
+        copiesOnConflict =
+            unsafe c.pointee.has_copies_on_conflict != 0 ? c.pointee.copies_on_conflict != 0 : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__write_file__init, for: "WriteFile")
+        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        if let name {
+            unsafe c.pointee.name = try arena.text(name, max: 1024, "WriteFile.name")
+        }
+        unsafe c.pointee.content = try content.fill(arena).bound(to: Cairn__Content.self)
+        if let modified {
+            unsafe c.pointee.has_modified = 1
+            unsafe c.pointee.modified = modified
+        }
+        if let type {
+            unsafe c.pointee.type = try arena.text(type, max: 127, "WriteFile.type")
+        }
+        if let defaultType {
+            unsafe c.pointee.default_type = try arena.text(
+                defaultType, max: 127, "WriteFile.default_type")
+        }
+        unsafe (c.pointee.conditions, c.pointee.n_conditions) = try arena.list(
+            conditions, max: 4, "WriteFile.conditions"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__FileCondition.self)
+        }
+        if let copiesOnConflict {
+            unsafe c.pointee.has_copies_on_conflict = 1
+            unsafe c.pointee.copies_on_conflict = copiesOnConflict ? 1 : 0
+        }
+        return unsafe Native(c)
+    }
+}
+
 /// An older content becomes a new version.
 package struct RestoreVersion: Message {
     package var node: NodeReference
@@ -2214,14 +2330,18 @@ package struct DriveResult: Message {
     package var version: UInt64?
     /// Another had saved first: `node` is the conflicted copy.
     package var isConflict: Bool?
-    /// The upload that was begun.
+    /// The upload that was begun, or that a `WriteFile` has completed.
     package var upload: UInt64?
     package var count: UInt64?
     package var comment: UInt64?
+    package var written: WrittenFile?
+    /// In an independent transaction: why this operation had no effect.
+    package var refused: DriveError?
 
     package init(
         node: UInt64? = nil, name: String? = nil, revision: UInt64? = nil, version: UInt64? = nil,
-        isConflict: Bool? = nil, upload: UInt64? = nil, count: UInt64? = nil, comment: UInt64? = nil
+        isConflict: Bool? = nil, upload: UInt64? = nil, count: UInt64? = nil,
+        comment: UInt64? = nil, written: WrittenFile? = nil, refused: DriveError? = nil
     ) {
         self.node = node
         self.name = name
@@ -2231,6 +2351,8 @@ package struct DriveResult: Message {
         self.upload = upload
         self.count = count
         self.comment = comment
+        self.written = written
+        self.refused = refused
     }
 
     package static let layout = unsafe Layout(cairn__drive_result__init)
@@ -2247,6 +2369,8 @@ package struct DriveResult: Message {
         upload = unsafe c.pointee.has_upload != 0 ? c.pointee.upload : nil
         count = unsafe c.pointee.has_count != 0 ? c.pointee.count : nil
         comment = unsafe c.pointee.has_comment != 0 ? c.pointee.comment : nil
+        written = unsafe try c.pointee.written != nil ? WrittenFile(Native(c.pointee.written)) : nil
+        refused = unsafe try c.pointee.refused != nil ? DriveError(Native(c.pointee.refused)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2281,6 +2405,68 @@ package struct DriveResult: Message {
         if let comment {
             unsafe c.pointee.has_comment = 1
             unsafe c.pointee.comment = comment
+        }
+        if let written {
+            unsafe c.pointee.written = try written.fill(arena).bound(to: Cairn__WrittenFile.self)
+        }
+        if let refused {
+            unsafe c.pointee.refused = try refused.fill(arena).bound(to: Cairn__DriveError.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// The file as a `WriteFile` has left it. A later query might already see another person's save.
+package struct WrittenFile: Message {
+    package var parent: UInt64
+    package var created: UInt64
+    package var modified: UInt64
+    package var byteCount: UInt64
+    /// At most 127 bytes.
+    package var type: String?
+    /// Exactly 32 bytes.
+    package var checksum: FixedBytes<32>?
+
+    package init(
+        parent: UInt64, created: UInt64, modified: UInt64, byteCount: UInt64, type: String? = nil,
+        checksum: FixedBytes<32>? = nil
+    ) {
+        self.parent = parent
+        self.created = created
+        self.modified = modified
+        self.byteCount = byteCount
+        self.type = type
+        self.checksum = checksum
+    }
+
+    package static let layout = unsafe Layout(cairn__written_file__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__WrittenFile.self)
+        parent = unsafe c.pointee.parent
+        created = unsafe c.pointee.created
+        modified = unsafe c.pointee.modified
+        byteCount = unsafe c.pointee.byte_count
+        type =
+            unsafe try c.pointee.type != nil
+            ? readText(c.pointee.type, max: 127, "WrittenFile.type") : nil
+        checksum =
+            unsafe try c.pointee.has_checksum != 0
+            ? readFixedBytes(c.pointee.checksum, "WrittenFile.checksum") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__written_file__init, for: "WrittenFile")
+        unsafe c.pointee.parent = parent
+        unsafe c.pointee.created = created
+        unsafe c.pointee.modified = modified
+        unsafe c.pointee.byte_count = byteCount
+        if let type {
+            unsafe c.pointee.type = try arena.text(type, max: 127, "WrittenFile.type")
+        }
+        if let checksum {
+            unsafe c.pointee.has_checksum = 1
+            unsafe c.pointee.checksum = try arena.bytes(checksum, "WrittenFile.checksum")
         }
         return unsafe Native(c)
     }

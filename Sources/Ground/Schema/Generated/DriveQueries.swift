@@ -1312,10 +1312,12 @@ package struct ManifestAnswer: Message {
     package var data: [UInt8]?
     /// The file itself, for whoever begins to read it: with page 0.
     package var item: Item?
+    /// The version's checksum, if it is known. Exactly 32 bytes.
+    package var checksum: FixedBytes<32>?
 
     package init(
         version: UInt64, byteCount: UInt64, chunks: [UInt8], pageCount: UInt32, page: UInt32,
-        start: UInt64, data: [UInt8]? = nil, item: Item? = nil
+        start: UInt64, data: [UInt8]? = nil, item: Item? = nil, checksum: FixedBytes<32>? = nil
     ) {
         self.version = version
         self.byteCount = byteCount
@@ -1325,6 +1327,7 @@ package struct ManifestAnswer: Message {
         self.start = start
         self.data = data
         self.item = item
+        self.checksum = checksum
     }
 
     package static let layout = unsafe Layout(cairn__manifest_answer__init)
@@ -1341,6 +1344,9 @@ package struct ManifestAnswer: Message {
             unsafe try c.pointee.has_data != 0
             ? readBytes(c.pointee.data, max: 65536, "ManifestAnswer.data") : nil
         item = unsafe try c.pointee.item != nil ? Item(Native(c.pointee.item)) : nil
+        checksum =
+            unsafe try c.pointee.has_checksum != 0
+            ? readFixedBytes(c.pointee.checksum, "ManifestAnswer.checksum") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1357,6 +1363,10 @@ package struct ManifestAnswer: Message {
         }
         if let item {
             unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__Item.self)
+        }
+        if let checksum {
+            unsafe c.pointee.has_checksum = 1
+            unsafe c.pointee.checksum = try arena.bytes(checksum, "ManifestAnswer.checksum")
         }
         return unsafe Native(c)
     }

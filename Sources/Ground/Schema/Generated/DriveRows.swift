@@ -379,13 +379,15 @@ package struct EntryRow: Message {
     package var hasAccess: Bool?
     /// Of a picture: its colours, as https://blurha.sh describes. At most 64 bytes.
     package var blurHash: String?
+    /// The checksum of a file's current version, repeated here for listings. Exactly 32 bytes.
+    package var checksum: FixedBytes<32>?
 
     package init(
         node: UInt64, kind: NodeKind, created: UInt64, modified: UInt64, user: UInt64,
         revision: UInt64, byteCount: UInt64? = nil, version: UInt64? = nil, type: String? = nil,
         folder: FolderShape? = nil, aging: UInt64? = nil, hasDetails: Bool? = nil,
         hasStars: Bool? = nil, commentCount: UInt32? = nil, hasAccess: Bool? = nil,
-        blurHash: String? = nil
+        blurHash: String? = nil, checksum: FixedBytes<32>? = nil
     ) {
         self.node = node
         self.kind = kind
@@ -403,6 +405,7 @@ package struct EntryRow: Message {
         self.commentCount = commentCount
         self.hasAccess = hasAccess
         self.blurHash = blurHash
+        self.checksum = checksum
     }
 
     package static let layout = unsafe Layout(cairn__entry_row__init)
@@ -429,6 +432,9 @@ package struct EntryRow: Message {
         blurHash =
             unsafe try c.pointee.blur_hash != nil
             ? readText(c.pointee.blur_hash, max: 64, "EntryRow.blur_hash") : nil
+        checksum =
+            unsafe try c.pointee.has_checksum != 0
+            ? readFixedBytes(c.pointee.checksum, "EntryRow.checksum") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -475,6 +481,10 @@ package struct EntryRow: Message {
         }
         if let blurHash {
             unsafe c.pointee.blur_hash = try arena.text(blurHash, max: 64, "EntryRow.blur_hash")
+        }
+        if let checksum {
+            unsafe c.pointee.has_checksum = 1
+            unsafe c.pointee.checksum = try arena.bytes(checksum, "EntryRow.checksum")
         }
         return unsafe Native(c)
     }
@@ -681,7 +691,8 @@ package struct VersionRow: Message {
     package var user: UInt64
     package var device: UInt64?
     package var modified: UInt64
-    /// SHA-256 of the whole, as the client says. Exactly 32 bytes.
+    /// SHA-256 of the bytes. The gateway computes it, except that an upload in several chunks only
+    /// states it. So it must never serve to find content. Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
     /// Of a short content: 36 bytes for each chunk, its id and, little-endian, its length. At most
     /// 288 bytes.
@@ -875,11 +886,23 @@ package struct FileDraft: Message {
     package var modified: UInt64?
     /// At most 255 bytes.
     package var type: String?
+    /// Exactly 32 bytes.
+    package var checksum: FixedBytes<32>?
+    /// Checked when the upload begins, and again when it is completed. At most 2 items.
+    package var conditions: [FileCondition]
+    package var copiesOnConflict: Bool?
 
-    package init(name: String? = nil, modified: UInt64? = nil, type: String? = nil) {
+    package init(
+        name: String? = nil, modified: UInt64? = nil, type: String? = nil,
+        checksum: FixedBytes<32>? = nil, conditions: [FileCondition] = [],
+        copiesOnConflict: Bool? = nil
+    ) {
         self.name = name
         self.modified = modified
         self.type = type
+        self.checksum = checksum
+        self.conditions = conditions
+        self.copiesOnConflict = copiesOnConflict
     }
 
     package static let layout = unsafe Layout(cairn__file_draft__init)
@@ -893,6 +916,14 @@ package struct FileDraft: Message {
         type =
             unsafe try c.pointee.type != nil
             ? readText(c.pointee.type, max: 255, "FileDraft.type") : nil
+        checksum =
+            unsafe try c.pointee.has_checksum != 0
+            ? readFixedBytes(c.pointee.checksum, "FileDraft.checksum") : nil
+        conditions = unsafe try readList(
+            c.pointee.conditions, count: c.pointee.n_conditions, max: 2, "FileDraft.conditions"
+        ) { item throws(SchemaError) in unsafe try FileCondition(Native(item)) }
+        copiesOnConflict =
+            unsafe c.pointee.has_copies_on_conflict != 0 ? c.pointee.copies_on_conflict != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -907,6 +938,81 @@ package struct FileDraft: Message {
         if let type {
             unsafe c.pointee.type = try arena.text(type, max: 255, "FileDraft.type")
         }
+        if let checksum {
+            unsafe c.pointee.has_checksum = 1
+            unsafe c.pointee.checksum = try arena.bytes(checksum, "FileDraft.checksum")
+        }
+        unsafe (c.pointee.conditions, c.pointee.n_conditions) = try arena.list(
+            conditions, max: 2, "FileDraft.conditions"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__FileCondition.self)
+        }
+        if let copiesOnConflict {
+            unsafe c.pointee.has_copies_on_conflict = 1
+            unsafe c.pointee.copies_on_conflict = copiesOnConflict ? 1 : 0
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// HTTP's `If-Match`, or `If-None-Match` if it is negated.
+package struct FileCondition: Message {
+    package var isNegated: Bool
+    /// Anything that exists matches.
+    package var isAny: Bool
+    /// A file matches if its current version is one of these. At most 16 items.
+    package var tags: [FileTag]
+
+    package init(isNegated: Bool, isAny: Bool, tags: [FileTag] = []) {
+        self.isNegated = isNegated
+        self.isAny = isAny
+        self.tags = tags
+    }
+
+    package static let layout = unsafe Layout(cairn__file_condition__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FileCondition.self)
+        isNegated = unsafe c.pointee.is_negated != 0
+        isAny = unsafe c.pointee.is_any != 0
+        tags = unsafe try readList(
+            c.pointee.tags, count: c.pointee.n_tags, max: 16, "FileCondition.tags"
+        ) { item throws(SchemaError) in unsafe try FileTag(Native(item)) }
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__file_condition__init, for: "FileCondition")
+        unsafe c.pointee.is_negated = isNegated ? 1 : 0
+        unsafe c.pointee.is_any = isAny ? 1 : 0
+        unsafe (c.pointee.tags, c.pointee.n_tags) = try arena.list(
+            tags, max: 16, "FileCondition.tags"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__FileTag.self) }
+        return unsafe Native(c)
+    }
+}
+
+/// One version of one file: the meaning of an ETag.
+package struct FileTag: Message {
+    package var node: UInt64
+    package var version: UInt64
+
+    package init(node: UInt64, version: UInt64) {
+        self.node = node
+        self.version = version
+    }
+
+    package static let layout = unsafe Layout(cairn__file_tag__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__FileTag.self)
+        node = unsafe c.pointee.node
+        version = unsafe c.pointee.version
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__file_tag__init, for: "FileTag")
+        unsafe c.pointee.node = node
+        unsafe c.pointee.version = version
         return unsafe Native(c)
     }
 }

@@ -18,7 +18,7 @@ extension API {
         let content = try await files.content(
             of: id.number, version: version, in: id.drive, call.person)
         let item = content.item
-        let tag = etag(id.number, content.version)
+        let tag = FileTag(node: id.number, version: content.version).etag
         var headers = [
             HeaderField("ETag", tag), HeaderField("Accept-Ranges", "bytes"),
             HeaderField("Content-Type", item.entry.type ?? "application/octet-stream"),
@@ -28,6 +28,9 @@ extension API {
             HeaderField(
                 "Content-Disposition", "attachment; filename*=UTF-8''\(percentEncoded(item.name))"),
         ]
+        if let checksum = content.checksum {
+            headers.append(HeaderField("Repr-Digest", checksum.reprDigest))
+        }
         if let known = call.request.header("If-None-Match"), known.contains(tag) || known == "*" {
             return Response(status: 304, headers: [headers[0]])
         }
@@ -87,33 +90,23 @@ extension API {
     /// `PUT folders/ID/files/NAME`: a new file, or a new version of the one with that name.
     func upload(_ call: Call) async throws -> Response {
         let folder = try call.node(call.names[1])
-        let isNew = call.request.header("If-None-Match") == "*"
-        let target = UploadOrder.Target.name(
-            call.names[3], in: folder.number, replaces: !isNew && !call.session.isUploadOnly,
-            call.session.isUploadOnly ? .rename : .refuse)
+        let target = UploadOrder.Target.name(call.names[3], in: folder.number)
         return try await upload(UploadOrder(drive: folder.drive, target: target), call)
     }
 
-    /// `PUT files/ID/content`: a new version. With `If-Match`, only if nobody has saved another.
+    /// `PUT files/ID/content`: a new version.
     func replace(_ call: Call) async throws -> Response {
         let id = try call.node(call.names[1])
-        let base = try knownVersion(call, id)
-        if let base {
-            let current = try await files.stat(id.number, in: id.drive, call.person)
-            if current.item.entry.version ?? 0 != base {
-                throw DriveError(
-                    code: .changed, node: id.number, value: current.item.entry.version, limit: base)
-            }
-        }
-        return try await upload(
-            UploadOrder(drive: id.drive, target: .version(of: id.number, base: base)), call)
+        return try await upload(UploadOrder(drive: id.drive, target: .file(id.number)), call)
     }
 
     private func upload(_ order: UploadOrder, _ call: Call) async throws -> Response {
         var order = order
         let request = call.request
         order.byteCount = request.byteCountDeclared ?? (request.hasBody ? nil : 0)
-        order.type = request.header("Content-Type")
+        order.type = try Self.mediaType(request.header("Content-Type"))
+        order.checksum = try call.bodyChecksum()
+        order.require(try Preconditions(call))
         order.request = call.requestID
         if let text = try call.query("modified_at") {
             guard let time = WallTime(text: text) else {
@@ -122,15 +115,19 @@ extension API {
             }
             order.modified = UInt64(clamping: time.nanosecondsSince1970)
         }
-        if let text = try call.query("sha256") {
-            guard let checksum = Digest(hex: text) else {
-                throw HTTPError(
-                    status: 400, code: "bad_query", message: "`sha256` has to be 64 hex digits")
-            }
-            order.checksum = checksum
-        }
         let made = try await files.upload(order, from: BodySource(request: request), call.person)
         return try await created(made, order.drive, call)
+    }
+
+    /// Downloads send the type as a header, so it has to be fit for one.
+    static func mediaType(_ text: String?) throws(HTTPError) -> String? {
+        guard let text else { return nil }
+        guard text.utf8.count <= 127, text.utf8.allSatisfy({ (32...126).contains($0) }) else {
+            throw HTTPError(
+                status: 400, code: "bad_media_type",
+                message: "a media type has at most 127 printable ASCII characters")
+        }
+        return text
     }
 
     struct BodySource: ByteSource {
@@ -139,6 +136,13 @@ extension API {
         nonisolated(nonsending) func read(into buffer: AlignedBuffer) async throws {
             try await request.read(into: buffer)
         }
+    }
+}
+
+extension UploadOrder {
+    mutating func require(_ preconditions: Preconditions) {
+        conditions = preconditions.conditions
+        copiesOnConflict = preconditions.copiesOnConflict
     }
 }
 

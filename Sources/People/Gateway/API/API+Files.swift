@@ -145,14 +145,15 @@ extension API {
             ("file_id", id(entry.node)), ("name", .string(item.name)),
             ("parent_folder_id", item.parent == 0 ? .null : id(item.parent)),
             ("created_at", .string(time(entry.created))),
-            ("modified_at", .string(time(entry.modified))),
+            ("modified_at", .string(preciseTime(entry.modified))),
             ("modified_by", .string("\(entry.user)")),
         ]
         if entry.kind == .file {
             members += [
                 ("size", number(entry.byteCount ?? 0)), ("version", number(entry.version ?? 0)),
                 ("mime_type", .string(entry.type ?? "application/octet-stream")),
-                ("etag", .string(etag(entry.node, entry.version ?? 0))),
+                ("etag", .string(FileTag(node: entry.node, version: entry.version ?? 0).etag)),
+                ("checksum", entry.checksum.map { .string($0.hex) } ?? .null),
             ]
         } else {
             members.append(("child_count", number(entry.folder?.childCount ?? 0)))
@@ -188,9 +189,6 @@ extension API {
         return JSONValue(.object(members))
     }
 
-    /// Changes with the content, and not with the name.
-    func etag(_ node: UInt64, _ version: UInt64) -> String { "\"\(node)-\(version)\"" }
-
     // MARK: Changing
 
     func makeFolder(_ call: Call) async throws -> Response {
@@ -207,17 +205,31 @@ extension API {
             // Even the name would tell whether a file of that name was there before.
             return .json(object([]), status: 201)
         }
-        let stat = try await files.stat(made.node ?? 0, in: drive, call.person)
         var headers: [HeaderField] = []
         if let version = made.version {
-            headers.append(HeaderField("ETag", etag(made.node ?? 0, version)))
+            headers.append(
+                HeaderField("ETag", FileTag(node: made.node ?? 0, version: version).etag))
         }
-        var value = try await described(stat, drive, call)
-        if made.isConflict == true, case .object(let members) = value.content {
-            value = JSONValue(
-                .object(members + [JSONMember("is_conflict", JSONValue(.boolean(true)))]))
+        if let written = Item(written: made, by: call.person) {
+            let members = await described(written: written, drive, call) + Self.conflictMark(made)
+            return .json(JSONValue(.object(members)), status: 201, headers)
         }
-        return .json(value, status: 201, headers)
+        let stat = try await files.stat(made.node ?? 0, in: drive, call.person)
+        return .json(try await described(stat, drive, call), status: 201, headers)
+    }
+
+    /// Describes the version that a request has saved, even if the file has changed or gone since.
+    /// With a later version's ETag, the client's next save would replace bytes it has never seen.
+    private func described(written: Item, _ drive: UInt64, _ call: Call) async -> [JSONMember] {
+        let members = item(written, drive)
+        guard let stat = try? await files.stat(written.entry.node, in: drive, call.person),
+            case .object(let current)? = try? await described(stat, drive, call).content
+        else { return members }
+        return members + current.filter { other in !members.contains { $0.name == other.name } }
+    }
+
+    static func conflictMark(_ made: DriveResult) -> [JSONMember] {
+        made.isConflict == true ? [JSONMember("is_conflict", JSONValue(.boolean(true)))] : []
     }
 
     /// All named changes, or none.
@@ -241,8 +253,12 @@ extension API {
         }
         let tags = try fields.texts("tags")
         let description = try fields.text("description")
-        if tags != nil || description != nil {
-            var set = SetDetails(node: node, description: description, tags: tags ?? [])
+        let modified = try fields.time("modified_at")
+        let type = try Self.mediaType(fields.text("mime_type"))
+        if tags != nil || description != nil || modified != nil || type != nil {
+            var set = SetDetails(
+                node: node, description: description, tags: tags ?? [], modified: modified,
+                type: type)
             if let tags {
                 let known = try await files.stat(id.number, in: id.drive, call.person).details.tags
                 set.tagsRemoved = known.filter { !tags.contains($0) }
@@ -261,22 +277,11 @@ extension API {
         return try await show(call)
     }
 
-    /// From `If-Match`: the version that the caller knows.
+    /// From `If-Match` and `If-None-Match`.
     func expectations(_ call: Call, _ id: NodeID) throws -> [Expectation] {
-        guard let version = try knownVersion(call, id) else { return [] }
-        return [Expectation(node: NodeReference(number: id.number), version: version)]
-    }
-
-    func knownVersion(_ call: Call, _ id: NodeID) throws -> UInt64? {
-        guard let tag = call.request.header("If-Match"), tag != "*" else { return nil }
-        let prefix = "\"\(id.number)-"
-        guard tag.hasPrefix(prefix), tag.hasSuffix("\""),
-            let version = UInt64(tag.dropFirst(prefix.count).dropLast())
-        else {
-            throw HTTPError(
-                status: 412, code: "changed", message: "\(tag) is no ETag of this file")
-        }
-        return version
+        let conditions = try Preconditions(call).conditions
+        guard !conditions.isEmpty else { return [] }
+        return [Expectation(node: NodeReference(number: id.number), conditions: conditions)]
     }
 
     /// To the trash. Only `for_good` deletes what is there: a request that is repeated by mistake must not.
@@ -348,6 +353,9 @@ extension API {
                 ("modified_at", .string(time(version.version.created))),
                 ("modified_by", .string("\(version.version.user)")),
                 ("size", number(version.version.byteCount)), ("is_kept", .boolean(version.isKept)),
+                ("client_modified_at", .string(preciseTime(version.version.modified))),
+                ("etag", .string(FileTag(node: id.number, version: version.number).etag)),
+                ("checksum", version.version.checksum.map { .string($0.hex) } ?? .null),
             ])
         }
         let cursor = answer.hasMore ? answer.versions.last.map { "\($0.number)" } : nil
@@ -363,16 +371,32 @@ extension API {
         guard let version = UInt64(call.names[3]) else { throw DriveError(code: .noVersion) }
         let restore = RestoreVersion(node: NodeReference(number: id.number), version: version)
         _ = try await files.change(
-            .restoreVersion(restore), in: id.drive, call.person, request: call.requestID)
+            .restoreVersion(restore), expecting: expectations(call, id), in: id.drive, call.person,
+            request: call.requestID)
         return try await show(call)
     }
 }
 
+extension Item {
+    /// The file as a save has left it; nil for the results of other operations.
+    init?(written result: DriveResult, by person: Person) {
+        guard let file = result.written, let node = result.node, let name = result.name else {
+            return nil
+        }
+        let entry = EntryRow(
+            node: node, kind: .file, created: file.created, modified: file.modified,
+            user: person.account, revision: result.revision ?? 0, byteCount: file.byteCount,
+            version: result.version, type: file.type, checksum: file.checksum)
+        self.init(parent: file.parent, name: name, entry: entry)
+    }
+}
+
+/// To the nanosecond, for times that clients have stated.
+private func preciseTime(_ nanoseconds: UInt64) -> String {
+    WallTime(nanosecondsSince1970: Int64(clamping: nanoseconds)).preciseText
+}
+
 /// To the millisecond.
 func time(_ nanoseconds: UInt64) -> String {
-    let text = WallTime(nanosecondsSince1970: Int64(clamping: nanoseconds)).text
-    let milliseconds = nanoseconds / 1_000_000 % 1_000
-    guard milliseconds > 0 else { return text }
-    let digits = "00\(milliseconds)".suffix(3)
-    return text.dropLast() + ".\(digits)Z"
+    preciseTime(nanoseconds - nanoseconds % 1_000_000)
 }

@@ -1,4 +1,5 @@
 internal import Crypto
+internal import Drive
 internal import Files
 internal import HTTP
 internal import JSON
@@ -8,45 +9,115 @@ internal import World
 // Uploads in several requests, and several files in one.
 extension API {
     private static let chunkByteCount = 4 << 20
+    /// Bounds the answer, which describes each file.
+    private static let batchFileCountMax = 10_000
+
+    /// The fields that describe a file are the same in a form, a batch and an upload in chunks.
+    private func order(_ fields: Fields, _ call: Call) throws -> UploadOrder {
+        var order: UploadOrder
+        if let id = try fields.text("file_id").map(call.node) {
+            guard try fields.text("name") == nil, try fields.text("parent_folder_id") == nil else {
+                throw HTTPError(
+                    status: 400, code: "bad_field",
+                    message: "give `file_id`, or `name` and `parent_folder_id`, but not both")
+            }
+            order = UploadOrder(drive: id.drive, target: .file(id.number))
+        } else {
+            let folder = try call.node(fields.text("parent_folder_id") ?? "root")
+            let name = try fields.required("name")
+            // No command holds a longer name, so it would spoil the other files of a batch.
+            guard name.utf8.count <= 1 << 10 else {
+                throw DriveError(
+                    code: .nameTooLong, value: UInt64(name.utf8.count),
+                    limit: UInt64(Limits.nameByteCountMax))
+            }
+            order = UploadOrder(drive: folder.drive, target: .name(name, in: folder.number))
+        }
+        order.modified = try fields.time("modified_at")
+        order.type = try Self.mediaType(fields.text("mime_type"))
+        order.checksum = try fields.text("checksum").map { try Digest(stated: $0) }
+        order.require(try Preconditions(call, fields))
+        return order
+    }
 
     // MARK: Forms
 
-    /// A form with a file; or JSON that names its chunks.
+    private static let formFields = [
+        "parent_folder_id", "file_id", "name", "description", "modified_at", "mime_type",
+        "checksum", "if_match", "if_none_match", "on_conflict",
+    ]
+
+    /// A form with a file; or JSON that names its chunks. The fields may come in any order, because
+    /// the file is saved only after the last one.
     func uploadForm(_ call: Call) async throws -> Response {
         let type = call.request.header("Content-Type") ?? ""
         guard !type.hasPrefix("application/json") else { return try await beginUpload(call) }
         let form = try FormReader(call.request)
-        var parent = "root"
-        var details = try Fields([])
-        while let part = try await form.next() {
+        guard try call.bodyChecksum() == nil else {
+            throw Self.badForm("a form states its file's SHA-256 in the field `checksum`")
+        }
+        var fields = try Fields([])
+        guard let file = try await read(form, into: &fields) else {
+            throw Self.badForm("the form has no field `file`")
+        }
+        // Until the form ends, a very large file reserves its space at the target known so far.
+        let start = try call.node(
+            fields.text("file_id") ?? fields.text("parent_folder_id") ?? "root")
+        var drive = start.drive
+        let made = try await files.upload(
+            UploadOrder(drive: drive, target: .file(start.number)), from: FormSource(form: form),
+            call.person
+        ) { amended in
+            guard try await read(form, into: &fields) == nil else {
+                throw Self.badForm("the form has several files; send one, or use `files/batch`")
+            }
+            amended = try order(of: file, fields, call)
+            drive = amended.drive
+        }
+        return try await created(made, drive, call)
+    }
+
+    /// Reads fields up to the next file, and returns that. Returns nil at the end of the form.
+    private func read(
+        _ form: FormReader, into fields: inout Fields
+    ) async throws -> FormReader.Part? {
+        for _ in 0..<32 {
+            guard let part = try await form.next() else { return nil }
             switch part.name {
-            case "parent_folder_id":
-                parent = String(
-                    decoding: try await form.readAll(byteCountMax: 1_000), as: UTF8.self)
-            case "metadata": details = try Fields(await form.readAll(byteCountMax: 64 << 10))
-            case "file":
-                let folder = try call.node(details.text("parent_folder_id") ?? parent)
-                guard let name = try details.text("name") ?? part.fileName else {
-                    throw HTTPError(
-                        status: 400, code: "bad_form", message: "the file in the form has no name")
-                }
-                var order = UploadOrder(
-                    drive: folder.drive,
-                    target: .name(name, in: folder.number, replaces: true, .refuse))
-                order.type = part.type
-                order.request = call.requestID
-                var made = try await files.upload(order, from: FormSource(form: form), call.person)
-                if let text = try details.text("description") {
-                    let set = SetDetails(
-                        node: NodeReference(number: made.node), description: text, tags: [])
-                    _ = try await files.change(.setDetails(set), in: folder.drive, call.person)
-                }
-                made.isConflict = nil
-                return try await created(made, folder.drive, call)
-            default: break
+            case "file": return part
+            case "metadata": fields.merge(try Fields(await form.readAll(byteCountMax: 64 << 10)))
+            case let name where Self.formFields.contains(name):
+                let bytes = try await form.readAll(byteCountMax: 8 << 10)
+                fields.set(name, to: String(decoding: bytes, as: UTF8.self))
+            default:
+                throw Self.badForm(
+                    "the field `\(part.name)` is unknown; a form has `file`, `metadata`, "
+                        + Self.formFields.map { "`\($0)`" }.joined(separator: ", "))
             }
         }
-        throw HTTPError(status: 400, code: "bad_form", message: "the form has no field `file`")
+        throw Self.badForm("the form has too many fields; send each one once")
+    }
+
+    private func order(
+        of file: FormReader.Part, _ fields: Fields, _ call: Call
+    ) throws -> UploadOrder {
+        var fields = fields
+        if try fields.text("name") == nil, try fields.text("file_id") == nil {
+            guard let name = file.fileName else {
+                throw Self.badForm("the file in the form has no name")
+            }
+            fields.set("name", to: name)
+        }
+        var order = try order(fields, call)
+        if order.type == nil { order.type = try Self.mediaType(file.type) }
+        order.description = try fields.text("description")
+        order.tags = try fields.texts("tags") ?? []
+        order.request = call.requestID
+        return order
+    }
+
+    private static func badForm(_ message: String) -> HTTPError {
+        HTTPError(status: 400, code: "bad_form", message: message)
     }
 
     private struct FormSource: ByteSource {
@@ -61,17 +132,11 @@ extension API {
 
     func beginUpload(_ call: Call) async throws -> Response {
         let fields = try await call.body()
-        let folder = try call.node(fields.text("parent_folder_id") ?? "root")
-        var order = UploadOrder(
-            drive: folder.drive,
-            target: .name(
-                try fields.required("name"), in: folder.number, replaces: true, .refuse))
-        order.modified = try fields.time("modified_at")
-        order.type = try fields.text("mime_type")
+        let order = try order(fields, call)
         let upload = try await files.begin(order, try chunks(fields), call.person)
         return .json(
             object([
-                ("upload_id", .string(NodeID(drive: folder.drive, number: upload.number).text)),
+                ("upload_id", .string(NodeID(drive: order.drive, number: upload.number).text)),
                 ("chunk_size", number(Self.chunkByteCount)),
                 ("missing_chunks", array(upload.missing.map { JSONValue(.string("\($0)")) })),
             ]))
@@ -79,7 +144,7 @@ extension API {
 
     private func chunks(_ fields: Fields) throws -> [(id: Digest, byteCount: Int)] {
         let byteCount = try fields.integer("size") ?? 0
-        let ids = try (fields.texts("chunk_hashes") ?? []).map(digest)
+        let ids = try (fields.texts("chunk_hashes") ?? []).map { try Digest(stated: $0) }
         let fullCount = max(0, ids.count - 1)
         let last = max(0, byteCount) - fullCount * Self.chunkByteCount
         let sizes =
@@ -97,17 +162,9 @@ extension API {
         return Array(zip(ids, sizes))
     }
 
-    private func digest(_ text: String) throws(HTTPError) -> Digest {
-        guard let digest = Digest(hex: text) else {
-            throw HTTPError(
-                status: 400, code: "bad_hash", message: "\(text) is no SHA-256 in 64 hex digits")
-        }
-        return digest
-    }
-
     /// Longer files have several chunks, which `files/upload/init` compares.
     func checkHash(_ call: Call) async throws -> Response {
-        let id = try digest(await call.body().required("checksum"))
+        let id = try Digest(stated: await call.body().required("checksum"))
         let query = KnownChunksQuery(chunks: (0..<32).map { id.bytes[$0] })
         let answer = try await files.ask(
             .knownChunks(query), in: call.person.drive, call.person)
@@ -118,7 +175,8 @@ extension API {
     func receiveChunk(_ call: Call) async throws -> Response {
         let upload = try call.node(call.names[2])
         try await files.receive(
-            digest(call.names[4]), for: upload.number, from: BodySource(request: call.request),
+            Digest(stated: call.names[4]), for: upload.number,
+            from: BodySource(request: call.request),
             in: upload.drive, call.person)
         return .noContent
     }
@@ -126,68 +184,83 @@ extension API {
     func completeUpload(_ call: Call) async throws -> Response {
         let fields = try await call.body()
         let upload = try call.node(fields.required("upload_id"))
-        let order = try fields.texts("chunk_order").map { try $0.map(digest) }
+        var completion = UploadCompletion(
+            chunks: try fields.texts("chunk_order")?.map { try Digest(stated: $0) })
+        completion.checksum = try fields.text("checksum").map { try Digest(stated: $0) }
+        let preconditions = try Preconditions(call, fields)
+        completion.conditions = preconditions.conditions
+        completion.copiesOnConflict = preconditions.copiesOnConflict
         let made = try await files.complete(
-            upload.number, order, in: upload.drive, call.person, request: call.requestID)
+            upload.number, completion, in: upload.drive, call.person, request: call.requestID)
         return try await created(made, upload.drive, call)
     }
 
     // MARK: Many files
 
     func uploadBatch(_ call: Call) async throws -> Response {
+        guard try Preconditions(call).conditions.isEmpty else {
+            throw Preconditions.bad(
+                "in a batch, give each file its own `if_match` or `if_none_match`")
+        }
         let body = try await call.request.readAll(byteCountMax: 8 << 20)
-        let batch = try files(in: body, call)
-        var results = [JSONValue](repeating: JSONValue(.null), count: batch.count)
-        for drive in Set(batch.map(\.drive)) {
-            let places = batch.indices.filter { batch[$0].drive == drive }
-            let made = await files.save(places.map { batch[$0].file }, in: drive, call.person)
-            for (place, result) in zip(places, made) {
-                results[place] = Self.described(result, drive)
+        if let stated = try call.bodyChecksum() {
+            guard unsafe SHA256.digest(of: body.span.bytes) == stated else {
+                throw FilesError(
+                    .otherContent, "the batch has another SHA-256 than announced; send it again")
+            }
+        }
+        let entries = try entries(in: body, call)
+        var saved = await files.save(
+            entries.compactMap { try? $0.file.get() }, call.person, request: call.requestID)[...]
+        let results = entries.map { entry -> JSONValue in
+            let name = entry.name.map { JSONValue.Content.string($0) } ?? .null
+            do {
+                let drive = try entry.file.get().order.drive
+                guard let made = try saved.popFirst()?.get(),
+                    let written = Item(written: made, by: call.person)
+                else { throw DriveError(code: .malformed) }
+                // The saved name would tell whether a file of that name was there before.
+                if call.session.isUploadOnly { return object([("name", name)]) }
+                return JSONValue(.object(item(written, drive) + Self.conflictMark(made)))
+            } catch {
+                let error = Self.explained(error) as? HTTPError
+                let members = object([
+                    ("status", number(error?.status ?? 500)),
+                    ("code", .string(error?.code ?? "failed")),
+                    ("message", .string(error?.message ?? "the file could not be saved")),
+                ])
+                return object([("name", name), ("error", members.content)])
             }
         }
         return .json(object([("results", array(results))]))
     }
 
-    private func files(
-        in body: [UInt8], _ call: Call
-    ) throws -> [(drive: UInt64, file: BatchFile)] {
-        var files: [(drive: UInt64, file: BatchFile)] = []
-        var start = 0
-        while start < body.count {
-            guard let end = body[start...].firstIndex(of: 10) else {
-                throw Self.badBatch(files.count)
-            }
-            let fields = try Fields(Array(body[start..<end]))
-            guard let byteCount = try fields.integer("size"), byteCount >= 0,
-                byteCount <= body.count - end - 1
-            else { throw Self.badBatch(files.count) }
-            start = end + 1 + byteCount
-            let folder = try call.node(fields.text("parent_folder_id") ?? "root")
-            let file = BatchFile(
-                try fields.required("name"), in: folder.number, Array(body[(end + 1)..<start]),
-                modified: try fields.time("modified_at"), type: try fields.text("mime_type"))
-            files.append((folder.drive, file))
-        }
-        return files
+    private struct BatchEntry {
+        let name: String?
+        let file: Result<BatchFile, any Error>
     }
 
-    private static func described(
-        _ result: Result<DriveResult, any Error>, _ drive: UInt64
-    ) -> JSONValue {
-        switch result {
-        case .success(let made):
-            return object([
-                ("file_id", .string(NodeID(drive: drive, number: made.node ?? 0).text)),
-                ("version", number(made.version ?? 0)),
-            ])
-        case .failure(let error):
-            let error = explained(error) as? HTTPError
-            let members = object([
-                ("code", .string(error?.code ?? "failed")),
-                ("message", .string(error?.message ?? "the file could not be saved")),
-            ])
-            return object([("error", members.content)])
+    /// Throws only if it is unclear where an entry ends. Any other mistake fails its own entry.
+    private func entries(in body: [UInt8], _ call: Call) throws -> [BatchEntry] {
+        var entries: [BatchEntry] = []
+        var start = 0
+        while start < body.count {
+            guard entries.count < Self.batchFileCountMax else {
+                throw HTTPError(
+                    status: 400, code: "bad_batch",
+                    message: "a batch has at most \(Self.batchFileCountMax) files; split it")
+            }
+            guard let end = body[start...].firstIndex(of: 10),
+                let fields = try? Fields(Array(body[start..<end])),
+                let byteCount = try? fields.integer("size"), byteCount >= 0,
+                byteCount <= body.count - end - 1
+            else { throw Self.badBatch(entries.count) }
+            start = end + 1 + byteCount
+            let data = Array(body[(end + 1)..<start])
+            let file = Result { BatchFile(try order(fields, call), data) }
+            entries.append(BatchEntry(name: try? fields.text("name"), file: file))
         }
+        return entries
     }
 
     private static func badBatch(_ place: Int) -> HTTPError {

@@ -80,6 +80,7 @@ package struct API: Sendable {
                 message: "there is no \(request.target.path); "
                     + "\(Self.prefix)openapi.json lists what there is")
         }
+        if let refusal = Self.refusal(ofBodyOf: request) { return refusal }
         try requireService()
         let session = try await admit(request, to: route)
         if session?.person.isReadOnly == true, method != "GET", route.path != "logout" {
@@ -98,6 +99,24 @@ package struct API: Sendable {
                 message: "only administrators of the cluster may do that")
         }
         return try await route.run(self)(Call(request, session, names))
+    }
+
+    /// No route decodes a body or takes a part of one. Such a body would be mistaken for the content.
+    private static func refusal(ofBodyOf request: Request) -> Response? {
+        let codings = request.list("Content-Encoding")?.split { $0 == "," || $0 == " " } ?? []
+        if let coding = codings.first(where: { $0.lowercased() != "identity" }) {
+            var response = HTTPError(
+                status: 415, code: "unsupported_encoding",
+                message: "the body is encoded as \(coding); send it without `Content-Encoding`"
+            ).response
+            response.headers.append(HeaderField("Accept-Encoding", "identity"))
+            return response
+        }
+        guard request.header("Content-Range") != nil else { return nil }
+        return HTTPError(
+            status: 400, code: "bad_range",
+            message: "a request can't have a `Content-Range`; send the whole file, or its chunks"
+        ).response
     }
 
     /// A drained node is in no group, so every request would wait until its deadline.
@@ -231,7 +250,7 @@ struct NodeID: Sendable {
 
 /// The members of a JSON object, with errors that name them.
 struct Fields {
-    private let members: [String: JSONValue]
+    private var members: [String: JSONValue]
 
     init(_ bytes: [UInt8]) throws(HTTPError) {
         if bytes.isEmpty {
@@ -252,6 +271,11 @@ struct Fields {
             throw HTTPError(status: 400, code: "bad_json", message: "\(error)")
         }
     }
+
+    /// Adds members, which take the place of those with the same name.
+    mutating func merge(_ other: Fields) { members.merge(other.members) { _, new in new } }
+
+    mutating func set(_ name: String, to text: String) { members[name] = JSONValue(.string(text)) }
 
     /// Also if it is null.
     func has(_ name: String) -> Bool { members[name] != nil }

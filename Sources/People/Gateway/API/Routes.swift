@@ -1,6 +1,23 @@
 extension API {
     private static let file = Route.Body.json(.named("File"))
-    private static let version = Field("If-Match", .text, "The ETag that the caller knows.")
+    private static let conditions = [
+        Field("If-Match", .text, "`*`, or up to 16 ETags. Status 412 unless the file has one."),
+        Field("If-None-Match", .text, "`*`, or up to 16 ETags. Status 412 if the file has one."),
+    ]
+    private static let onConflict = Field(
+        "on_conflict", .oneOf(["fail", "copy"]),
+        "With `copy`, a failed condition makes a conflicted copy of an existing file.")
+    private static let conditionFields = [
+        Field("if_match", .text, "Like the header `If-Match`."),
+        Field("if_none_match", .text, "Like the header `If-None-Match`."), onConflict,
+    ]
+    private static let checksum = Field("checksum", .text, "SHA-256 of the file, in hex digits.")
+    private static let fileFields =
+        [
+            Field("name", .text), Field("parent_folder_id", .text, "The own root if absent."),
+            Field("file_id", .text, "Instead of a name and a folder: a new version of this file."),
+            Field("modified_at", .date), Field("mime_type", .text), checksum,
+        ] + conditionFields
     private static let list = [
         Field("limit", .integer(1...1_000), "Items of a page; 100 if absent."),
         Field("sort", .oneOf(["name", "size", "time", "type"])),
@@ -8,13 +25,21 @@ extension API {
         Field("page", .integer(1...10_000), "Instead of a cursor, counted from 1; slower."),
     ]
     private static let cursor = Field("cursor", .text, "Of the last page.")
-    private static let uploadFields: [Field] = [
-        .required("name", .text), .required("size", .count),
-        Field("parent_folder_id", .text, "The own root if absent."),
+    private static let chunkFields: [Field] = [
+        .required("size", .count),
         .required("chunk_hashes", .list(.text), "SHA-256 in hex digits, in the order of the file."),
         Field("chunk_sizes", .list(.integer(1...16 << 20)), "If not all but the last have 4 MiB."),
-        Field("modified_at", .date), Field("mime_type", .text),
     ]
+    private static let uploadFields = fileFields + chunkFields
+    private static let formShape: [Field] =
+        fileFields + [
+            Field("description", .text),
+            Field("metadata", .text, "The other fields as a JSON object, which may have `tags`."),
+            Field.required("file", .bytes, "May stand anywhere among the fields."),
+        ]
+    private static let completionFields: [Field] =
+        [Field.required("upload_id", .text), Field("chunk_order", .list(.text)), checksum]
+        + conditionFields
     private static let namedUpload = Route.Body.json(
         .fields([
             .required("upload_id", .text), .required("chunk_size", .count),
@@ -97,22 +122,20 @@ extension API {
         Route(
             "POST", "files/upload",
             "Upload a file from a form; or, as JSON without bytes, begin an upload in chunks.",
-            takes: .form(
-                .fields([
-                    Field("parent_folder_id", .text), Field("metadata", .text, "JSON."),
-                    .required("file", .bytes, "Comes last."),
-                ])), gives: file, statuses: [201], API.uploadForm),
+            headers: conditions, takes: .form(.fields(formShape)), gives: file, statuses: [201],
+            API.uploadForm),
         Route(
             "POST", "files/upload/init",
-            "Begin an upload in chunks, or find the same one again.",
-            takes: .json(.fields(uploadFields)), gives: namedUpload, API.beginUpload),
+            "Begin an upload in chunks, or find the same one again. Its conditions also hold at its "
+                + "completion. The `checksum` of several chunks is stored without verification.",
+            headers: conditions, takes: .json(.fields(uploadFields)), gives: namedUpload,
+            API.beginUpload),
         Route(
             "PUT", "files/upload/{upload_id}/chunks/{hash}", "Send a missing chunk.", takes: .bytes,
             API.receiveChunk),
         Route(
             "POST", "files/upload/complete", "Make a file of an upload.",
-            takes: .json(
-                .fields([.required("upload_id", .text), Field("chunk_order", .list(.text))])),
+            headers: conditions, takes: .json(.fields(completionFields)),
             gives: file, statuses: [201], API.completeUpload),
         Route(
             "POST", "files/check-hash",
@@ -121,8 +144,9 @@ extension API {
             gives: .json(.fields([.required("exists", .flag)])), API.checkHash),
         Route(
             "POST", "files/batch",
-            "Upload many small files. For each: a line of JSON (`name`, `size`, `parent_folder_id`, "
-                + "`modified_at`, `mime_type`), then its bytes.",
+            "Upload up to 10,000 small files in 8 MiB. For each: a line of JSON, then its bytes. "
+                + "The line has the fields of `files/upload/init`, without the chunks. Each result "
+                + "is a file, or a `name` and an `error` with `status`, `code` and `message`.",
             takes: .bytes,
             gives: .json(
                 .fields([
@@ -131,6 +155,7 @@ extension API {
                         .list(
                             .fields([
                                 Field("file_id", .text), Field("version", .count),
+                                Field("name", .optional(.text)), Field("etag", .text), checksum,
                                 Field("error", .fields([])),
                             ])))
                 ])), API.uploadBatch),
@@ -143,19 +168,20 @@ extension API {
             query: [Field("ancestors", .flag, "With the folders above it.")], gives: file, API.show),
         Route(
             "PATCH", "files/{file_id}", "Rename, move or describe. All changes, or none.",
-            headers: [version],
+            headers: conditions,
             takes: .json(
                 .fields([
                     Field("name", .text), Field("parent_folder_id", .text),
                     Field("description", .text), Field("tags", .list(.text)),
-                    Field("starred", .flag),
+                    Field("starred", .flag), Field("modified_at", .date), Field("mime_type", .text),
                 ])), gives: file, API.change),
         Route(
             "DELETE", "files/{file_id}", "Move to the trash.",
             query: [Field("for_good", .flag, "Delete it, from the trash too.")],
-            headers: [version], API.delete),
+            headers: conditions, API.delete),
         Route(
-            "GET", "files/{file_id}/download", "The bytes.",
+            "GET", "files/{file_id}/download",
+            "The bytes, with their checksum in `Repr-Digest` if it is known.",
             query: [Field("version", .count, "The current one if absent.")],
             headers: [
                 Field("Range", .text), Field("If-None-Match", .text), Field("If-Range", .text),
@@ -172,7 +198,8 @@ extension API {
             API.thumbnail),
         Route(
             "PUT", "files/{file_id}/content", "Save a new version.",
-            query: contentQuery, headers: [version], takes: .bytes, gives: file, statuses: [201],
+            query: contentQuery, headers: contentHeaders, takes: .bytes, gives: file,
+            statuses: [201],
             API.replace),
         Route(
             "GET", "files/{file_id}/versions", "What the file was, the latest first.",
@@ -184,7 +211,8 @@ extension API {
                 ])), API.versions),
         Route(
             "POST", "files/{file_id}/versions/{version_id}/restore",
-            "Make a new version of an old one.", gives: file, API.restoreVersion),
+            "Make a new version of an old one.", headers: conditions, gives: file,
+            API.restoreVersion),
         Route(
             "GET", "files/{file_id}/activity", "What happened to it, the latest first.",
             query: [Field("limit", .integer(1...1_000)), cursor], gives: .json(.named("Found")),
@@ -220,7 +248,7 @@ extension API {
             "PUT", "folders/{folder_id}/files/{name}",
             "Upload a file; a new version if it is there already.",
             query: contentQuery,
-            headers: [Field("If-None-Match", .oneOf(["*"]), "Only a new file.")], takes: .bytes,
+            headers: contentHeaders, takes: .bytes,
             gives: file, statuses: [201], API.upload),
         Route(
             "GET", "trash", "What is in the trash.", query: list, gives: .json(.named("Items")),
@@ -336,8 +364,13 @@ extension API {
 
     private static let contentQuery = [
         Field("modified_at", .date),
-        Field("sha256", .text, "Of the content, in hex digits; checked."),
+        Field("sha256", .text, "Of the content, in hex digits; checked."), onConflict,
     ]
+    private static let contentHeaders =
+        conditions + [Field("Repr-Digest", .text, "`sha-256=:BASE64:` of the content; checked.")]
+    private static let knownChecksum = Field(
+        "checksum", .optional(.text),
+        "SHA-256 of the bytes, in hex digits. Null if an upload in chunks has stated none.")
 
     private static let permission = Shape.oneOf([
         "read", "comment", "write", "owner", "none", "upload",
@@ -376,7 +409,7 @@ extension API {
                 .required("created_at", .date), .required("modified_at", .date),
                 .required("modified_by", .text, "An account."), Field("size", .count),
                 Field("version", .count), Field("mime_type", .text), Field("etag", .text),
-                Field("child_count", .count), Field("trashed_at", .date),
+                knownChecksum, Field("child_count", .count), Field("trashed_at", .date),
                 Field("trashed_from", .text, "The folder that it was in."),
                 Field("owner_id", .text),
                 Field("description", .optional(.text)), Field("tags", .list(.text)),
@@ -428,7 +461,8 @@ extension API {
             .fields([
                 .required("version_id", .text), .required("modified_at", .date),
                 .required("modified_by", .text), .required("size", .count),
-                .required("is_kept", .flag),
+                .required("is_kept", .flag), .required("etag", .text), knownChecksum,
+                .required("client_modified_at", .date, "The file's time, as its client stated it."),
             ])
         ),
         (

@@ -43,6 +43,10 @@ extension Auditor {
             if number == entry.version, version.byteCount != entry.byteCount ?? 0 {
                 report("\(file) has another length than its version")
             }
+            // Entries from before checksums were listed have none.
+            if number == entry.version, let listed = entry.checksum, listed != version.checksum {
+                report("\(file) has another checksum than its version")
+            }
         }
         if used != rows.drive.byteCountUsed {
             report("versions have \(used) bytes, counted \(rows.drive.byteCountUsed)")

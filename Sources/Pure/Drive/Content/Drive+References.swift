@@ -96,6 +96,7 @@ extension Drive {
             switch operation.action {
             case .create(let create): ids(of: create.content)
             case .save(let save): ids(of: save.content)
+            case .write(let write): ids(of: write.content)
             case .addChunks(let pages): ids(in: pages.chunks)
             default: [UInt8]()
             }

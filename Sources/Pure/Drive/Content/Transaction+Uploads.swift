@@ -16,6 +16,7 @@ internal import Schema
 extension Transaction {
     func begin(_ begin: BeginUpload) throws(Failure) -> DriveResult {
         let walk = try extendable(begin.node)
+        if let draft = begin.draft { try checkConditions(of: draft, at: begin.node) }
         guard drive.uploadCount < limits.uploadCountMax else {
             throw refusal(.tooManyUploads, limit: UInt64(limits.uploadCountMax))
         }

@@ -95,6 +95,7 @@ extension Transaction {
         entry.version = number
         entry.byteCount = version.byteCount == 0 ? nil : version.byteCount
         entry.modified = version.modified
+        entry.checksum = version.checksum
         entry.blurHash = nil
         let key = keys.version(entry.node, number)
         try put(version, at: key, isNew: true)
@@ -156,7 +157,7 @@ extension Transaction {
         return result(walk.number, walk.node.name, entry)
     }
 
-    private func editableFile(_ reference: NodeReference) throws(Failure) -> (Walk, EntryRow) {
+    func editableFile(_ reference: NodeReference) throws(Failure) -> (Walk, EntryRow) {
         let walk = try visible(reference)
         try requireInTree(walk)
         try require(.editor, on: walk)
@@ -165,10 +166,11 @@ extension Transaction {
         return (walk, entry)
     }
 
-    private func setCurrent(
-        _ version: VersionRow, of walk: Walk, _ entry: EntryRow
+    func setCurrent(
+        _ version: VersionRow, of walk: Walk, _ entry: EntryRow, type: String? = nil
     ) throws(Failure) -> DriveResult {
         var changed = entry
+        changed.type = type ?? entry.type
         try setCurrent(version, in: &changed)
         changed.user = actor.user
         changed.revision = try record(
@@ -178,7 +180,7 @@ extension Transaction {
         return result(walk.number, walk.node.name, changed)
     }
 
-    private func addConflictedCopy(
+    func addConflictedCopy(
         of walk: Walk, _ original: EntryRow, _ version: VersionRow
     ) throws(Failure) -> DriveResult {
         let device = actor.deviceName ?? "unknown device"
@@ -334,7 +336,7 @@ extension Transaction {
         let version = try storedVersion(number, of: walk.number)
         var answer = ManifestAnswer(
             version: number, byteCount: version.byteCount, chunks: [], pageCount: 1,
-            page: query.page, start: 0, item: item)
+            page: query.page, start: 0, item: item, checksum: version.checksum)
         if let manifest = version.manifest {
             answer.pageCount = try self.manifest(manifest).pageCount
             if answer.pageCount == 0 { answer.data = try data(of: manifest) }

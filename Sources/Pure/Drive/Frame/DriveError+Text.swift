@@ -93,6 +93,8 @@ extension DriveError: CustomStringConvertible {
         case .tooDeep: "would lie \(value) deep, at most \(limit) are allowed; use fewer levels"
         case .folderFull: "\(node) has \(limit) children, the most allowed; use a subfolder"
         case .driveFull: "the drive has \(limit) files and folders, the most allowed; delete some"
+        case .changed where self.limit == nil:
+            "\(name) was changed, created or removed in the meantime; read it again and retry"
         case .changed: "\(node) is at \(value), not at \(limit) any more; read it again and retry"
         case .root: "\(node) is the drive's root or its trash, which stay as they are"
         case .copyTooLarge: "more than \(limit) files and folders; copy the subfolders one by one"

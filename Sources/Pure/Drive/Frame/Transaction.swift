@@ -40,7 +40,7 @@ final class Transaction: TypedRows {
     private var changedKeys: [[UInt8]] = []
     let state: any StoreReader
     private let workspace: Workspace
-    private var changedRowCount = 0
+    private(set) var changedRowCount = 0
     private var lookupCount = 0
 
     /// States of a drive that most commands refuse.
@@ -100,6 +100,16 @@ final class Transaction: TypedRows {
     }
 
     deinit { ancestors?.giveBack(workspace) }
+
+    /// Returns to the state before the first operation. Lookups stay counted, so their budget also
+    /// bounds the work that is repeated.
+    func discardChanges() {
+        workspace.clear()
+        if let driveBefore { drive = driveBefore }
+        (made, changedKeys) = ([], [])
+        (changedRowCount, comparedGrantCount) = (0, 0)
+        sweepWanted = nil
+    }
 
     /// Returns all changes, to be put into the state. The caller must release the transaction
     /// first, because it still reads the old state.

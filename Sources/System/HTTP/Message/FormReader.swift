@@ -65,6 +65,13 @@ package final class FormReader: @unchecked Sendable {
         guard let name = Self.parameter("name", of: disposition) else {
             throw HTTPError.badRequest("bad_form", "a part of the form has no name")
         }
+        for field in ["content-encoding", "content-transfer-encoding"] {
+            guard let coding = fields[field]?.lowercased(),
+                !["identity", "binary", "8bit", "7bit"].contains(coding)
+            else { continue }
+            throw HTTPError.badRequest(
+                "bad_form", "the part `\(name)` is encoded as \(coding); send its plain bytes")
+        }
         return Part(
             name: name, fileName: Self.parameter("filename", of: disposition),
             type: fields["content-type"])
@@ -141,7 +148,12 @@ package final class FormReader: @unchecked Sendable {
 
     /// Extracts a parameter from a value such as `form-data; name="file"; filename="a.txt"`.
     private static func parameter(_ name: String, of text: String) -> String? {
-        for part in text.split(separator: ";").dropFirst() {
+        var isQuoted = false
+        let parts = text.split { character in
+            if character == "\"" { isQuoted.toggle() }
+            return character == ";" && !isQuoted
+        }
+        for part in parts.dropFirst() {
             let pair = part.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             guard pair.count == 2,
                 pair[0].drop(while: { $0 == " " }).lowercased() == name

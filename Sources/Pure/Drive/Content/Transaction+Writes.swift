@@ -1,0 +1,110 @@
+internal import KeyValue
+internal import Schema
+
+// Conditional saves, by name or by number.
+//
+// 1. The lookup of the name, the conditions and the save are one step. So a save never replaces a
+//    version that its conditions exclude.
+// 2. Permissions are checked first, so conditions reveal nothing about a hidden file's versions.
+// 3. An upload-only link sees every name as absent. Its result doesn't depend on the other files.
+extension Transaction {
+    /// What a write finds at its destination.
+    private enum Destination {
+        case absent(name: String, OnClash)
+        case file(Walk, EntryRow)
+        /// A folder has the name, or a file that the actor can't see.
+        case taken(name: String)
+    }
+
+    func write(_ write: WriteFile) throws(Failure) -> DriveResult {
+        let destination = try destination(write.node, write.name)
+        let isConflict = try conflicts(
+            destination, with: write.conditions, mayCopy: write.copiesOnConflict == true)
+        var result: DriveResult
+        switch destination {
+        case .taken(let name): throw refusal(.nameTaken, name: name)
+        case .absent(let name, let onClash):
+            result = try create(
+                CreateNode(
+                    parent: write.node, name: name, kind: .file, onClash: onClash,
+                    modified: write.modified, type: write.type ?? write.defaultType,
+                    content: write.content))
+        case .file(let walk, var entry):
+            let version = try version(of: write.content, modified: write.modified ?? time)
+            if isConflict {
+                entry.type = write.type ?? entry.type
+                result = try addConflictedCopy(of: walk, entry, version)
+            } else {
+                result = try setCurrent(version, of: walk, entry, type: write.type)
+            }
+        }
+        if case .upload(let upload) = write.content.source { result.upload = upload.number }
+        result.written = try written(result.node ?? 0)
+        return result
+    }
+
+    /// Refuses an upload whose conditions fail already, before any of its bytes are sent.
+    func checkConditions(of draft: FileDraft, at node: NodeReference) throws(Failure) {
+        guard !draft.conditions.isEmpty else { return }
+        _ = try conflicts(
+            destination(node, draft.name), with: draft.conditions,
+            mayCopy: draft.copiesOnConflict == true)
+    }
+
+    private func destination(
+        _ node: NodeReference, _ name: String?
+    ) throws(Failure) -> Destination {
+        guard let given = name else {
+            let (walk, entry) = try editableFile(node)
+            return .file(walk, entry)
+        }
+        if try hasUploadLink(to: node) {
+            return .absent(name: try Names.checked(given), .rename)  // (3)
+        }
+        let folder = try editableFolder(node)
+        let name = try Names.checked(given)
+        guard try !isFree(NameKey(name), in: folder.number),
+            let child = try child(of: folder.number, named: name)
+        else { return .absent(name: name, .refuse) }
+        guard child.kind == .file, try isVisible(child.node) else { return .taken(name: name) }
+        let (walk, entry) = try editableFile(NodeReference(number: child.node))
+        return .file(walk, entry)
+    }
+
+    /// Whether the write must become a conflicted copy. Throws if a condition fails and there can
+    /// be no such copy.
+    private func conflicts(
+        _ destination: Destination, with conditions: [FileCondition], mayCopy: Bool
+    ) throws(Failure) -> Bool {
+        switch destination {
+        case .absent(let name, _):
+            guard conditions.allSatisfy(\.isNegated) else { throw refusal(.changed, name: name) }
+            return false
+        case .taken(let name):
+            // No tag matches (2).
+            guard conditions.allSatisfy({ $0.isAny != $0.isNegated }) else {
+                throw refusal(.changed, name: name)
+            }
+            return false
+        case .file(let walk, let entry):
+            if conditions.allSatisfy({ $0.holds(for: entry) }) { return false }
+            guard mayCopy else { throw refusal(.changed, node: walk.number, name: walk.node.name) }
+            return true
+        }
+    }
+
+    private func written(_ number: UInt64) throws(Failure) -> WrittenFile {
+        guard let node = try node(number) else { throw damaged("a file", keys.node(number)) }
+        let entry = try entry(of: number, node)
+        return WrittenFile(
+            parent: node.parent, created: entry.created, modified: entry.modified,
+            byteCount: entry.byteCount ?? 0, type: entry.type, checksum: entry.checksum)
+    }
+}
+
+extension FileCondition {
+    func holds(for entry: EntryRow) -> Bool {
+        let tag = FileTag(node: entry.node, version: entry.version ?? 0)
+        return (isAny || entry.kind == .file && tags.contains(tag)) != isNegated
+    }
+}

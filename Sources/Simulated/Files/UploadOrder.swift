@@ -1,0 +1,54 @@
+package import Crypto
+package import Schema
+
+/// What to do with the bytes of an upload.
+package struct UploadOrder: Sendable {
+    package enum Target: Sendable {
+        /// A name in a folder. If a file has that name, it gets a new version.
+        case name(String, in: UInt64)
+        /// A new version of this file.
+        case file(UInt64)
+
+        /// The folder of a name, or the file itself.
+        var node: UInt64 {
+            switch self {
+            case .name(_, let folder): folder
+            case .file(let node): node
+            }
+        }
+
+        var name: String? {
+            if case .name(let name, _) = self { name } else { nil }
+        }
+    }
+
+    package var drive: UInt64
+    package var target: Target
+    /// Nil if the client doesn't know.
+    package var byteCount: Int?
+    package var modified: UInt64?
+    package var type: String?
+    package var description: String?
+    package var tags: [String] = []
+    /// SHA-256 of the whole, as the client has announced it.
+    package var checksum: Digest?
+    /// The shard checks these in the transaction that saves the file.
+    package var conditions: [FileCondition] = []
+    /// If a condition fails for an existing file, the bytes become a conflicted copy of it.
+    package var copiesOnConflict = false
+    package var request: FixedBytes<16>?
+
+    package init(drive: UInt64, target: Target) {
+        self.drive = drive
+        self.target = target
+    }
+
+    func write(_ content: Content) -> DriveOperation {
+        let write = WriteFile(
+            node: NodeReference(number: target.node), name: target.name, content: content,
+            modified: modified, type: MediaType.specific(type),
+            defaultType: target.name.flatMap(MediaType.of), conditions: conditions,
+            copiesOnConflict: copiesOnConflict ? true : nil)
+        return DriveOperation(action: .write(write))
+    }
+}

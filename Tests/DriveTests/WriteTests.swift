@@ -1,0 +1,80 @@
+import Drive
+import DriveModel
+import KeyValue
+import Schema
+import Testing
+
+/// Conditional saves, and transactions whose operations fail alone.
+@Suite struct WriteTests {
+    private static let absent = FileCondition(isNegated: true, isAny: true)
+    private static let present = FileCondition(isNegated: false, isAny: true)
+
+    private static func unchanged(_ result: DriveResult) -> FileCondition {
+        let tag = FileTag(node: result.node ?? 0, version: result.version ?? 0)
+        return FileCondition(isNegated: false, isAny: false, tags: [tag])
+    }
+
+    private static func write(
+        _ name: String, in folder: UInt64 = WellKnown.root, _ conditions: FileCondition...,
+        chunk: UInt8 = 1
+    ) -> DriveOperationAction {
+        var content = ContentTests.content(ContentTests.chunk(chunk))
+        content.checksum = FixedBytes { _ in chunk }
+        return .write(
+            WriteFile(node: .node(folder), name: name, content: content, conditions: conditions))
+    }
+
+    @Test func `a write by name replaces only the version that it expects`() throws {
+        var shard = try Shard()
+        #expect(try shard.refused(Self.write("a", Self.present)) == .changed)
+        let first = try shard.done(Self.write("a", Self.absent))
+        #expect(try shard.refused(Self.write("a", Self.absent)) == .changed)
+        let second = try shard.done(Self.write("a", Self.unchanged(first), chunk: 2))
+        #expect(second.node == first.node && second.written?.checksum?[0] == 2)
+        #expect(try shard.refused(Self.write("a", Self.unchanged(first))) == .changed)
+        _ = try shard.done(.trash(TrashNode(node: .node(second.node ?? 0))))
+        #expect(try shard.refused(Self.write("a", Self.unchanged(second))) == .changed)
+        for _ in 0..<2 { _ = try shard.done(Self.write("a")) }
+        #expect(try shard.refused(Self.write("a", Self.unchanged(second))) == .changed)
+        _ = try shard.folder("folder")
+        #expect(try shard.refused(Self.write("folder")) == .nameTaken)
+        #expect(try shard.problems() == [])
+    }
+
+    @Test func `an independent operation fails alone, also after it has changed rows`() throws {
+        var limits = Limits()
+        limits.childCountMax = 3
+        var shard = try Shard(limits: limits)
+        let full = try shard.folder("full")
+        for name in ["x", "y", "z"] { _ = try shard.file(name, in: full) }
+        let actions = [
+            Self.write("a"), Self.write("a", Self.absent), Self.write("b", in: full, chunk: 2),
+            Self.write("c"),
+        ]
+        let transaction = DriveTransaction(
+            drive: Shard.drive, actor: shard.actor,
+            operations: actions.map { DriveOperation(action: $0) }, request: FixedBytes { _ in 1 },
+            checked: shard.time, isIndependent: true)
+        let answer = try shard.apply(transaction)
+        #expect(answer.results.map(\.refused?.code) == [nil, .changed, .folderFull, nil])
+        #expect(try shard.row()?.byteCountUsed == 200)
+        #expect(try shard.areReferenced([1, 2].map(ContentTests.id)) == [true, false])
+        #expect(try shard.problems() == [])
+        #expect(try shard.apply(transaction) == answer)
+
+        var foreign = transaction
+        foreign.actor = Actor(user: 99)
+        let before = try shard.rows.pairs()
+        #expect(try shard.apply(foreign).results.allSatisfy { $0.refused?.code == .noNode })
+        let isUnchanged = try shard.rows.pairs() == before
+        #expect(isUnchanged)
+    }
+
+    @Test func `a backup learns of the chunks that a write names`() {
+        let transaction = DriveTransaction(
+            drive: Shard.drive, actor: Actor(user: Shard.owner),
+            operations: [DriveOperation(action: Self.write("a", chunk: 7))])
+        let command = encoded(DriveCommand(body: .transaction(transaction)))
+        #expect(Drive.chunks(in: command[...]) == ContentTests.id(7))
+    }
+}
