@@ -33,7 +33,7 @@ import World
             #expect(put.code == 0, "\(put.talk)")
             #expect(put.output.split(separator: "\n").count == 4)
             let again = try anna.cairn("put", folder + "/photos", "--to", "/backup")
-            #expect(again.talk.contains("4 were there already"), "\(again.talk)")
+            #expect(again.talk.contains("4 unchanged"), "\(again.talk)")
             #expect(try anna.cairn("ls", "/backup/photos").output == "2026/\nempty\nsmall\n")
 
             let back = folder + "/back"

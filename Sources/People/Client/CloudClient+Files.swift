@@ -6,16 +6,16 @@ package struct RemoteItem: Sendable {
     package let id: String
     package let name: String
     package let isFolder: Bool
-    package internal(set) var byteCount: Int
+    package let byteCount: Int
     /// RFC 3339, to the second.
-    package internal(set) var modified: String
-    package internal(set) var version: Int
+    package let modified: String
+    package let version: Int
     package let json: JSONValue
 
     package init(_ json: JSONValue) throws {
         guard let id = json["file_id"]?.string, let name = json["name"]?.string,
             let type = json["type"]?.string
-        else { throw CloudClient.Refused(.malformed) }
+        else { throw CloudClient.Refused.malformed }
         self.id = id
         self.name = name
         isFolder = type == "folder"
@@ -26,7 +26,7 @@ package struct RemoteItem: Sendable {
     }
 }
 
-/// A time of the API without its milliseconds.
+/// A time of the API without its fraction of a second.
 package func secondsText(_ time: String) -> String {
     guard let dot = time.firstIndex(of: ".") else { return time }
     return time[..<dot] + "Z"
@@ -53,17 +53,24 @@ extension CloudClient {
     package func items(of list: String) throws -> [RemoteItem] {
         var items: [RemoteItem] = []
         var cursor: String?
+        var cursors: Set<String> = []
         repeat {
             let page = try ask(
                 "GET", "\(list)?limit=1000" + (cursor.map { "&cursor=\($0)" } ?? ""))
-            items += try (page["items"]?.items ?? []).map { try RemoteItem($0) }
-            cursor = page["cursor"]?.string
+            guard case .array(let found)? = page["items"]?.content else { throw Refused.malformed }
+            items += try found.map { try RemoteItem($0) }
+            cursor = page["cursor"]?.string.map(percentEncoded)
+            if let cursor, !cursors.insert(cursor).inserted { throw Refused.malformed }
         } while cursor != nil
         return items
     }
 
     package func items(in folder: RemoteItem) throws -> [RemoteItem] {
-        try items(of: "folders/\(folder.id)/contents")
+        try items(inFolder: folder.id)
+    }
+
+    func items(inFolder id: String) throws -> [RemoteItem] {
+        try items(of: "folders/\(percentEncoded(id))/contents")
     }
 
     /// With all folders above it that don't exist yet.
@@ -82,24 +89,27 @@ extension CloudClient {
                 folder = known
                 continue
             }
-            folder = try makeFolder(String(name), in: folder)
+            folder = try makeFolder(String(name), inFolder: folder.id)
             isNew = true
         }
         return folder
     }
 
-    package func makeFolder(_ name: String, in parent: RemoteItem) throws -> RemoteItem {
-        let body = object([("name", .string(name)), ("parent_folder_id", .string(parent.id))])
+    func makeFolder(_ name: String, inFolder id: String) throws -> RemoteItem {
+        let body = object([("name", .string(name)), ("parent_folder_id", .string(id))])
         return try RemoteItem(ask("POST", "folders", body))
     }
 }
 
 extension CloudClient.Refused {
-    fileprivate enum Kind { case malformed }
+    static let malformed = Self(
+        status: 200, code: "malformed",
+        description: "the server's answer is no answer of Cairn; check the address")
 
-    fileprivate init(_ kind: Kind) {
+    /// Reads the `error` member of an answer.
+    init(_ error: JSONValue?, status: Int) {
         self.init(
-            status: 200, code: "malformed",
-            description: "the server's answer is no answer of Cairn; check the address")
+            status: status, code: error?["code"]?.string ?? "http_\(status)",
+            description: error?["message"]?.string ?? "the server answers \(status)")
     }
 }

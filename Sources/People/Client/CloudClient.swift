@@ -69,16 +69,18 @@ package final class CloudClient: @unchecked Sendable {
 
     /// `path` is behind `/api/v1/`. Throws `Refused` for any status but 2xx. With a `sink`, a broken
     /// connection is the caller's affair: it knows how much has arrived.
+    ///
+    /// Each call has an `Idempotency-Key` of its own, which its retries keep. A caller that repeats
+    /// a request itself passes the same `key` each time.
     package func send(
         _ method: String, _ path: String, _ body: HTTPConnection.Body = .none,
-        _ headers: [String] = [], to sink: (([UInt8]) -> Bool)? = nil
+        _ headers: [String] = [], key: String? = nil, to sink: (([UInt8]) -> Bool)? = nil
     ) throws -> HTTPConnection.Response {
         var request = HTTPConnection.Request(method, "")
         request.headers = headers
         if !login.token.isEmpty { request.headers.append("Authorization: Bearer \(login.token)") }
         if method != "GET" {
-            let id = (0..<2).map { _ in String(UInt64.random(in: 0 ... .max), radix: 16) }
-            request.headers.append("Idempotency-Key: \(id.joined())")
+            request.headers.append("Idempotency-Key: \(key ?? Self.newIdempotencyKey())")
         }
         request.body = body
         for attempt in 1... {
@@ -97,7 +99,7 @@ package final class CloudClient: @unchecked Sendable {
             case .failure(let error):
                 let mayTryAgain =
                     error.kind == .notConnected || error.kind == .broken && sink == nil
-                guard mayTryAgain, !isLast, body.canBeSentAgain else { throw error }
+                guard mayTryAgain, !isLast else { throw error }
             }
             nextGateway()
             if attempt % gateways.count == 0 { usleep(500_000) }
@@ -110,7 +112,7 @@ package final class CloudClient: @unchecked Sendable {
         _ request: HTTPConnection.Request, to sink: (([UInt8]) -> Bool)?
     ) throws(HTTPConnection.Failure) -> HTTPConnection.Response {
         var response = try connection.send(request, to: sink)
-        for _ in 0..<120 where request.body.canBeSentAgain {
+        for _ in 0..<120 {
             guard response.status == 429,
                 (try? Self.value(of: response))?["error"]?["code"]?.string == "too_many_requests"
             else { break }
@@ -120,15 +122,16 @@ package final class CloudClient: @unchecked Sendable {
         return response
     }
 
+    static func newIdempotencyKey() -> String {
+        String(UInt128.random(in: 0 ... .max), radix: 16)
+    }
+
     func nextGateway() { gateways.append(gateways.removeFirst()) }
 
     private static func checked(
         _ response: HTTPConnection.Response
     ) throws -> HTTPConnection.Response {
         guard !(200..<300).contains(response.status) else { return response }
-        let error = (try? value(of: response))?["error"]
-        throw Refused(
-            status: response.status, code: error?["code"]?.string ?? "http_\(response.status)",
-            description: error?["message"]?.string ?? "the server answers \(response.status)")
+        throw Refused((try? value(of: response))?["error"], status: response.status)
     }
 }

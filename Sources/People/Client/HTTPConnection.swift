@@ -1,5 +1,4 @@
 internal import CCurl
-internal import Glibc
 package import Synchronization
 
 /// One connection to a gateway, through libcurl. Calls block, so each thread has its own.
@@ -9,14 +8,6 @@ package import Synchronization
     package enum Body {
         case none
         case bytes([UInt8])
-        /// Bytes of an open file from `start` on.
-        case file(Int32, start: Int, byteCount: Int)
-        /// A pipe, read until its end.
-        case pipe(Int32)
-
-        var canBeSentAgain: Bool {
-            if case .pipe = self { false } else { true }
-        }
     }
 
     package struct Request {
@@ -112,14 +103,6 @@ package import Synchronization
                 unsafe bytes[position..<position + count].withUnsafeBytes {
                     unsafe room.copyMemory(from: $0)
                 }
-            case .file(let descriptor, let start, let byteCount):
-                let rest = min(room.count, byteCount - position)
-                count = unsafe pread(descriptor, room.baseAddress, rest, start + position)
-                // A file that got shorter meanwhile.
-                if count < 0 || count == 0 && rest > 0 { return Int(CURL_READFUNC_ABORT) }
-            case .pipe(let descriptor):
-                count = unsafe Glibc.read(descriptor, room.baseAddress, room.count)
-                if count < 0 { return Int(CURL_READFUNC_ABORT) }
             }
             position += count
             progress.sent.wrappingAdd(count, ordering: .relaxed)
@@ -135,17 +118,11 @@ package import Synchronization
         unsafe _ = cairn_set_text(native, CURLOPT_URL, request.url)
         unsafe _ = cairn_set_text(native, CURLOPT_CUSTOMREQUEST, request.method)
         set(CURLOPT_NOBODY, request.method == "HEAD" ? 1 : 0)
-        var byteCount: Int? = 0
         switch request.body {
         case .none: set(CURLOPT_UPLOAD, 0)
-        case .bytes(let bytes): byteCount = bytes.count
-        case .file(_, _, let count): byteCount = count
-        case .pipe: byteCount = nil
-        }
-        if case .none = request.body {
-        } else {
+        case .bytes(let bytes):
             set(CURLOPT_UPLOAD, 1)
-            unsafe _ = cairn_set_offset(native, CURLOPT_INFILESIZE_LARGE, byteCount ?? -1)
+            unsafe _ = cairn_set_offset(native, CURLOPT_INFILESIZE_LARGE, bytes.count)
         }
         var headers: UnsafeMutablePointer<curl_slist>?
         for header in request.headers + ["Expect:"] {

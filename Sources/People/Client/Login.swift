@@ -95,7 +95,7 @@ package struct PersonalFolder: Sendable {
                 parsing: Array(text.utf8), limits: JSONLimits(byteCountMax: 1 << 20, depthMax: 8))
         else { return ([], false) }
         let now = SystemClock.shared.wallTime().nanosecondsSince1970
-        let written = (try? LocalItem(path))?.modified.nanosecondsSince1970 ?? 0
+        let written = (try? LocalPath(root: path).status())?.modified.nanosecondsSince1970 ?? 0
         return (value.items.compactMap(\.string), now - written < 60 * 1_000_000_000)
     }
 

@@ -1,3 +1,4 @@
+internal import Coding
 internal import JSON
 package import World
 
@@ -6,43 +7,43 @@ package import World
 /// deleted for good, only a backup has.
 package struct Past: Sendable {
     private let time: WallTime
-    private let trash: [RemoteItem]
+    /// The items in the trash, by the id of the folder that they were in.
+    private let trash: [String?: [RemoteItem]]
 
     package init(_ time: WallTime, _ client: CloudClient) throws {
         self.time = time
-        trash = try client.items(of: "trash")
+        trash = Dictionary(grouping: try client.items(of: "trash")) {
+            $0.json["trashed_from"]?.string
+        }
     }
 
-    package func item(at path: String, _ client: CloudClient) throws -> RemoteItem {
+    func item(at path: RemotePath, _ client: CloudClient) throws -> RemoteItem {
         var item = try client.item(at: "/")
-        for name in path.split(separator: "/") {
+        for name in path.names {
             guard item.isFolder,
                 let next = try items(in: item, client).first(where: { $0.name == name })
-            else { throw Transfers.NoFile(description: "there was no \(path) at that time") }
+            else { throw TransferError("there was no \(path.text) at that time") }
             item = next
         }
         return item
     }
 
     func items(in folder: RemoteItem, _ client: CloudClient) throws -> [RemoteItem] {
-        let deleted = trash.filter { item in
-            item.json["trashed_from"]?.string == folder.id && !has("trashed_at", of: item.json)
-        }
+        let deleted = (trash[folder.id] ?? []).filter { !has("trashed_at", of: $0.json) }
         return (try client.items(in: folder) + deleted).filter { has("created_at", of: $0.json) }
     }
 
-    func version(of file: RemoteItem, _ client: CloudClient) throws -> RemoteItem {
+    func version(of file: RemoteItem, _ client: CloudClient) throws -> RemoteFile {
         var cursor = ""
         while true {
-            let page = try client.ask("GET", "files/\(file.id)/versions\(cursor)")
+            let page = try client.ask("GET", "files/\(percentEncoded(file.id))/versions\(cursor)")
             for version in page["versions"]?.items ?? [] where has("modified_at", of: version) {
-                return file.version(version)
+                return try RemoteFile(version: version, of: file.id)
             }
             guard let next = page["cursor"]?.string else { break }
-            cursor = "?cursor=\(next)"
+            cursor = "?cursor=\(percentEncoded(next))"
         }
-        throw Transfers.NoFile(
-            description: "its version of that time isn't kept any more; a backup may have it")
+        throw TransferError("its version of that time isn't kept any more; a backup may have it")
     }
 
     /// Whether that time was over. To the second, as people write it.
@@ -51,15 +52,5 @@ package struct Past: Sendable {
             return false
         }
         return moment.nanosecondsSince1970 <= time.nanosecondsSince1970
-    }
-}
-
-extension RemoteItem {
-    fileprivate func version(_ version: JSONValue) -> RemoteItem {
-        var item = self
-        item.version = version["version_id"]?.string.flatMap { Int($0) } ?? 0
-        item.byteCount = version["size"]?.integer ?? 0
-        item.modified = secondsText(version["modified_at"]?.string ?? "")
-        return item
     }
 }

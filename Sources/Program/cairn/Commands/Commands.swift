@@ -20,9 +20,7 @@ enum Job: Equatable, Sendable {
         case .initCluster: try await makeCluster(settings)
         case .login: try FileCommands.logIn(settings)
         case .logout: try FileCommands.logOut(settings)
-        case .put:
-            let sendsAll = settings[FileCommands.sendsAll]
-            try await TransferCommands(settings, sendsAll: sendsAll).put()
+        case .put: try await TransferCommands(settings).put()
         case .get: try await TransferCommands(settings).get()
         case .whoAmI, .list, .print, .makeFolder, .move, .copy, .remove, .restore, .emptyTrash,
             .info, .versions, .usage:

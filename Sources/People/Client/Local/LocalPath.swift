@@ -1,0 +1,113 @@
+internal import Glibc
+
+/// A file or folder on this machine. All access to local folders goes through this type.
+///
+/// The user chose `root`, so symbolic links in it are followed. The `names` below it are opened one
+/// by one with `openat` and `O_NOFOLLOW`, so no operation leaves the root. All calls block.
+struct LocalPath: Hashable, Sendable {
+    let root: String
+    private(set) var names: [FileName] = []
+
+    init(root: String) { self.root = root }
+
+    func appending(_ name: FileName) -> LocalPath {
+        var path = self
+        path.names.append(name)
+        return path
+    }
+
+    /// The root is its own parent.
+    var parent: LocalPath {
+        var path = self
+        _ = path.names.popLast()
+        return path
+    }
+
+    var text: String { names.reduce(root) { Self.join($0, $1.text) } }
+
+    static func join(_ folder: String, _ name: String) -> String {
+        folder == "." ? name : folder + (folder.hasTrailingSlash ? "" : "/") + name
+    }
+
+    // MARK: Reading
+
+    /// Returns nil if nothing has this path.
+    func status() throws -> FileStatus? {
+        try withParent { folder, name in
+            var status = stat()
+            let flags = names.isEmpty ? 0 : AT_SYMLINK_NOFOLLOW
+            if unsafe fstatat(folder, name, &status, flags) == 0 { return FileStatus(status) }
+            guard errno == ENOENT else { throw TransferError(cannot: "read") }
+            return nil
+        }
+    }
+
+    /// The names in this folder as the file system has them, sorted. They may not be UTF-8.
+    func list() throws -> [[UInt8]] {
+        let number = try openFolder().use { dup($0) }
+        guard number >= 0, let stream = unsafe fdopendir(number) else {
+            let error = TransferError(cannot: "list the folder")
+            close(number)
+            throw error
+        }
+        defer { unsafe closedir(stream) }
+        var names: [[UInt8]] = []
+        while true {
+            errno = 0
+            guard let entry = unsafe readdir(stream) else { break }
+            // An entry is only as long as its name, so `d_name` must not be copied as a whole.
+            let offset = MemoryLayout<dirent>.offset(of: \.d_name) ?? 0
+            let start = unsafe UnsafeRawPointer(entry).advanced(by: offset)
+            let count = unsafe strlen(start.assumingMemoryBound(to: CChar.self))
+            let name = unsafe [UInt8](UnsafeRawBufferPointer(start: start, count: Int(count)))
+            if name != [46], name != [46, 46] { names.append(name) }
+        }
+        guard errno == 0 else { throw TransferError(cannot: "list the folder") }
+        return names.sorted { $0.lexicographicallyPrecedes($1) }
+    }
+
+    /// Doesn't wait if a pipe has taken the file's place.
+    func openFile() throws -> Descriptor { try open(O_NONBLOCK, orCannot: "open") }
+
+    /// Waits for a pipe's writer. The root `-` is standard input.
+    func openStream() throws -> Descriptor {
+        guard root != "-" else { return try Descriptor(dup(STDIN_FILENO), orCannot: "read") }
+        return try open(0, orCannot: "open")
+    }
+
+    func openFolder() throws -> Descriptor { try open(O_DIRECTORY, orCannot: "open the folder") }
+
+    // MARK: Writing
+
+    /// Creates the root with any missing folders above it, or one new folder below the root.
+    func createFolder() throws {
+        guard names.isEmpty else {
+            return try withParent { folder, name in
+                guard unsafe mkdirat(folder, name, 0o777) == 0 else {
+                    throw TransferError(cannot: "create the folder")
+                }
+            }
+        }
+        var path = root.hasLeadingSlash ? "/" : "."
+        for name in root.pathComponents {
+            path = Self.join(path, name)
+            guard unsafe mkdir(path, 0o777) == 0 || errno == EEXIST else {
+                throw TransferError(cannot: "create the folder")
+            }
+        }
+    }
+
+    // MARK: Resolving
+
+    private func open(_ flags: Int32, orCannot operation: String) throws -> Descriptor {
+        let flags = flags | O_RDONLY | O_CLOEXEC | O_NOCTTY | (names.isEmpty ? 0 : O_NOFOLLOW)
+        return try withParent { folder, name in
+            try Descriptor(unsafe openat(folder, name, flags), orCannot: operation)
+        }
+    }
+
+    private func withParent<Result>(_ body: (Int32, String) throws -> Result) throws -> Result {
+        guard let name = names.last else { return try body(AT_FDCWD, root) }
+        return try parent.openFolder().use { try body($0, name.text) }
+    }
+}

@@ -1,0 +1,108 @@
+internal import Crypto
+internal import Glibc
+internal import Synchronization
+internal import World
+
+/// A download in progress, in a hidden file beside its destination.
+///
+/// 1. Its name has the prefix that `FileName` refuses, so no remote file can take its place.
+/// 2. Its name depends only on the destination, so a later run resumes or overwrites it.
+/// 3. It is locked, and has no second name. A link or another user's file in its place is removed.
+final class PartialFile {
+    /// Makes checking the destination and renaming one step among this process's downloads.
+    private static let renaming = Mutex(())
+
+    private(set) var byteCount = 0
+    private let destination: LocalPath
+    private let folder: Descriptor
+    private let name: String
+    private let file: Descriptor
+    private var hasher = SHA256()
+
+    init(for destination: LocalPath) throws {
+        let hash = SHA256.digest(array: Array((destination.names.last?.text ?? "").utf8))
+        let name = FileName.partialPrefix + String(hash.hex.prefix(32))
+        let folder = try destination.parent.openFolder()
+        file = try folder.use { try Self.open(name, in: $0) }
+        self.destination = destination
+        self.folder = folder
+        self.name = name
+    }
+
+    private static func open(_ name: String, in folder: Int32) throws -> Descriptor {
+        func status() -> FileStatus? {
+            var status = stat()
+            let code = unsafe fstatat(folder, name, &status, AT_SYMLINK_NOFOLLOW)
+            return code == 0 ? FileStatus(status) : nil
+        }
+        if let old = status(), old.kind != .file || old.linkCount != 1 || old.owner != geteuid() {
+            guard unsafe unlinkat(folder, name, 0) == 0 else {
+                throw TransferError(cannot: "remove the partial download")
+            }
+        }
+        let flags = O_RDWR | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC
+        let file = try Descriptor(unsafe openat(folder, name, flags, 0o666), orCannot: "create")
+        // File systems without locks answer with other errors. The checksum still protects there.
+        let isBusy = file.use { flock($0, LOCK_EX | LOCK_NB) } != 0 && errno == EWOULDBLOCK
+        let opened = try file.status()
+        guard !isBusy, opened.kind == .file, opened.linkCount == 1,
+            opened.identity == status()?.identity
+        else { throw TransferError("another program is downloading this file; wait for it to end") }
+        return file
+    }
+
+    /// Keeps the bytes of an earlier run, unless there are more than `byteCountMax`.
+    func resume(byteCountMax: Int) throws {
+        guard try file.status().byteCount <= byteCountMax else { return try restart() }
+        while case let bytes = try file.read(1 << 20, at: byteCount), !bytes.isEmpty {
+            hasher.update(array: bytes)
+            byteCount += bytes.count
+        }
+    }
+
+    func restart() throws {
+        guard file.use({ ftruncate($0, 0) }) == 0 else { throw TransferError(cannot: "write") }
+        _ = hasher.finish()
+        byteCount = 0
+    }
+
+    func append(_ bytes: [UInt8]) throws {
+        try file.write(bytes, at: byteCount)
+        hasher.update(array: bytes)
+        byteCount += bytes.count
+    }
+
+    /// Returns the checksum of all bytes. Only `restart`, `commit` or `discard` may follow.
+    func finish() -> Digest { hasher.finish() }
+
+    func setPermissions(_ permissions: mode_t) {
+        // FAT and some network file systems have no permissions to set.
+        _ = file.use { fchmod($0, permissions) }
+    }
+
+    /// Syncs the file and gives it its name. Fails if the destination is no longer as `expected`.
+    /// A file that is replaced keeps its permissions.
+    func commit(modified: WallTime, expecting expected: FileStatus?) throws {
+        let (seconds, fraction) = Int(modified.nanosecondsSince1970).quotientAndRemainder(
+            dividingBy: 1_000_000_000)
+        let time = timespec(tv_sec: seconds, tv_nsec: fraction)
+        guard file.use({ unsafe futimens($0, [time, time]) }) == 0 else {
+            throw TransferError(cannot: "set the modification time")
+        }
+        if let expected { setPermissions(expected.permissions) }
+        try file.sync()
+        let (destination, folder, name) = (destination, folder, name)
+        try Self.renaming.withLock { _ in
+            guard try destination.status() == expected, let target = destination.names.last else {
+                throw TransferError(
+                    "a local file of this name appeared or changed during the download, "
+                        + "and was kept")
+            }
+            guard folder.use({ unsafe renameat($0, name, $0, target.text) }) == 0 else {
+                throw TransferError(cannot: "rename the download")
+            }
+        }
+    }
+
+    func discard() { _ = folder.use { unsafe unlinkat($0, name, 0) } }
+}

@@ -1,0 +1,103 @@
+internal import Crypto
+internal import Glibc
+internal import Platform
+internal import World
+
+/// A local file that is open for reading, and detects whether it changes meanwhile.
+///
+/// Bytes from `read` belong to one state of the file only if `verifyUnchanged` succeeds afterwards.
+struct SourceFile: Sendable {
+    struct Changed: Error, CustomStringConvertible {
+        var description: String {
+            "the file changed while it was being read; try again when no program is writing to it"
+        }
+    }
+
+    /// Nanoseconds. This is far more than a tick of the kernel's clock, so it also covers short
+    /// pauses of a program that is still writing.
+    private static let quietPeriod: Int64 = 250_000_000
+    /// Nanoseconds. FAT has the coarsest timestamps.
+    private static let coarseQuietPeriod: Int64 = 2_000_000_000
+    private static let bufferByteCount = 1 << 20
+
+    let status: FileStatus
+    private let descriptor: Descriptor
+
+    /// Waits briefly if the file has just been written. A second write within the granularity of
+    /// the file system's timestamps would leave the status as it is. After the wait, every write
+    /// changes it. So the mtime that is uploaded identifies the content that is read.
+    init(_ path: LocalPath) throws {
+        descriptor = try path.openFile()
+        status = try descriptor.status()
+        guard status.kind == .file else { throw TransferError("is no longer a regular file") }
+        let period = status.changed.isWholeSecond ? Self.coarseQuietPeriod : Self.quietPeriod
+        let now = SystemClock.shared.wallTime()
+        let age = now.nanosecondsSince1970 - status.changed.nanosecondsSince1970
+        if (0..<period).contains(age) { usleep(UInt32((period - age) / 1_000) + 1) }
+    }
+
+    /// Copies a pipe to an unnamed temporary file. The upload can then state its checksum and be
+    /// retried like any other.
+    init(spooling stream: Descriptor) throws {
+        let variable = unsafe getenv("TMPDIR").map { unsafe String(cString: $0) } ?? ""
+        let folder = variable.isEmpty ? "/var/tmp" : variable
+        func explained<Result>(_ body: () throws -> Result) throws -> Result {
+            do { return try body() } catch {
+                throw TransferError(
+                    "temporary file in \(folder): \(error); TMPDIR selects another folder")
+            }
+        }
+        var template = Array((folder + "/cairn-XXXXXX").utf8CString)
+        let file = try explained { try Descriptor(unsafe mkstemp(&template), orCannot: "create") }
+        _ = unsafe unlink(template)
+        var offset = 0
+        while true {
+            let bytes = try stream.read(Self.bufferByteCount, at: nil)
+            try explained { try file.write(bytes, at: offset) }
+            offset += bytes.count
+            if bytes.count < Self.bufferByteCount { break }
+        }
+        descriptor = file
+        status = try file.status()
+    }
+
+    func read(_ range: Range<Int>) throws -> [UInt8] {
+        let bytes = try descriptor.read(range.count, at: range.lowerBound)
+        guard bytes.count == range.count else { throw Changed() }
+        return bytes
+    }
+
+    func verifyUnchanged() throws {
+        // Files in /proc are longer than their status says.
+        let rest = try descriptor.read(1, at: status.byteCount)
+        guard rest.isEmpty, try descriptor.status() == status else { throw Changed() }
+    }
+
+    /// The whole content, verified.
+    func readAll() throws -> [UInt8] {
+        let bytes = try read(0..<status.byteCount)
+        try verifyUnchanged()
+        return bytes
+    }
+
+    /// The SHA-256 of the whole content, verified.
+    func checksum() throws -> Digest {
+        var hasher = SHA256()
+        for range in ranges(of: Self.bufferByteCount) { hasher.update(array: try read(range)) }
+        try verifyUnchanged()
+        return hasher.finish()
+    }
+
+    /// Cuts the file into consecutive ranges.
+    func ranges(of byteCount: Int) -> [Range<Int>] {
+        stride(from: 0, to: status.byteCount, by: byteCount).map {
+            $0..<min($0 + byteCount, status.byteCount)
+        }
+    }
+}
+
+extension SHA256 {
+    mutating func update(array: [UInt8]) { unsafe update(array.span.bytes) }
+
+    static func digest(array: [UInt8]) -> Digest { unsafe digest(of: array.span.bytes) }
+}

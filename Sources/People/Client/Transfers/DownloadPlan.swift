@@ -1,0 +1,249 @@
+internal import Crypto
+
+/// The local changes that a download will make.
+package struct DownloadPlan: Sendable {
+    struct File: Sendable {
+        let source: RemotePath
+        let remote: RemoteFile
+        let destination: LocalPath
+        /// The local file when the plan was made. It is not replaced if it has changed since.
+        let existing: FileStatus?
+    }
+
+    var files: [File] = []
+    /// The local folders to create. Parents come first.
+    var missingFolders: [LocalPath] = []
+}
+
+extension Transfers {
+    /// The cluster allows 100 levels. The limit ends a walk that a faulty server leads on forever.
+    private static let depthMax = 128
+
+    private struct RemoteEntry: Sendable {
+        let source: RemotePath
+        let item: RemoteItem
+        /// The local name.
+        let name: FileName
+        /// The folders from a source down to this entry's parent. Empty for a source itself.
+        let ancestors: [(id: String, name: String)]
+    }
+
+    private struct FolderJob: Sendable {
+        let entry: RemoteEntry
+        let local: LocalPath
+        let isMissing: Bool
+    }
+
+    /// Compares the sources with the local files, and reports files that are unchanged or can't be
+    /// downloaded. Throws only if the destination is unusable.
+    ///
+    /// Sources and destination follow the rules of `planUpload`.
+    package func planDownload(
+        _ sources: [String], to destination: String, asOf past: Past? = nil
+    ) async throws -> DownloadPlan {
+        let (top, jobs) = try await run { try self.planSources(sources, to: destination, past, $0) }
+        let parts = await walk(jobs) { job -> (DownloadPlan, [FolderJob]) in
+            do { return try await self.run { try self.planFolder(job, past, $0) } } catch {
+                self.report(.failed(job.entry.source.text, error))
+                return (DownloadPlan(), [])
+            }
+        }
+        let files = await inParallel(top.files + parts.flatMap(\.files)) {
+            file -> DownloadPlan.File? in
+            do { return try await self.isNeeded(file) ? file : nil } catch {
+                self.report(.failed(file.destination.text, error))
+                return nil
+            }
+        }
+        return DownloadPlan(
+            files: files.compactMap(\.self),
+            missingFolders: top.missingFolders + parts.flatMap(\.missingFolders))
+    }
+
+    private func planSources(
+        _ sources: [String], to destination: String, _ past: Past?, _ client: CloudClient
+    ) throws -> (DownloadPlan, [FolderJob]) {
+        var folder = LocalPath(root: destination)
+        let isFolder = try destinationStatus(of: folder)?.kind == .folder
+        let mayRename = sources.count == 1 && !isFolder && !destination.hasTrailingSlash
+        var entries: [RemoteEntry] = []
+        var hasContentSource = false
+        for source in sources {
+            let path = RemotePath(source)
+            do {
+                let item = try past?.item(at: path, client) ?? client.item(at: path.text)
+                // The local name is the one that the user typed, never one from the answer.
+                guard var name = source.lastName else {
+                    entries += try self.entries(in: item, at: path, [(item.id, "")], past, client)
+                    hasContentSource = true
+                    continue
+                }
+                guard !options.exclusions.contains(name, in: nil, isFolder: item.isFolder) else {
+                    report(.excluded(path.text))
+                    continue
+                }
+                if mayRename, !item.isFolder, let newName = destination.lastName {
+                    let above = String(
+                        decoding: destination.utf8.dropLast(newName.utf8.count), as: UTF8.self)
+                    (folder, name) = (LocalPath(root: above.isEmpty ? "." : above), newName)
+                }
+                entries.append(
+                    RemoteEntry(source: path, item: item, name: try FileName(name), ancestors: []))
+            } catch { report(.failed(path.text, error)) }
+        }
+        guard !entries.isEmpty || hasContentSource else { return (DownloadPlan(), []) }
+        let kind = try destinationStatus(of: folder)?.kind
+        if let kind, kind != .folder {
+            throw TransferError(
+                "\(folder.text) is \(kind.noun); choose a folder as the destination")
+        }
+        var (plan, jobs) = planEntries(entries, in: folder, isMissing: kind == nil, past, client)
+        if kind == nil { plan.missingFolders = [folder] }
+        return (plan, jobs)
+    }
+
+    private func destinationStatus(of path: LocalPath) throws -> FileStatus? {
+        do {
+            let status = try path.status()
+            guard status != nil || !Self.wasRepaired(path.root) else {
+                throw TransferError("the name is not valid UTF-8; choose another destination")
+            }
+            return status
+        } catch { throw TransferError("\(path.text): \(error)") }
+    }
+
+    private func planFolder(
+        _ job: FolderJob, _ past: Past?, _ client: CloudClient
+    ) throws -> (DownloadPlan, [FolderJob]) {
+        let folder = job.entry
+        guard folder.ancestors.count < Self.depthMax,
+            !folder.ancestors.contains(where: { $0.id == folder.item.id })
+        else { throw TransferError("the server lists this folder inside itself, or too deep") }
+        let ancestors = folder.ancestors + [(id: folder.item.id, name: folder.name.text)]
+        let entries = try entries(in: folder.item, at: folder.source, ancestors, past, client)
+        var (plan, jobs) = planEntries(
+            entries, in: job.local, isMissing: job.isMissing, past, client)
+        if job.isMissing { plan.missingFolders = [job.local] }
+        return (plan, jobs)
+    }
+
+    /// Lists a remote folder, which is the last of `ancestors`.
+    private func entries(
+        in folder: RemoteItem, at path: RemotePath, _ ancestors: [(id: String, name: String)],
+        _ past: Past?, _ client: CloudClient
+    ) throws -> [RemoteEntry] {
+        let folders = ancestors.dropFirst().map(\.name)
+        let items = try past?.items(in: folder, client) ?? client.items(in: folder)
+        return items.compactMap { item in
+            let source = path.appending(item.name)
+            guard !options.exclusions.contains(item.name, in: folders, isFolder: item.isFolder)
+            else {
+                report(.excluded(source.text))
+                return nil
+            }
+            do {
+                let name = try FileName(item.name)
+                return RemoteEntry(source: source, item: item, name: name, ancestors: ancestors)
+            } catch {
+                report(.failed(source.text, error))
+                return nil
+            }
+        }
+    }
+
+    private func planEntries(
+        _ entries: [RemoteEntry], in folder: LocalPath, isMissing: Bool, _ past: Past?,
+        _ client: CloudClient
+    ) -> (DownloadPlan, [FolderJob]) {
+        let entries = withoutCollisions(
+            entries, name: { $0.name }, source: { $0.source.text },
+            destination: { folder.appending($0).text })
+        var local = LocalNames(in: folder)
+        var plan = DownloadPlan()
+        var jobs: [FolderJob] = []
+        for entry in entries {
+            var path = folder.appending(entry.name)
+            do {
+                var status: FileStatus?
+                if !isMissing { (path, status) = try local.find(entry.name) }
+                let kind: FileStatus.Kind = entry.item.isFolder ? .folder : .file
+                if let status, status.kind != kind {
+                    throw TransferError(
+                        "is \(status.kind.noun), but \(entry.source.text) is \(kind.noun) in the "
+                            + "cluster; rename or remove one of them")
+                }
+                if kind == .folder {
+                    jobs.append(FolderJob(entry: entry, local: path, isMissing: status == nil))
+                    continue
+                }
+                let remote =
+                    try past?.version(of: entry.item, client) ?? RemoteFile(entry.item.json)
+                plan.files.append(
+                    DownloadPlan.File(
+                        source: entry.source, remote: remote, destination: path, existing: status))
+            } catch { report(.failed(path.text, error)) }
+        }
+        return (plan, jobs)
+    }
+
+    /// Reports the file if it is unchanged. Throws if it differs and must not be replaced.
+    private func isNeeded(_ file: DownloadPlan.File) async throws -> Bool {
+        guard let existing = file.existing else { return true }
+        if existing.byteCount == file.remote.byteCount {
+            var isEqual = !options.comparesContent && file.remote.isEvidentlyEqual(to: existing)
+            if !isEqual {
+                // Without a checksum, only the download can tell.
+                guard let checksum = file.remote.checksum else { return true }
+                isEqual = try await checksumAndStatus(of: file.destination).checksum == checksum
+            }
+            if isEqual {
+                report(.unchanged(file.destination.text))
+                return false
+            }
+        }
+        guard options.replacesLocalFiles else { throw Self.notReplaced }
+        return true
+    }
+
+    static let notReplaced = TransferError(
+        "the local file has different content, and was kept; --replace overwrites it")
+}
+
+/// Finds the entries of one local folder that belong to remote names.
+private struct LocalNames {
+    private struct Claim: Hashable {
+        let lowercasedName: String
+        let identity: FileStatus.Identity
+    }
+
+    private let folder: LocalPath
+    /// The folder's names in their local spelling. Only names outside ASCII need this listing.
+    private var spellings: Set<FileName>?
+    private var claims: Set<Claim> = []
+
+    init(in folder: LocalPath) { self.folder = folder }
+
+    mutating func find(_ name: FileName) throws -> (LocalPath, FileStatus?) {
+        var path = folder.appending(name)
+        var status = try path.status()
+        // The cluster normalizes names, so the local file may be spelled differently.
+        if status == nil, name.text.utf8.contains(where: { $0 >= 0x80 }) {
+            if spellings == nil {
+                let texts = try folder.list().compactMap { String(validating: $0, as: UTF8.self) }
+                spellings = Set(texts.compactMap { try? FileName($0) })
+            }
+            if let spellings, let index = spellings.firstIndex(of: name) {
+                path = folder.appending(spellings[index])
+                status = try path.status()
+            }
+        }
+        guard let status else { return (path, nil) }
+        let claim = Claim(lowercasedName: name.text.lowercased(), identity: status.identity)
+        guard claims.insert(claim).inserted else {
+            throw TransferError(
+                "another remote name differs only in case, and leads to the same local file; "
+                    + "rename one of them")
+        }
+        return (path, status)
+    }
+}

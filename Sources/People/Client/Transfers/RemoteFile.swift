@@ -1,0 +1,112 @@
+internal import Coding
+internal import Crypto
+internal import JSON
+internal import World
+
+/// One version of a file in the cluster.
+struct RemoteFile: Sendable {
+    /// Reading a file of this size costs little more than `stat` does.
+    private static let alwaysComparedByteCountMax = 16 << 10
+
+    let id: String
+    let version: Int
+    let byteCount: Int
+    let modified: WallTime
+    let etag: String
+    /// Nil if the file was uploaded in chunks by a client that stated no checksum.
+    let checksum: Digest?
+
+    /// Reads a file object of the API.
+    init(_ json: JSONValue) throws {
+        try self.init(
+            json, id: json["file_id"]?.string, version: json["version"]?.integer,
+            modified: json["modified_at"]?.string)
+    }
+
+    /// Reads an entry of a file's list of versions.
+    init(version json: JSONValue, of id: String) throws {
+        try self.init(
+            json, id: id, version: json["version_id"]?.string.flatMap { Int($0) },
+            modified: json["client_modified_at"]?.string)
+    }
+
+    private init(_ json: JSONValue, id: String?, version: Int?, modified: String?) throws {
+        let hex = json["checksum"]?.string
+        checksum = hex.flatMap { Digest(hex: $0) }
+        guard let id, let version, let modified = modified.flatMap({ WallTime(text: $0) }),
+            let byteCount = json["size"]?.integer, (0..<1 << 50).contains(byteCount),
+            let etag = json["etag"]?.string, etag.utf8.allSatisfy({ (33...126).contains($0) }),
+            hex == nil || checksum != nil
+        else { throw CloudClient.Refused.malformed }
+        self.id = id
+        self.version = version
+        self.byteCount = byteCount
+        self.modified = modified
+        self.etag = etag
+    }
+
+    /// Whether size and time are enough to show that a local file has this content.
+    ///
+    /// A time in whole seconds is not enough: the file may have been written twice in that second.
+    /// Small files are compared by content, because many of them are written in one clock tick.
+    func isEvidentlyEqual(to local: FileStatus) -> Bool {
+        local.byteCount == byteCount && local.modified == modified && !modified.isWholeSecond
+            && byteCount > Self.alwaysComparedByteCountMax
+    }
+}
+
+extension CloudClient {
+    /// Passes the file's bytes to `sink`, which returns false to give up. Throws at the end if they
+    /// don't match the checksum.
+    package func download(_ item: RemoteItem, _ sink: @escaping ([UInt8]) -> Bool) throws {
+        let file = try RemoteFile(item.json)
+        var hasher = SHA256()
+        try download(file, from: 0) { bytes in
+            hasher.update(array: bytes)
+            guard sink(bytes) else { throw TransferError("cannot write the output") }
+        }
+        if let checksum = file.checksum, hasher.finish() != checksum { throw RemoteFile.damaged }
+    }
+
+    /// Passes the bytes from `start` on to `sink`. If the connection breaks, another gateway resumes.
+    func download(
+        _ file: RemoteFile, from start: Int, _ sink: @escaping ([UInt8]) throws -> Void
+    ) throws {
+        var position = start
+        var attemptCount = 0
+        var sinkError: (any Error)?
+        func take(_ bytes: [UInt8]) -> Bool {
+            do {
+                guard bytes.count <= file.byteCount - position else {
+                    throw TransferError("the server sent more bytes than the file has")
+                }
+                try sink(bytes)
+                position += bytes.count
+            } catch { sinkError = error }
+            return sinkError == nil
+        }
+        while position < file.byteCount {
+            let before = position
+            do {
+                _ = try send(
+                    "GET", "files/\(percentEncoded(file.id))/download?version=\(file.version)",
+                    .none, position == 0 ? [] : ["Range: bytes=\(position)-"], to: take)
+                guard position > before else {
+                    throw HTTPConnection.Failure(
+                        kind: .broken, description: "the server sent fewer bytes than the file has")
+                }
+            } catch let error as HTTPConnection.Failure {
+                if let sinkError { throw sinkError }
+                attemptCount = position > before ? 0 : attemptCount + 1
+                guard error.kind == .broken, attemptCount < 8 else { throw error }
+                nextGateway()
+            }
+        }
+    }
+}
+
+extension RemoteFile {
+    static let damaged = TransferError(
+        "the downloaded bytes don't match the file's checksum; "
+            + "try again, and tell the administrator if it happens again")
+}

@@ -1,0 +1,117 @@
+internal import Coding
+internal import JSON
+
+/// A folder in the cluster that receives uploads.
+///
+/// A missing folder is created when the first file is ready for it. So independent folders are
+/// created in parallel, and files that can't be read leave no folder behind.
+actor RemoteFolder {
+    /// A request for one name costs about as much as this many entries of a listing.
+    private static let lookupCost = 20
+
+    nonisolated let path: RemotePath
+    private nonisolated let origin: Origin
+    private var creation: Task<String, any Error>?
+    /// The folder's id if this run created it and has saved nothing in it yet.
+    private var unusedID: String?
+
+    private enum Origin: Sendable {
+        case existing(id: String, childCount: Int)
+        case missing(parent: RemoteFolder, name: String)
+    }
+
+    init(_ item: RemoteItem, at path: RemotePath) {
+        self.path = path
+        origin = .existing(id: item.id, childCount: item.json["child_count"]?.integer ?? 0)
+    }
+
+    init(missing name: String, in parent: RemoteFolder) {
+        path = parent.path.appending(name)
+        origin = .missing(parent: parent, name: name)
+    }
+
+    /// Finds the folder at `path`, which may be missing, as may the folders above it.
+    static func find(_ path: RemotePath, _ client: CloudClient) throws -> RemoteFolder {
+        guard let name = path.names.last else {
+            return RemoteFolder(try client.item(at: "/"), at: path)
+        }
+        guard let item = try client.itemIfThere(at: path.text) else {
+            return RemoteFolder(missing: name, in: try find(path.parent, client))
+        }
+        guard item.isFolder else {
+            throw TransferError("\(path.text) is a file; choose a folder as the destination")
+        }
+        return RemoteFolder(item, at: path)
+    }
+
+    /// This folder and those above it, as far as they are missing. Parents come first.
+    nonisolated var missingFolders: [RemoteFolder] {
+        guard case .missing(let parent, _) = origin else { return [] }
+        return parent.missingFolders + [self]
+    }
+
+    /// The items with these names. A large folder isn't listed for a few names.
+    nonisolated func items(
+        named names: [String], _ client: CloudClient
+    ) throws -> [String: RemoteItem] {
+        guard case .existing(let id, let childCount) = origin, !names.isEmpty else { return [:] }
+        var items: [String: RemoteItem] = [:]
+        if names.count * Self.lookupCost < childCount {
+            for name in names {
+                items[name] = try client.itemIfThere(at: path.appending(name).text)
+            }
+        } else {
+            for item in try client.items(inFolder: id) { items[item.name] = item }
+        }
+        return items
+    }
+
+    /// Returns the folder's id, and creates the folder first if it is missing.
+    func id(_ transfers: Transfers) async throws -> String {
+        switch origin {
+        case .existing(let id, _): return id
+        case .missing(let parent, let name):
+            let task = creation ?? Task { try await self.create(name, in: parent, transfers) }
+            creation = task
+            return try await task.value
+        }
+    }
+
+    private func create(
+        _ name: String, in parent: RemoteFolder, _ transfers: Transfers
+    ) async throws -> String {
+        let parentID = try await parent.id(transfers)
+        let path = path.text
+        do {
+            let id = try await transfers.run { try $0.makeFolder(name, inFolder: parentID).id }
+            unusedID = id
+            return id
+        } catch let refusal as CloudClient.Refused {
+            // Another client may have created it since the plan was made.
+            if refusal.code == "name_taken",
+                let item = try await transfers.run({ try $0.itemIfThere(at: path) }), item.isFolder
+            {
+                return item.id
+            }
+            throw TransferError("cannot create the folder \(path): \(refusal)")
+        }
+    }
+
+    /// Records that this folder and those above it are needed.
+    func keep() async {
+        guard unusedID != nil, case .missing(let parent, _) = origin else { return }
+        unusedID = nil
+        await parent.keep()
+    }
+
+    /// Removes the folder if this run created it in vain. It goes to the trash, because another
+    /// client may save a file in it between the check and the removal.
+    func removeIfUnused(_ transfers: Transfers) async throws {
+        guard let id = unusedID else { return }
+        try await transfers.run { client in
+            let path = "files/\(percentEncoded(id))"
+            guard try client.ask("GET", path)["child_count"]?.integer == 0 else { return }
+            try client.ask("DELETE", path)
+        }
+    }
+}

@@ -1,0 +1,96 @@
+internal import Crypto
+internal import Synchronization
+
+// Downloads.
+//
+// 1. A file gets its name only when it is complete, matches its checksum and is on disk.
+// 2. An interrupted download resumes if a checksum can verify the bytes of the earlier run.
+extension Transfers {
+    package func preview(_ plan: DownloadPlan) {
+        for folder in plan.missingFolders { report(.folderPlanned(folder.text)) }
+        for file in plan.files { reportDownloaded(file) }
+    }
+
+    package func execute(_ plan: DownloadPlan) async {
+        for file in plan.files {
+            plannedByteCount.wrappingAdd(file.remote.byteCount, ordering: .relaxed)
+        }
+        var failedFolders: Set<LocalPath> = []
+        var changedFolders: Set<LocalPath> = []
+        for folder in plan.missingFolders {
+            do {
+                guard !failedFolders.contains(folder.parent) else { throw Self.noFolder }
+                try await run { _ in try folder.createFolder() }
+                changedFolders.insert(folder.parent)
+            } catch {
+                failedFolders.insert(folder)
+                report(.failed(folder.text, error))
+            }
+        }
+        let written = await inParallel(plan.files) { [failedFolders] file -> LocalPath? in
+            do {
+                guard !failedFolders.contains(file.destination.parent) else { throw Self.noFolder }
+                try await self.run { try self.download(file, $0) }
+                return file.destination.parent
+            } catch {
+                self.report(.failed(file.destination.text, error))
+                return nil
+            }
+        }
+        // New names survive a crash only after their folder is synced.
+        await inParallel(Array(changedFolders.union(written.compactMap(\.self)))) { folder in
+            do { try await self.pool.run { _ in try folder.openFolder().sync() } } catch {
+                self.report(.failed(folder.text, error))
+            }
+        }
+    }
+
+    private static let noFolder = TransferError("its folder could not be created")
+
+    private func download(_ file: DownloadPlan.File, _ client: CloudClient) throws {
+        let partial = try PartialFile(for: file.destination)
+        // The file to be replaced may be private.
+        if file.existing != nil { partial.setPermissions(0o600) }
+        let checksum: Digest
+        do { checksum = try fetch(file.remote, into: partial, client) } catch {
+            if partial.byteCount == 0 || file.remote.checksum == nil { partial.discard() }
+            throw error
+        }
+        do {
+            if file.remote.checksum == nil, file.existing?.byteCount == file.remote.byteCount {
+                guard try SourceFile(file.destination).checksum() != checksum else {
+                    partial.discard()
+                    return report(.unchanged(file.destination.text))
+                }
+                guard options.replacesLocalFiles else { throw Self.notReplaced }
+            }
+            try partial.commit(modified: file.remote.modified, expecting: file.existing)
+        } catch {
+            partial.discard()
+            throw error
+        }
+        reportDownloaded(file)
+    }
+
+    /// Completes the partial file and returns its checksum. A damaged one is fetched once more.
+    private func fetch(
+        _ remote: RemoteFile, into partial: PartialFile, _ client: CloudClient
+    ) throws -> Digest {
+        try partial.resume(byteCountMax: remote.checksum == nil ? 0 : remote.byteCount)
+        pool.progress.received.wrappingAdd(partial.byteCount, ordering: .relaxed)
+        for _ in 0..<2 {
+            try client.download(remote, from: partial.byteCount) { try partial.append($0) }
+            let checksum = partial.finish()
+            if remote.checksum == nil || remote.checksum == checksum { return checksum }
+            try partial.restart()
+        }
+        throw RemoteFile.damaged
+    }
+
+    private func reportDownloaded(_ file: DownloadPlan.File) {
+        report(
+            .transferred(
+                source: file.source.text, destination: file.destination.text,
+                byteCount: file.remote.byteCount))
+    }
+}

@@ -1,0 +1,123 @@
+package import Synchronization
+
+/// Uploads and downloads of files and folders, several at a time.
+///
+/// A transfer has two steps. `planUpload` or `planDownload` compares both sides and changes
+/// nothing. Then `execute` carries out the plan, or `preview` reports what it would do.
+///
+/// 1. Every file ends in exactly one event: transferred, unchanged, excluded or failed. A folder
+///    that is excluded or can't be read has one event for all of its content.
+/// 2. A failure concerns only the file or folder that it names.
+/// 3. Unchanged files are skipped, so the same transfer resumes after an interruption.
+package final class Transfers: Sendable {
+    package struct Options: Sendable {
+        package var exclusions = Exclusions()
+        /// Compares files by checksum even if size and time are equal.
+        package var comparesContent = false
+        /// Uploads files even if the cluster has the same content.
+        package var uploadsAll = false
+        /// Lets a download overwrite a local file that differs.
+        package var replacesLocalFiles = false
+
+        package init() {}
+    }
+
+    package enum Event: Sendable {
+        case transferred(source: String, destination: String, byteCount: Int)
+        case unchanged(String)
+        case excluded(String)
+        case failed(String, any Error)
+        /// The user should know this about a file that was transferred.
+        case warning(String, message: String)
+        /// A preview reports each folder that would be created.
+        case folderPlanned(String)
+    }
+
+    package let pool: ClientPool
+    /// The bytes of all files in the plan that is being executed.
+    package let plannedByteCount = Atomic<Int>(0)
+    let options: Options
+    let report: @Sendable (Event) -> Void
+    /// An error that every further request would get too, after the same long wait.
+    private let fatalFailure = Mutex<(any Error)?>(nil)
+
+    package init(
+        _ pool: ClientPool, options: Options, report: @escaping @Sendable (Event) -> Void
+    ) {
+        self.pool = pool
+        self.options = options
+        self.report = report
+    }
+
+    /// Runs blocking work, local or remote, on a thread of the pool.
+    func run<Result: Sendable>(
+        _ work: @escaping @Sendable (CloudClient) throws -> Result
+    ) async throws -> Result {
+        try await pool.run { client in
+            if let error = self.fatalFailure.withLock({ $0 }) { throw error }
+            do { return try work(client) } catch {
+                let kind = (error as? HTTPConnection.Failure)?.kind
+                let status = (error as? CloudClient.Refused)?.status
+                if kind == .notConnected || kind == .untrusted || status == 401 {
+                    self.fatalFailure.withLock { $0 = error }
+                }
+                throw error
+            }
+        }
+    }
+
+    /// Runs jobs in parallel, and the jobs that they return. A job's output comes before the
+    /// outputs of the jobs that it returned.
+    func walk<Job: Sendable, Output: Sendable>(
+        _ jobs: [Job], _ visit: @escaping @Sendable (Job) async -> (Output, [Job])
+    ) async -> [Output] {
+        let activeCountMax = 2 * pool.connectionCount
+        return await withTaskGroup(of: (Output, [Job]).self) { group in
+            var waiting = Array(jobs.reversed())
+            var outputs: [Output] = []
+            var activeCount = 0
+            while true {
+                while activeCount < activeCountMax, let job = waiting.popLast() {
+                    activeCount += 1
+                    group.addTask { await visit(job) }
+                }
+                guard let (output, more) = await group.next() else { return outputs }
+                activeCount -= 1
+                outputs.append(output)
+                waiting += more.reversed()
+            }
+        }
+    }
+
+    /// Runs jobs in parallel. The outputs are in the order in which the jobs ended.
+    @discardableResult
+    func inParallel<Job: Sendable, Output: Sendable>(
+        _ jobs: [Job], _ work: @escaping @Sendable (Job) async -> Output
+    ) async -> [Output] {
+        await walk(jobs) { job in (await work(job), []) }
+    }
+
+    /// Returns the entries whose name occurs once, and reports the others. None of several entries
+    /// with one name wins, since the winner could change from run to run.
+    func withoutCollisions<Entry>(
+        _ entries: [Entry], name: (Entry) -> FileName, source: (Entry) -> String,
+        destination: (FileName) -> String
+    ) -> [Entry] {
+        var counts: [FileName: Int] = [:]
+        for entry in entries { counts[name(entry), default: 0] += 1 }
+        return entries.filter { entry in
+            guard let count = counts[name(entry)], count > 1 else { return true }
+            let error = TransferError(
+                "\(count) sources would become \(destination(name(entry))), because their names are "
+                    + "equal or differ only in Unicode normalization; rename one of them")
+            report(.failed(source(entry), error))
+            return false
+        }
+    }
+
+    /// Whether an argument was probably not UTF-8. The runtime replaces invalid bytes in
+    /// arguments, so such a path names another file.
+    static func wasRepaired(_ argument: String) -> Bool {
+        argument.unicodeScalars.contains("\u{FFFD}")
+    }
+}

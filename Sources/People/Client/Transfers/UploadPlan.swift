@@ -1,0 +1,256 @@
+internal import Crypto
+internal import World
+
+/// The changes in the cluster that an upload will make.
+package struct UploadPlan: Sendable {
+    struct File: Sendable {
+        let source: LocalPath
+        /// The status when the plan was made. Nil for a pipe.
+        var status: FileStatus?
+        let folder: RemoteFolder
+        let name: FileName
+        /// The version to replace. The save fails if the cluster has another one by then.
+        let existing: RemoteFile?
+
+        var destination: String { folder.path.appending(name.text).text }
+    }
+
+    var files: [File] = []
+    /// The cluster has the content of these files, but with another modification time.
+    var touchedFiles: [File] = []
+    /// The folders that are missing in the cluster. Parents come first.
+    var missingFolders: [RemoteFolder] = []
+    /// Missing folders that no file will create, because their source is empty.
+    var emptyFolders: [(source: String, folder: RemoteFolder)] = []
+
+    fileprivate mutating func add(_ other: UploadPlan) {
+        files += other.files
+        missingFolders += other.missingFolders
+        emptyFolders += other.emptyFolders
+    }
+}
+
+extension Transfers {
+    private struct Entry: Sendable {
+        let source: LocalPath
+        /// Nil for a pipe.
+        let status: FileStatus?
+        /// The name in the cluster.
+        let name: FileName
+    }
+
+    private struct FolderPair: Sendable {
+        let local: LocalPath
+        let remote: RemoteFolder
+    }
+
+    /// Compares the sources with the cluster, and reports files that are unchanged or can't be
+    /// uploaded. Throws only if the destination is unusable.
+    ///
+    /// Sources go into the folder `destination`, which is created if it is missing. `FOLDER/.`
+    /// means the content of a folder. A single file gets the path `destination` itself, unless that
+    /// is a folder or ends in a slash.
+    package func planUpload(_ sources: [String], to destination: String) async throws -> UploadPlan
+    {
+        let (top, pairs) = try await run { try self.planSources(sources, to: destination, $0) }
+        let parts = await walk(pairs) { pair -> (UploadPlan, [FolderPair]) in
+            do { return try await self.run { try self.planFolder(pair, $0) } } catch {
+                self.report(.failed(pair.local.text, error))
+                return (UploadPlan(), [])
+            }
+        }
+        var plan = top
+        for part in parts { plan.add(part) }
+        let compared = await inParallel(plan.files) { await self.compare($0) }
+        plan.files = compared.filter { $0.comparison == .differs }.map(\.file)
+        plan.touchedFiles = compared.filter { $0.comparison == .timeDiffers }.map(\.file)
+        return plan
+    }
+
+    private func planSources(
+        _ sources: [String], to destination: String, _ client: CloudClient
+    ) throws -> (UploadPlan, [FolderPair]) {
+        guard !Self.wasRepaired(destination) else {
+            throw TransferError("the destination \(destination) is not valid UTF-8")
+        }
+        var path = RemotePath(destination)
+        var newName: String?
+        if sources.count == 1, destination.lastName != nil, !destination.hasTrailingSlash,
+            (try? LocalPath(root: sources[0]).status())?.kind != .folder,
+            try client.itemIfThere(at: path.text)?.isFolder != true
+        {
+            (path, newName) = (path.parent, path.names.last)
+        }
+        let folder = try RemoteFolder.find(path, client)
+        var entries: [Entry] = []
+        var emptySource: String?
+        for source in sources {
+            do {
+                let local = LocalPath(root: source)
+                let status = source == "-" ? nil : try sourceStatus(of: local)
+                if status?.kind == .folder, source.lastName == nil {
+                    let content = try self.entries(in: local)
+                    entries += content.entries
+                    if content.isEmpty { emptySource = source }
+                } else if let entry = try entry(for: local, status, named: newName) {
+                    entries.append(entry)
+                }
+            } catch { report(.failed(source, error)) }
+        }
+        var (plan, pairs) = try planEntries(entries, in: folder, client)
+        if !entries.isEmpty || emptySource != nil {
+            plan.missingFolders = folder.missingFolders + plan.missingFolders
+        }
+        if let emptySource { plan.emptyFolders.append((emptySource, folder)) }
+        return (plan, pairs)
+    }
+
+    /// Returns nil for a pipe.
+    private func sourceStatus(of source: LocalPath) throws -> FileStatus? {
+        guard let status = try source.status() else {
+            throw Self.wasRepaired(source.root)
+                ? Self.notUTF8 : TransferError("no such file or folder on this machine")
+        }
+        return status.kind == .stream ? nil : status
+    }
+
+    /// Returns nil if the source is excluded.
+    private func entry(
+        for source: LocalPath, _ status: FileStatus?, named newName: String?
+    ) throws -> Entry? {
+        let ownName = source.root.lastName ?? source.root
+        if options.exclusions.contains(ownName, in: nil, isFolder: status?.kind == .folder) {
+            report(.excluded(source.text))
+            return nil
+        }
+        let isUnnamed = ["/dev/stdin", "/dev/fd/", "/proc/self/fd/"].contains {
+            source.root.hasPrefix($0)
+        }
+        guard newName != nil || source.root != "-" && !isUnnamed else {
+            throw TransferError("a pipe has no name; give the path of a file as the destination")
+        }
+        return Entry(source: source, status: status, name: try FileName(newName ?? ownName))
+    }
+
+    private static let notUTF8 = TransferError(
+        "the name is not valid UTF-8; rename it, for example with convmv")
+
+    private func planFolder(
+        _ pair: FolderPair, _ client: CloudClient
+    ) throws -> (UploadPlan, [FolderPair]) {
+        let content = try entries(in: pair.local)
+        var (plan, pairs) = try planEntries(content.entries, in: pair.remote, client)
+        if content.isEmpty { plan.emptyFolders.append((pair.local.text, pair.remote)) }
+        return (plan, pairs)
+    }
+
+    /// Lists a local folder. It is empty if it has nothing but excluded entries.
+    private func entries(in folder: LocalPath) throws -> (entries: [Entry], isEmpty: Bool) {
+        var entries: [Entry] = []
+        var hasFailures = false
+        let folders = folder.names.map(\.text)
+        for bytes in try folder.list() {
+            let text = String(validating: bytes, as: UTF8.self)
+            let shown = text ?? bytes.map(Self.escaped).joined()
+            let path = LocalPath.join(folder.text, shown)
+            guard !options.exclusions.contains(shown, in: folders, isFolder: false) else {
+                report(.excluded(path))
+                continue
+            }
+            do {
+                guard let text else { throw Self.notUTF8 }
+                let name = try FileName(text)
+                let source = folder.appending(name)
+                guard let status = try source.status() else {
+                    throw TransferError("was deleted while its folder was being read")
+                }
+                if status.kind == .folder,
+                    options.exclusions.contains(text, in: folders, isFolder: true)
+                {
+                    report(.excluded(path))
+                } else {
+                    entries.append(Entry(source: source, status: status, name: name))
+                }
+            } catch {
+                hasFailures = true
+                report(.failed(path, error))
+            }
+        }
+        return (entries, entries.isEmpty && !hasFailures)
+    }
+
+    private static func escaped(_ byte: UInt8) -> String {
+        byte < 0x80 ? String(Unicode.Scalar(byte)) : "\\x" + String(byte, radix: 16)
+    }
+
+    private func planEntries(
+        _ entries: [Entry], in folder: RemoteFolder, _ client: CloudClient
+    ) throws -> (UploadPlan, [FolderPair]) {
+        let entries = withoutCollisions(
+            entries, name: { $0.name }, source: { $0.source.text },
+            destination: { folder.path.appending($0.text).text })
+        let items = try folder.items(named: entries.map(\.name.text), client)
+        var plan = UploadPlan()
+        var pairs: [FolderPair] = []
+        for entry in entries {
+            let item = items[entry.name.text]
+            let path = folder.path.appending(entry.name.text)
+            let kind = entry.status?.kind ?? .file
+            do {
+                guard kind == .file || kind == .folder else {
+                    throw TransferError("is \(kind.noun), which cannot be uploaded")
+                }
+                if let item, item.isFolder != (kind == .folder) {
+                    throw TransferError(
+                        "is \(kind.noun), but \(path.text) is a \(item.isFolder ? "folder" : "file") "
+                            + "in the cluster; rename or remove one of them")
+                }
+                if kind == .file {
+                    plan.files.append(
+                        UploadPlan.File(
+                            source: entry.source, status: entry.status, folder: folder,
+                            name: entry.name, existing: try item.map { try RemoteFile($0.json) }))
+                    continue
+                }
+                let remote =
+                    item.map { RemoteFolder($0, at: path) }
+                    ?? RemoteFolder(missing: entry.name.text, in: folder)
+                if item == nil { plan.missingFolders.append(remote) }
+                pairs.append(FolderPair(local: entry.source, remote: remote))
+            } catch { report(.failed(entry.source.text, error)) }
+        }
+        return (plan, pairs)
+    }
+
+    private enum Comparison: Sendable { case equal, timeDiffers, differs }
+
+    /// Reports the file if it is unchanged. If it can't be read, its upload will report that.
+    private func compare(
+        _ file: UploadPlan.File
+    ) async -> (file: UploadPlan.File, comparison: Comparison) {
+        guard !options.uploadsAll, let status = file.status, let existing = file.existing,
+            existing.byteCount == status.byteCount
+        else { return (file, .differs) }
+        if options.comparesContent || !existing.isEvidentlyEqual(to: status) {
+            guard let checksum = existing.checksum,
+                let read = try? await checksumAndStatus(of: file.source), read.checksum == checksum
+            else { return (file, .differs) }
+            guard read.status.modified == existing.modified else {
+                var file = file
+                file.status = read.status
+                return (file, .timeDiffers)
+            }
+        }
+        report(.unchanged(file.source.text))
+        return (file, .equal)
+    }
+
+    func checksumAndStatus(
+        of path: LocalPath
+    ) async throws -> (checksum: Digest, status: FileStatus) {
+        try await run { _ in
+            let file = try SourceFile(path)
+            return (checksum: try file.checksum(), status: file.status)
+        }
+    }
+}

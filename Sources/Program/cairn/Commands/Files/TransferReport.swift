@@ -1,0 +1,144 @@
+internal import Client
+internal import CommandLine
+internal import Glibc
+internal import JSON
+internal import Synchronization
+
+/// The output of `put` and `get`: a progress line on a terminal, else one line for each file.
+/// Failures, warnings and the summary go to standard error.
+final class TransferReport: Sendable {
+    enum Direction: Sendable { case upload, download }
+
+    /// The summary of a transfer in which something failed.
+    struct Incomplete: Error, CustomStringConvertible {
+        let description: String
+    }
+
+    private struct Counts {
+        var transferred = 0
+        var bytes = 0
+        var unchanged = 0
+        var excluded = 0
+        var failed = 0
+    }
+
+    private let direction: Direction
+    private let isJSON: Bool
+    private let isDryRun: Bool
+    private let showsProgress: Bool
+    private let counts = Mutex(Counts())
+
+    init(_ direction: Direction, _ settings: Settings, isDryRun: Bool = false) {
+        self.direction = direction
+        isJSON = settings[Terminal.json]
+        self.isDryRun = isDryRun
+        showsProgress = isatty(STDERR_FILENO) == 1 && !isJSON && !isDryRun
+    }
+
+    private var verb: String { direction == .upload ? "upload" : "download" }
+    private var clearLine: String { showsProgress ? "\r\u{1b}[K" : "" }
+
+    func add(_ event: Transfers.Event) {
+        // The lock also keeps the lines of several threads apart.
+        counts.withLock { counts in
+            switch event {
+            case .transferred(let source, let destination, let byteCount):
+                counts.transferred += 1
+                counts.bytes += min(byteCount, .max - counts.bytes)
+                list(source, destination, byteCount)
+            case .unchanged: counts.unchanged += 1
+            case .excluded: counts.excluded += 1
+            case .failed(let path, let error):
+                counts.failed += 1
+                say("cairn: \(path): \(error)")
+            case .warning(let path, let message): say("cairn: warning: \(path): \(message)")
+            case .folderPlanned(let path):
+                if !isJSON { Terminal.put("would create the folder \(Self.escaped(path))\n") }
+            }
+        }
+    }
+
+    private func list(_ source: String, _ destination: String, _ byteCount: Int) {
+        let local = direction == .upload ? source : destination
+        if isJSON {
+            let remote = direction == .upload ? destination : source
+            let line = object([
+                ("path", .string(local)), ("remote_path", .string(remote)),
+                ("size", number(byteCount)),
+            ])
+            Terminal.put(line.text + "\n")
+        } else if isDryRun {
+            Terminal.put(Self.escaped("would \(verb) \(source) to \(destination)") + "\n")
+        } else if !showsProgress {
+            Terminal.put(Self.escaped(local) + "\n")
+        }
+    }
+
+    private func say(_ line: String) { Terminal.say(clearLine + Self.escaped(line) + "\n") }
+
+    /// Prints the summary, or throws it if anything failed.
+    func finish() throws {
+        let counts = counts.withLock { $0 }
+        let files = "\(counts.transferred) \(counts.transferred == 1 ? "file" : "files")"
+        var text = "\(files) \(isDryRun ? "to \(verb)" : verb + "ed")"
+        if counts.transferred > 0 { text += " (\(shortByteCount(counts.bytes)))" }
+        for (count, word) in [
+            (counts.unchanged, "unchanged"), (counts.excluded, "excluded"),
+            (counts.failed, "failed"),
+        ] where count > 0 {
+            text += ", \(count) \(word)"
+        }
+        guard counts.failed == 0 else { throw Incomplete(description: text) }
+        if !isJSON { say(text) }
+    }
+
+    /// Names come from other people, so they must not control the terminal or forge lines.
+    private static func escaped(_ text: String) -> String {
+        var result = ""
+        for scalar in text.unicodeScalars {
+            let properties = scalar.properties
+            if scalar == "\n" {
+                result += "\\n"
+            } else if properties.generalCategory == .control || properties.isBidiControl {
+                result += "\\u{\(String(scalar.value, radix: 16))}"
+            } else {
+                result.unicodeScalars.append(scalar)
+            }
+        }
+        return result
+    }
+
+    // MARK: Progress
+
+    func showingProgress(of transfers: Transfers, _ work: () async -> Void) async {
+        guard showsProgress else { return await work() }
+        let task = Task { try await self.showProgress(of: transfers) }
+        await work()
+        task.cancel()
+        _ = await task.result
+        Terminal.say(clearLine)
+    }
+
+    private func showProgress(of transfers: Transfers) async throws {
+        let progress = transfers.pool.progress
+        func movedByteCount() -> Int {
+            direction == .upload
+                ? progress.sent.load(ordering: .relaxed)
+                : progress.received.load(ordering: .relaxed)
+        }
+        // The listings of the plan don't count.
+        let (start, before) = (ContinuousClock.now, movedByteCount())
+        while true {
+            try await Task.sleep(for: .milliseconds(200))
+            let total = max(0, transfers.plannedByteCount.load(ordering: .relaxed))
+            let moved = movedByteCount() - before
+            let rate = Double(moved) / max(0.001, (ContinuousClock.now - start) / .seconds(1))
+            let percent = total > 0 ? min(100, 100 * moved / total) : 0
+            let seconds = rate >= 1 ? max(0, total - moved) / Int(rate) : 0
+            let zero = seconds % 60 < 10 ? "0" : ""
+            Terminal.say(
+                "\(clearLine)\(percent) % of \(shortByteCount(total)), "
+                    + "\(shortByteCount(Int(rate)))/s, \(seconds / 60):\(zero)\(seconds % 60) left")
+        }
+    }
+}
