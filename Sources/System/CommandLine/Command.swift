@@ -12,7 +12,7 @@ package struct Command<Action: Sendable>: Sendable {
     /// Shown below the summary in the command's own help.
     package let discussion: String
     package let examples: [Example]
-    /// The positional arguments, in order. A list takes all remaining words, and comes last.
+    /// The positional arguments, in order. A list takes all words that the others leave.
     package let arguments: [Declaration]
     package let sections: [Section]
     package let rules: [Rule]
@@ -35,7 +35,7 @@ package struct Command<Action: Sendable>: Sendable {
         self.file = file
         body = .action(action)
         precondition(
-            self.arguments.dropLast().allSatisfy { !$0.isList }, "only the last takes the rest")
+            self.arguments.count(where: \.isList) <= 1, "only one argument takes several words")
         precondition(
             file.map { file in keys.contains { $0.name == file.declaration.name } } ?? true,
             "the key of the file is a key of the command")

@@ -1,9 +1,9 @@
 internal import JSON
 
 extension Kind {
-    /// Items without duplicates, between commas; in JSON an array.
+    /// Items between commas; in JSON an array.
     package static func list<Item: Hashable & Sendable>(
-        of item: Kind<Item>, count: ClosedRange<Int> = 1...64
+        of item: Kind<Item>, count: ClosedRange<Int> = 1...64, allowsDuplicates: Bool = false
     ) -> Kind where Value == [Item] {
         Kind(
             placeholder: item.placeholder + ",...", noun: "a list",
@@ -19,7 +19,7 @@ extension Kind {
                     let value =
                         try rawItems.count == 1
                         ? item.read(rawItem) : rawItem.read(by: item)
-                    guard seen.insert(value).inserted else {
+                    guard allowsDuplicates || seen.insert(value).inserted else {
                         throw Refusal("\"\(shown(rawItem.plainText))\" is there twice; keep one")
                     }
                     items.append(value)

@@ -176,10 +176,13 @@ extension Resolver {
 
     private mutating func readArguments(_ flags: Flags) {
         var rest = flags.arguments[...]
-        for key in command.arguments {
+        for (index, key) in command.arguments.enumerated() {
             guard let first = rest.first else { break }
-            let raw = key.isList ? RawValue.words(Array(rest)) : .text(first)
-            rest = key.isList ? [] : rest.dropFirst()
+            // A list takes at least one word, and leaves one for each argument after it.
+            let laterCount = command.arguments.count - index - 1
+            let count = key.isList ? max(1, rest.count - laterCount) : 1
+            let raw = key.isList ? RawValue.words(Array(rest.prefix(count))) : .text(first)
+            rest = rest.dropFirst(count)
             fromFlags[key.name] = read(
                 raw, of: key, from: .argument(key.name.uppercased()),
                 place: "\(key.name.uppercased()) ")
