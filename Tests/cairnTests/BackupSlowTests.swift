@@ -130,11 +130,11 @@ import Testing
             let login = try Run(
                 ["login", "http://127.0.0.1:\(port)", "--user", "anna"], variables: home)
             #expect(login.code == 0, "\(login.talk)")
-            let get = try Run(["get", "/photos", "--to", folder + "/restored"], variables: home)
+            let get = try Run(["get", "/photos", folder + "/restored"], variables: home)
             #expect(get.code == 0, "\(get.talk)")
             let film = folder + "/restored/photos/2026/film"
             #expect(try Data(contentsOf: URL(filePath: film)) == second)
-            let put = try Run(["put", film, "--name", "again"], variables: home)
+            let put = try Run(["put", film, "/again"], variables: home)
             #expect(put.code == 0, "\(put.talk)")
             #expect(restored.stop() == 0)
         }

@@ -29,17 +29,17 @@ import World
             ] {
                 contents[name] = try write(byteCount, to: "\(folder)/photos/\(name)")
             }
-            let put = try anna.cairn("put", folder + "/photos", "--to", "/backup")
+            let put = try anna.cairn("put", folder + "/photos", "/backup")
             #expect(put.code == 0, "\(put.talk)")
             #expect(put.output.split(separator: "\n").count == 4)
-            let again = try anna.cairn("put", folder + "/photos", "--to", "/backup")
+            let again = try anna.cairn("put", folder + "/photos", "/backup")
             #expect(again.talk.contains("4 unchanged"), "\(again.talk)")
             #expect(try anna.cairn("ls", "/backup/photos").output == "2026/\nempty\nsmall\n")
 
             let back = folder + "/back"
             try FileManager.default.createDirectory(
                 atPath: back, withIntermediateDirectories: false)
-            let get = try anna.cairn("get", "/backup/photos", "--to", back)
+            let get = try anna.cairn("get", "/backup/photos", back)
             #expect(get.code == 0, "\(get.talk)")
             for (name, content) in contents {
                 let isSame =
@@ -66,7 +66,7 @@ import World
             _ = try done("cp", "/x/y/a.txt", "/x/b.txt")
             #expect(try done("cat", "/x/b.txt") == "one")
             try "two!".write(toFile: folder + "/a.txt", atomically: true, encoding: .utf8)
-            _ = try done("put", folder + "/a.txt", "--to", "/x/y")
+            _ = try done("put", folder + "/a.txt", "/x/y/")
             #expect(try done("cat", "/x/y/a.txt") == "two!")
             _ = try done("versions", "/x/y/a.txt", "--restore", "1")
             #expect(try done("cat", "/x/y/a.txt") == "one")
@@ -78,7 +78,7 @@ import World
             #expect(try done("du", "/x").contains("6 bytes"))
             #expect(try done("whoami").hasPrefix("anna: "))
             // Local files are kept.
-            let refused = try anna.cairn("get", "/x/y/a.txt", "--to", folder)
+            let refused = try anna.cairn("get", "/x/y/a.txt", folder)
             #expect(refused.code == 1 && refused.talk.contains("--replace"), "\(refused.talk)")
             let missing = try anna.cairn("cat", "/x/z")
             #expect(missing.talk.contains("there is no /x/z"), "\(missing.talk)")
@@ -100,7 +100,7 @@ import World
             let film = try write(2_000_000, to: folder + "/film")
             #expect(try anna.cairn("put", folder + "/film").code == 0)
             func isFull() throws -> Bool {
-                try anna.cairn("put", folder + "/film", "--name", "again").talk.contains("quota")
+                try anna.cairn("put", folder + "/film", "/again").talk.contains("quota")
             }
             #expect(try server.cairn("admin", "user", "set", "anna", "--quota", "3MB").code == 0)
             for _ in 0..<40 where try !anna.cairn("whoami").output.contains("3.0 MB") {
@@ -131,7 +131,7 @@ import World
             func put(_ name: String, _ content: String) throws {
                 try content.write(
                     toFile: "\(folder)/\(name)", atomically: true, encoding: .utf8)
-                #expect(try anna.cairn("put", "\(folder)/\(name)", "--to", "/x/y").code == 0)
+                #expect(try anna.cairn("put", "\(folder)/\(name)", "/x/y/").code == 0)
             }
             try put("a.txt", "one")
             try put("b.txt", "gone")
@@ -144,12 +144,12 @@ import World
             try put("c.txt", "new")
             #expect(try anna.cairn("rm", "/x/y/b.txt").code == 0)
             #expect(try anna.cairn("rm", "/x").code == 0)
-            let get = try anna.cairn("get", "/x/y", "--at", moment, "--to", folder)
+            let get = try anna.cairn("get", "/x/y", "--at", moment, folder)
             #expect(get.code == 0, "\(get.talk)")
             let names = try FileManager.default.contentsOfDirectory(atPath: folder + "/y")
             #expect(names.sorted() == ["a.txt", "b.txt"])
             #expect(try String(contentsOfFile: folder + "/y/a.txt", encoding: .utf8) == "one")
-            let early = try anna.cairn("get", "/x", "--at", "2001-01-01", "--to", folder)
+            let early = try anna.cairn("get", "/x", "--at", "2001-01-01", folder)
             #expect(early.code == 1 && early.talk.contains("no /x at that time"), "\(early.talk)")
             #expect(
                 try anna.cairn("get", "/x", "--at", "tomorrow").talk.contains("2026-11-21T20:15"))

@@ -46,7 +46,7 @@ import Testing
         _ = try done("put", folder + "/a.txt")
         #expect(try local("kill", "1").code == 0)
         #expect(try done("cat", "/a.txt") == "hello")
-        _ = try done("put", folder + "/a.txt", "--to", "/more")
+        _ = try done("put", folder + "/a.txt", "/more/")
         #expect(try done("ls") == "a.txt\nmore/\n")
         #expect(try local("restart", "1").code == 0)
         let bert = try local("user", "bert")

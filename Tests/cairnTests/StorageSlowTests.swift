@@ -66,7 +66,7 @@ import Testing
                         "CAIRN_TOKEN": anna.token,
                     ])
             }
-            #expect(try cairn("get", "/film", "--to", back).code == 1)
+            #expect(try cairn("get", "/film", back).code == 1)
             var put = try cairn("put", "--again", folder + "/film")
             // Nodes of tests get other ports when they start again, and tell each other.
             for _ in 0..<60 where put.code != 0 {
@@ -74,7 +74,7 @@ import Testing
                 put = try cairn("put", "--again", folder + "/film")
             }
             #expect(put.code == 0, "\(put.output)\(put.talk)")
-            #expect(try cairn("get", "/film", "--to", back).code == 0)
+            #expect(try cairn("get", "/film", back).code == 0)
             #expect(try Data(contentsOf: URL(filePath: back + "/film")) == content)
         }
     }
@@ -106,7 +106,7 @@ import Testing
             let back = folder + "/back"
             try FileManager.default.createDirectory(
                 atPath: back, withIntermediateDirectories: false)
-            #expect(try anna.cairn("get", "/film", "--to", back).code == 0)
+            #expect(try anna.cairn("get", "/film", back).code == 0)
             #expect(try Data(contentsOf: URL(filePath: back + "/film")) == content)
             // Read already, or found now.
             _ = try cluster.cairn("admin", "storage", "verify", "1")

@@ -36,24 +36,38 @@ enum FileCommands {
         "path", .string, default: "/", help: "In the cluster, such as /photos/cat.jpg.")
     static let one = Key(required: "path", .string, help: "In the cluster.")
     static let paths = Key(required: "paths", .list(of: .string), help: "In the cluster.")
-    static let locals = Key(
-        required: "files", .list(of: .path), help: "Files and folders here; - reads a pipe.")
+    static let localSources = Key(
+        required: "source", sources,
+        help: "Local files and folders; - reads standard input.")
+    static let remoteDestination = Key(
+        "dest", .path, default: "/", help: "A folder in the cluster, or the path for one file.")
+    static let remoteSources = Key(
+        required: "source", sources, help: "Files and folders in the cluster.")
+    static let localDestination = Key(
+        "dest", .path, default: ".", help: "A local folder, or the path for one file.")
+    /// A shell pattern may expand to many paths. A transfer reports duplicates itself.
+    private static let sources = Kind<[String]>.list(
+        of: .path, count: 1...Int.max, allowsDuplicates: true)
     static let from = Key(required: "from", .string, help: "A file or folder in the cluster.")
     static let to = Key(
         required: "to", .string, help: "A folder that exists, or the new path.")
-    static let folder = Key(
-        "to", .string, default: "/", help: "The folder in the cluster.", reach: .flag)
-    static let local = Key("to", .path, default: ".", help: "The folder here.", reach: .flag)
-    static let name = Key(
-        optional: "name", .string, help: "Another name than it has; needed for a pipe.",
+    static let dryRun = Key(
+        "dry-run", .boolean, default: false, help: "Show what would be done, and change nothing.",
         reach: .flag)
+    static let exclude = Key(
+        optional: "exclude", Kind<[String]>.list(of: .string, count: 1...1_000),
+        help: "Leave out files and folders that match a pattern, written as in .gitignore: "
+            + "*.tmp, build/, /docs/**/*.pdf.", reach: .flag)
+    static let checksum = Key(
+        "checksum", .boolean, default: false,
+        help: "Compare all files by content, even if size and time are equal.", reach: .flag)
     static let connections = Key(
         "connections", .integer(1...64), default: 4, help: "Transfers at the same time.",
         reach: .flag)
     static let sendsAll = Key(
         "again", .boolean, default: false,
         help:
-            "Upload files too that are there with the same size and time. Brings back what disks have lost.",
+            "Upload unchanged files too. Restores data that the cluster's disks have lost.",
         reach: .flag)
     static let replaces = Key(
         "replace", .boolean, default: false, help: "Overwrite local files that differ.",
@@ -92,28 +106,34 @@ enum FileCommands {
             sections: [Section("What", [isLong, trash]), connection], action: .list),
         Command(
             "put", summary: "Upload files and folders.",
-            discussion: "What is there already with the same size and time is skipped. So after an "
-                + "interruption, the same command goes on.",
+            discussion: destinationRules
+                + " A file that differs gets a new version, unless another client saves it during "
+                + "the upload. A pipe is first copied to a temporary file in TMPDIR or /var/tmp.",
             examples: [
-                Example("cairn put photos --to /backup", "Makes /backup/photos."),
-                Example("tar c . | cairn put - --name site.tar", "From a pipe."),
-            ], arguments: [locals],
-            sections: [Section("How", [folder, name, sendsAll, connections]), connection],
-            action: .put),
+                Example("cairn put photos /backup", "Uploads to /backup/photos."),
+                Example("cairn put photos/. /pictures", "Uploads the folder's content."),
+                Example("cairn put draft.txt /docs/final.txt", "Uploads under another name."),
+                Example("tar c . | cairn put - /site.tar", "Uploads from a pipe."),
+            ], arguments: [localSources, remoteDestination],
+            sections: [
+                Section("How", [dryRun, exclude, checksum, sendsAll, connections]), connection,
+            ], action: .put),
         Command(
             "get", summary: "Download files and folders.",
-            discussion: "What is here already with the same size and time is skipped. So after an "
-                + "interruption, the same command goes on. With --at, files are what they were at that "
+            discussion: destinationRules
+                + " Downloads are verified by their checksums. With --at, files are what they were at that "
                 + "time, deleted ones included, as long as the trash and the earlier versions have them; "
                 + "moved ones are in the folder where they are now.",
             examples: [
-                Example("cairn get photos --to backup", "Makes backup/photos."),
+                Example("cairn get /photos backup", "Downloads to backup/photos."),
+                Example("cairn get /docs/final.txt copy.txt", "Downloads under another name."),
                 Example(
-                    "cairn get photos --at 2026-11-21T20:15 --to before",
+                    "cairn get /photos before --at 2026-11-21T20:15",
                     "As they were that evening."),
-            ], arguments: [paths],
-            sections: [Section("How", [local, at, replaces, connections]), connection], action: .get
-        ),
+            ], arguments: [remoteSources, localDestination],
+            sections: [
+                Section("How", [dryRun, exclude, checksum, at, replaces, connections]), connection,
+            ], action: .get),
         Command(
             "cat", summary: "Print a file.", arguments: [one], sections: [connection],
             action: .print),
@@ -145,6 +165,13 @@ enum FileCommands {
             "du", summary: "How much a folder holds.", arguments: [path], sections: [connection],
             action: .usage),
     ]
+
+    private static let destinationRules =
+        "Sources are copied into the folder DEST, which is created if it is missing. FOLDER/. means "
+        + "the content of a folder. A single file is copied to the path DEST, unless that is a folder "
+        + "or ends in a slash. Unchanged files are skipped, so the same command resumes after an "
+        + "interruption. A file that fails is reported and makes the exit code 1; the others are "
+        + "still copied."
 
     private static func name(of place: String) -> Key<String> {
         Key(required: "path", .string, help: "Its name \(place).")

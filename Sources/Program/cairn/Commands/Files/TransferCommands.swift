@@ -16,23 +16,47 @@ struct TransferCommands {
             FileCommands.login(settings), connectionCount: settings[Keys.connections])
     }
 
-    func put() async throws {
+    private var options: Transfers.Options {
         var options = Transfers.Options()
+        options.exclusions = Exclusions(settings[Keys.exclude] ?? [])
+        options.comparesContent = settings[Keys.checksum]
+        return options
+    }
+
+    func put() async throws {
+        var options = options
         options.uploadsAll = settings[Keys.sendsAll]
-        let destination = settings[Keys.folder] + "/" + (settings[Keys.name] ?? "")
-        let sources = settings[Keys.locals]
-        guard settings[Keys.name] == nil || sources.count == 1 else {
-            throw WrongUsage(description: "--name is for a single file")
-        }
+        let destination = settings[Keys.remoteDestination]
+        let sources = settings[Keys.localSources]
+        try await refuseForgottenDestination(destination, after: sources)
         let report = TransferReport(.upload, settings)
         let transfers = Transfers(pool, options: options) { report.add($0) }
         let plan = try await transfers.planUpload(sources, to: destination)
-        await report.showingProgress(of: transfers) { await transfers.execute(plan) }
+        if settings[Keys.dryRun] {
+            transfers.preview(plan)
+        } else {
+            await report.showingProgress(of: transfers) { await transfers.execute(plan) }
+        }
         try report.finish()
     }
 
+    /// Without this check, `cairn put *.txt` would take the last file for the destination.
+    private func refuseForgottenDestination(
+        _ destination: String, after sources: [String]
+    ) async throws {
+        var status = stat()
+        guard !destination.hasPrefix("/"), !sources.contains(destination),
+            unsafe stat(destination, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
+            try await pool.run({ try $0.itemIfThere(at: destination) })?.isFolder != true
+        else { return }
+        throw WrongUsage(
+            description:
+                "the destination \(destination) is a local file; to upload it too, add a folder "
+                + "such as / at the end; to mean the path in the cluster, write /\(destination)")
+    }
+
     func get() async throws {
-        var options = Transfers.Options()
+        var options = options
         options.replacesLocalFiles = settings[Keys.replaces]
         var past: Past?
         if let text = settings[Keys.at] {
@@ -42,8 +66,12 @@ struct TransferCommands {
         let report = TransferReport(.download, settings)
         let transfers = Transfers(pool, options: options) { report.add($0) }
         let plan = try await transfers.planDownload(
-            settings[Keys.paths], to: settings[Keys.local] + "/", asOf: past)
-        await report.showingProgress(of: transfers) { await transfers.execute(plan) }
+            settings[Keys.remoteSources], to: settings[Keys.localDestination], asOf: past)
+        if settings[Keys.dryRun] {
+            transfers.preview(plan)
+        } else {
+            await report.showingProgress(of: transfers) { await transfers.execute(plan) }
+        }
         try report.finish()
     }
 

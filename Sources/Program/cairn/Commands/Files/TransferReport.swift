@@ -28,10 +28,10 @@ final class TransferReport: Sendable {
     private let showsProgress: Bool
     private let counts = Mutex(Counts())
 
-    init(_ direction: Direction, _ settings: Settings, isDryRun: Bool = false) {
+    init(_ direction: Direction, _ settings: Settings) {
         self.direction = direction
         isJSON = settings[Terminal.json]
-        self.isDryRun = isDryRun
+        isDryRun = settings[FileCommands.dryRun]
         showsProgress = isatty(STDERR_FILENO) == 1 && !isJSON && !isDryRun
     }
 
