@@ -1,0 +1,135 @@
+import Crypto
+import TestSupport
+import Testing
+
+/// `put` and `get` against a server that is hostile or fails.
+@Suite(.ownThread) struct FaultyServerTests {
+    private typealias Answer = FakeGateway.Answer
+
+    /// Every file claims to have this content.
+    private static let content = "0123456789"
+
+    /// `name` is written as in JSON.
+    private static func file(_ name: String, id: String = "good", hasChecksum: Bool = true)
+        -> String
+    {
+        let bytes = Array(content.utf8)
+        let hex = unsafe SHA256.digest(of: bytes.span.bytes).hex
+        let checksum = hasChecksum ? "\"\(hex)\"" : "null"
+        return #"{"type":"file","file_id":"\#(id)","name":"\#(name)","size":10,"version":1,"#
+            + #""etag":"\"1\"","modified_at":"2026-01-01T00:00:00Z","checksum":\#(checksum)}"#
+    }
+
+    private static func folder(_ name: String, id: String = "top", childCount: Int = 0) -> String {
+        #"{"type":"folder","file_id":"\#(id)","name":"\#(name)","child_count":\#(childCount)}"#
+    }
+
+    private static func listing(_ items: [String]) -> Answer {
+        Answer(body: #"{"items":[\#(items.joined(separator: ","))]}"#)
+    }
+
+    private func withGateway(
+        answering answer: @escaping @Sendable (FakeGateway.Request, Int) -> Answer,
+        _ body: (ShellFolder, FakeGateway) throws -> Void
+    ) throws {
+        try withFolder { folder in
+            let gateway = try FakeGateway { request, count in
+                request.target == "gateways" ? Answer(body: "{}") : answer(request, count)
+            }
+            defer { gateway.stop() }
+            let variables = ["HOME": folder, "CAIRN_URL": gateway.url, "CAIRN_TOKEN": "token"]
+            try body(ShellFolder(in: folder + "/work", variables: variables), gateway)
+        }
+    }
+
+    @Test func `no name from the server leaves the target or reaches a partial file`() throws {
+        let names = [
+            "../../escaped", "..", ".", "", "/absolute", #"a/\u0301b"#, #"nul\u0000"#,
+            ".cairn-partial-0", ".CAIRN-partial-0", "twice", "twice", #"\u001b[2J/"#, "good",
+        ]
+        let items =
+            names.map { Self.file($0) } + [Self.folder("..", id: "up"), Self.folder("loop")]
+        try withGateway(answering: { request, _ in
+            if request.target.hasPrefix("files?") { return Answer(body: Self.folder("../other")) }
+            return request.target.hasPrefix("folders/")
+                ? Self.listing(items) : Answer(body: Self.content)
+        }) { shell, _ in
+            let get = try shell.run("mkdir -p a/b; cairn get /inbox a/b")
+            #expect(get.code == 1, "\(get)")
+            #expect(get.talk.contains("1 file downloaded (10 bytes), 14 failed"), "\(get)")
+            #expect(!get.talk.contains("\u{1b}"))
+            #expect(try shell.output("find .") == ".\n./a\n./a/b\n./a/b/inbox\n./a/b/inbox/good\n")
+        }
+    }
+
+    @Test func `wrong bytes never get the file's name`() throws {
+        let items = [
+            Self.file("wrong", id: "wrong"), Self.file("long", id: "long", hasChecksum: false),
+            Self.file("good"),
+        ]
+        try withGateway(answering: { request, _ in
+            switch request.target.prefix(while: { $0 != "?" }) {
+            case "files": Answer(body: Self.folder("d"))
+            case "files/wrong/download": Answer(body: "9876543210")
+            case "files/long/download": Answer(body: Self.content + "more")
+            case "files/good/download": Answer(body: Self.content)
+            default: Self.listing(items)
+            }
+        }) { shell, _ in
+            let get = try shell.run("cairn get /d")
+            #expect(get.code == 1 && get.talk.contains("d/wrong: the downloaded bytes don't match"))
+            #expect(get.talk.contains("d/long: the server sent more bytes"), "\(get)")
+            #expect(try shell.output("ls -A d") == "good\n")
+        }
+    }
+
+    @Test func `an interrupted download resumes in the next run`() throws {
+        try withGateway(answering: { request, count in
+            if request.target.hasPrefix("files?") { return Answer(body: Self.file("f")) }
+            return switch count {
+            case 0: Answer(body: "0123", declaredByteCount: 10)
+            case 1: Answer(status: 500, body: "{}")
+            default: Answer(status: 206, body: "456789")
+            }
+        }) { shell, gateway in
+            let interrupted = try shell.run("cairn get /f")
+            #expect(interrupted.code == 1, "\(interrupted)")
+            #expect(try shell.output("cairn get /f >/dev/null; ls -A; cat f") == "f\n0123456789")
+            #expect(gateway.requests.last?.headers["range"] == "bytes=4-")
+        }
+    }
+
+    @Test func `a file without a checksum is compared by downloading it`() throws {
+        try withGateway(answering: { request, _ in
+            let isLookup = request.target.hasPrefix("files?")
+            return Answer(body: isLookup ? Self.file("f", hasChecksum: false) : Self.content)
+        }) { shell, _ in
+            let same = try shell.run("printf 0123456789 >f; cairn get /f")
+            #expect(same.code == 0 && same.talk.contains("1 unchanged"), "\(same)")
+            #expect(try shell.run("printf 9876543210 >f; cairn get /f").code == 1)
+            #expect(try shell.output("ls -A; cat f") == "f\n9876543210")
+        }
+    }
+
+    @Test func `retries keep their key, and a large folder is not listed for a few files`() throws {
+        try withGateway(answering: { request, count in
+            if request.target == "files?path=%2F" {
+                return Answer(body: Self.folder("", childCount: 20_000))
+            }
+            if request.target.hasPrefix("files?") { return Answer(status: 404, body: "{}") }
+            guard request.target == "files/batch" else {
+                return Answer(status: count == 0 ? 503 : 201, body: Self.file("c"))
+            }
+            let second = count == 0 ? #"{"error":{"status":503}}"# : Self.file("b")
+            return Answer(body: #"{"results":[\#(Self.file("a")),\#(second)]}"#)
+        }) { shell, gateway in
+            _ = try shell.output("printf 0123456789 | tee a b >c; cairn put a b /; cairn put c")
+            let keys = gateway.requests.compactMap { $0.headers["idempotency-key"] }
+            try #require(keys.count == 4)
+            #expect(keys[0] == keys[1] && keys[1] != keys[2] && keys[2] == keys[3])
+            #expect(!gateway.requests.contains { $0.target.contains("contents") })
+            // The server confirms another checksum than the one that was sent.
+            #expect(try shell.run("echo other >c; cairn put c").code == 1)
+        }
+    }
+}
