@@ -13,6 +13,7 @@ extension DriveSequence {
             drive: Self.drive, actor: actor, operations: operations, checked: time)
         let id = UInt8(truncatingIfNeeded: step.counter)
         if form == 12 { transaction.request = FixedBytes { _ in id } }
+        if form == 15 { transaction.isIndependent = true }
         return transaction
     }
 
@@ -53,7 +54,21 @@ extension DriveSequence {
         let item = item(&step)
         let node = NodeReference(number: item.node)
         switch step.below(12) {
-        case 0..<4:
+        case 0, 1:
+            let isNamed = step.oneIn(2)
+            var write = WriteFile(
+                node: isNamed ? folder(&step) : node, name: isNamed ? name(&step) : nil,
+                content: content(&step), copiesOnConflict: step.oneIn(2))
+            if step.oneIn(2) {
+                let tag = FileTag(
+                    node: item.node ?? 0, version: item.version ?? 0,
+                    saved: item.written?.saved ?? 0)
+                write.conditions = [
+                    FileCondition(isNegated: step.oneIn(2), isAny: step.oneIn(2), tags: [tag])
+                ]
+            }
+            return .write(write)
+        case 2, 3:
             return .save(
                 SaveFile(
                     node: node, baseVersion: step.oneIn(3) ? step.number() : item.version ?? 0,
