@@ -90,7 +90,7 @@ let package = Package(
             "Gateway", in: "People",
             uses: [
                 "Accounts", "Cluster", "Coding", "Control", "Crypto", "Drive", "Files", "HTTP",
-                "JSON", "Platform", "Schema", "Storage", "Web", "World",
+                "JSON", "KeyValue", "Platform", "Schema", "Storage", "Web", "World",
             ]),
         module(
             "NativeClient", in: "People",

@@ -11,15 +11,18 @@ extension Model {
         try checkFree(accountName: name, nil)
         try checkFree(email: email, nil)
         if accounts.count >= limits.accountCountMax { throw Refusal(.tooManyAccounts) }
-        lastOfPeople.account += 1
-        accounts[lastOfPeople.account] = Account(
+        let number = given.accounts.last.map(nextNumber(after:)) ?? 1
+        given.accounts.append(number)
+        accounts[number] = Account(
             row: AccountRow(
                 name: name, displayName: create.displayName, email: email, status: .active,
                 isAdministrator: create.isAdministrator, byteCountMax: create.byteCountMax,
                 hasSecondFactor: false, created: time, revision: revision),
             password: create.password)
-        return record(.accountCreated, lastOfPeople.account, name)
+        return record(.accountCreated, number, name)
     }
+
+    private func nextNumber(after last: UInt64) -> UInt64 { max(last + 1, time / 1_000) }
 
     private func livingAccount(_ number: UInt64, _ revision: UInt64?) throws(Refusal) -> Account {
         guard let account = accounts[number] else { throw Refusal(.noAccount) }
@@ -119,7 +122,8 @@ extension Model {
             }
             account.tokens[oldest] = nil
         }
-        let number = revision
+        let number = nextNumber(after: given.tokens.last ?? revision - 1)
+        given.tokens.append(number)
         account.tokens[number] = AccountTokenRow(
             kind: create.kind, hash: create.hash, name: create.name, created: time,
             expires: expires, isReadOnly: create.isReadOnly, origin: origin)
@@ -251,10 +255,11 @@ extension Model {
         let name = try checked(create.name)
         if groups.values.contains(where: { $0.name == name }) { throw Refusal(.nameTaken) }
         if groups.count >= limits.groupCountMax { throw Refusal(.tooManyGroups) }
-        lastOfPeople.group += 1
-        groups[lastOfPeople.group] = AccountGroupRow(
+        let number = nextNumber(after: given.groups.last ?? 0)
+        given.groups.append(number)
+        groups[number] = AccountGroupRow(
             name: name, notes: create.notes, memberCount: 0, created: time, revision: revision)
-        return record(.groupCreated, lastOfPeople.group, name)
+        return record(.groupCreated, number, name)
     }
 
     mutating func update(_ update: UpdateGroup) throws(Refusal) -> ControlAnswer {

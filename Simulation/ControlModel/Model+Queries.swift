@@ -45,8 +45,8 @@ extension Model {
             cluster: cluster, created: founded, formatVersion: version,
             changeNext: UInt64(audit.count) + 1, changeFirst: UInt64(trimmedCount) + 1,
             nodeNext: last.node + 1, tokenNext: last.token + 1, shardNext: last.shard + 1,
-            moveNext: last.move + 1, accountNext: lastOfPeople.account + 1,
-            groupNext: lastOfPeople.group + 1, nodeCount: UInt32(nodes.count),
+            moveNext: last.move + 1, accountNext: (given.accounts.last ?? 0) + 1,
+            groupNext: (given.groups.last ?? 0) + 1, nodeCount: UInt32(nodes.count),
             tokenCount: UInt32(tokens.count), zoneCount: UInt32(zones.count),
             shardCount: UInt32(shards.count), accountCount: UInt64(accounts.count),
             groupCount: UInt32(groups.count), domainCount: UInt32(domains.count),
@@ -56,7 +56,8 @@ extension Model {
             slotEpochFirst: slotEpoch + 1
                 - min(UInt64(slotChanges.count), limits.slotChangeCountMax),
             placementEpoch: placementEpoch,
-            placementNext: isChanging ? UInt64(placements.count) : nil)
+            placementNext: isChanging ? UInt64(placements.count) : nil,
+            accountTokenNext: given.tokens.last.map { $0 + 1 })
         return ClusterAnswer(cluster: row)
     }
 

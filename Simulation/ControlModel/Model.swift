@@ -51,7 +51,8 @@ package struct Model {
     var trimmedCount = 0
     /// The highest of each kind that was given.
     package var last: (node: UInt64, token: UInt64, shard: UInt64, move: UInt64) = (0, 0, 1, 0)
-    package var lastOfPeople: (account: UInt64, group: UInt64) = (0, 0)
+    /// All numbers that were ever given, in order.
+    package var given: (accounts: [UInt64], groups: [UInt64], tokens: [UInt64]) = ([], [], [])
 
     var revision: UInt64 { UInt64(audit.count) + 1 }
 

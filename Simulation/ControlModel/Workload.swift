@@ -259,7 +259,7 @@ package struct Workload {
     // MARK: Accounts
 
     private mutating func accountCommand(_ model: Model) -> ControlCommandBody {
-        let account = number(model.lastOfPeople.account)
+        let account = number(among: model.given.accounts)
         let revision = revision(model.accounts[account]?.row.revision)
         switch draws.below(20) {
         case 0..<3:
@@ -349,7 +349,7 @@ package struct Workload {
     // MARK: Groups and domains
 
     private mutating func groupCommand(_ model: Model) -> ControlCommandBody {
-        let group = number(model.lastOfPeople.group)
+        let group = number(among: model.given.groups)
         let revision = revision(model.groups[group]?.revision)
         switch draws.below(20) {
         case 0..<4: return .createGroup(CreateGroup(name: name(), notes: ""))
@@ -374,12 +374,16 @@ package struct Workload {
 
     private mutating func accounts(_ model: Model) -> [AccountNumber] {
         (0..<(1 + draws.below(3))).map { _ in
-            AccountNumber(account: number(model.lastOfPeople.account))
+            AccountNumber(account: number(among: model.given.accounts))
         }
     }
 
     private mutating func name() -> String {
         draws.chance(95) ? draws.pick(Self.names) : draws.pick(Self.badNames)
+    }
+
+    private mutating func number(among given: [UInt64]) -> UInt64 {
+        !given.isEmpty && draws.chance(96) ? draws.pick(given) : (given.last ?? 0) + 7
     }
 
     private mutating func number(_ last: UInt64) -> UInt64 {

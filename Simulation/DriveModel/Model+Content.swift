@@ -4,7 +4,7 @@ internal import Schema
 // Versions, uploads, quota and trash, told naively.
 extension Model {
     mutating func takeNumber() -> UInt64 {
-        numberNext += 1
+        numberNext = max(numberNext, time / 1_000) + 1
         return numberNext - 1
     }
 
@@ -56,7 +56,7 @@ extension Model {
         case .small(let small):
             let data = small.data
             try requireRoom(UInt64(data.count))
-            if !data.isEmpty { numberNext += 1 }
+            if !data.isEmpty { _ = takeNumber() }
             return ModelVersion(
                 number: 0, byteCount: UInt64(data.count), chunks: [],
                 data: data.isEmpty ? nil : data, created: time, modified: modified)

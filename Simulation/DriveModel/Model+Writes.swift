@@ -28,7 +28,8 @@ extension Model {
         if case .upload(let upload) = write.content.source { result.upload = upload.number }
         result.written = WrittenFile(
             parent: node.parent, created: node.created, modified: node.modified,
-            byteCount: node.byteCount, type: node.type, checksum: node.versions.last?.checksum)
+            byteCount: node.byteCount, type: node.type, checksum: node.versions.last?.checksum,
+            saved: node.versions.last?.created ?? 0)
         return result
     }
 
@@ -56,6 +57,7 @@ extension Model {
             guard let number else { return condition.isNegated }
             let isListed = condition.tags.contains {
                 $0.node == number && $0.version == nodes[number]?.versionLast
+                    && $0.saved == nodes[number]?.versions.last?.created ?? 0
             }
             let matches = condition.isAny || isListed && isVisibleFile(number)
             return condition.isNegated ? !matches : matches

@@ -149,8 +149,11 @@ package struct Workload {
 
     private mutating func conditions(_ number: UInt64, _ model: Model) -> [FileCondition] {
         let current = model.nodes[number]?.versionLast ?? 0
+        let saved = model.nodes[number]?.versions.last?.created ?? 0
         return (0..<draws.pick([0, 0, 1, 1, 2])).map { _ in
-            let tag = FileTag(node: number, version: draws.chance(70) ? current : 1)
+            let tag = FileTag(
+                node: number, version: draws.chance(70) ? current : 1,
+                saved: draws.chance(90) ? saved : 1)
             return FileCondition(isNegated: draws.chance(30), isAny: draws.chance(25), tags: [tag])
         }
     }
@@ -387,8 +390,10 @@ package struct Workload {
     }
 
     private mutating func node(_ model: Model) -> UInt64 {
-        draws.chance(95)
-            ? draws.pick(model.nodes.keys.sorted()) : UInt64(draws.below(Int(model.numberNext) + 2))
+        if draws.chance(95) { return draws.pick(model.nodes.keys.sorted()) }
+        // A reserved number, or that of a deleted node, of an upload or of nothing yet.
+        let others = Array(model.deleted.keys) + model.uploads.keys + model.changes.map(\.node)
+        return draws.pick(others.sorted() + [0, 3, 15, model.numberNext - 1, model.numberNext])
     }
 
     private mutating func reference(_ model: Model) -> NodeReference {

@@ -96,8 +96,9 @@ import Testing
     @Test func `a deleted account leaves its name free and nothing behind`() throws {
         var group = try ControlGroup()
         let ann = try group.account("ann", email: "Ann@X.org")
-        try group.done(.createGroup(CreateGroup(name: "team", notes: "")))
-        try group.done(.addMembers(AddMembers(group: 1, accounts: [AccountNumber(account: ann)])))
+        let team = try group.userGroup("team")
+        let members = [AccountNumber(account: ann)]
+        try group.done(.addMembers(AddMembers(group: team, accounts: members)))
         let password = PasswordVerifier(algorithm: "argon2id", verifier: [1])
         try group.done(.setPassword(SetPassword(account: ann, password: password)))
         try group.done(.login(ann, false))
@@ -105,7 +106,7 @@ import Testing
             try group.refused(.forgetAccount(ForgetAccount(account: ann))) == .accountNotDeleted)
         try group.done(.set(ann, .deleted))
         #expect(try group.refused(.set(ann, .active)) == .accountDeleted)
-        #expect(try group.members(of: 1) == [])
+        #expect(try group.members(of: team) == [])
         #expect(try group.groups().first?.row.memberCount == 0)
         let credentials = try #require(try group.credentials(ann))
         #expect(credentials.credentials == CredentialsRow() && credentials.login == nil)
@@ -115,6 +116,14 @@ import Testing
         try group.done(.forgetAccount(ForgetAccount(account: ann)))
         #expect(try group.accounts().map(\.account) == [1, next])
         #expect(try group.problems() == [])
+    }
+
+    @Test func `after a rollback no account or group gets the number of a discarded one`() throws {
+        var (lost, kept) = (try ControlGroup(), try ControlGroup())
+        let discarded = try [lost.account("ann"), lost.userGroup("team")]
+        kept.time = lost.time
+        let new = try [kept.account("ben"), kept.userGroup("club")]
+        #expect(Set(new).isDisjoint(with: discarded))
     }
 
     @Test func `names and addresses are found without regard to case, and are there once`() throws {
@@ -231,26 +240,24 @@ import Testing
         limits.memberCountOfGroupMax = 4
         var group = try ControlGroup(limits: limits)
         let people = try (0..<5).map { try group.account("p\($0)") }
-        for name in ["x", "y", "z"] {
-            try group.done(.createGroup(CreateGroup(name: name, notes: "")))
-        }
+        let (x, y, z) = try (group.userGroup("x"), group.userGroup("y"), group.userGroup("z"))
         func add(_ accounts: [UInt64], _ number: UInt64) -> ControlCommandBody {
             .addMembers(
                 AddMembers(group: number, accounts: accounts.map { AccountNumber(account: $0) }))
         }
-        #expect(try group.refused(add(people, 1)) == .groupFull)
-        #expect(try group.done(add(Array(people[..<4]), 1)).count == 4)
-        #expect(try group.isIdle(add(Array(people[..<2]), 1)))
-        try group.done(add([people[0]], 2))
-        #expect(try group.refused(add([people[0]], 3)) == .tooManyMemberships)
-        #expect(try group.refused(add([99], 3)) == .noAccount)
-        #expect(try group.members(of: 1, countMax: 3) == Array(people[..<4]))
+        #expect(try group.refused(add(people, x)) == .groupFull)
+        #expect(try group.done(add(Array(people[..<4]), x)).count == 4)
+        #expect(try group.isIdle(add(Array(people[..<2]), x)))
+        try group.done(add([people[0]], y))
+        #expect(try group.refused(add([people[0]], z)) == .tooManyMemberships)
+        #expect(try group.refused(add([99], z)) == .noAccount)
+        #expect(try group.members(of: x, countMax: 3) == Array(people[..<4]))
         let groups = try group.account(AccountQuery(account: people[0]))?.groups
-        #expect(groups?.map(\.group) == [1, 2])
-        let remove = RemoveMembers(group: 1, accounts: [AccountNumber(account: people[0])])
+        #expect(groups?.map(\.group) == [x, y])
+        let remove = RemoveMembers(group: x, accounts: [AccountNumber(account: people[0])])
         #expect(try group.done(.removeMembers(remove)).count == 1)
         #expect(try group.isIdle(.removeMembers(remove)))
-        try group.done(.removeGroup(RemoveGroup(group: 2)))
+        try group.done(.removeGroup(RemoveGroup(group: y)))
         #expect(try group.account(AccountQuery(account: people[0]))?.groups == [])
         #expect(try group.problems() == [])
     }
@@ -299,5 +306,11 @@ import Testing
 extension ControlQueryAnswerAnswer {
     fileprivate var isForbidden: Bool {
         if case .refused(let error) = self { error.code == .forbidden } else { false }
+    }
+}
+
+extension ControlGroup {
+    mutating func userGroup(_ name: String) throws -> UInt64 {
+        try #require(try done(.createGroup(CreateGroup(name: name, notes: ""))).number)
     }
 }

@@ -266,9 +266,9 @@ import Testing
         let factor = SecondFactor(secret: [1], recoveryCodes: [])
         try group.done(
             .setSecondFactor(SetSecondFactor(account: account, secondFactor: factor)))
-        try group.done(.createGroup(CreateGroup(name: "team", notes: "")))
+        let team = try group.userGroup("team")
         try group.done(
-            .addMembers(AddMembers(group: 1, accounts: [AccountNumber(account: account)])))
+            .addMembers(AddMembers(group: team, accounts: [AccountNumber(account: account)])))
         try group.done(.putDomain(PutDomain(name: "x.org", notes: "")))
         #expect(try group.problems() == [])
         let all = try group.rows.pairs()

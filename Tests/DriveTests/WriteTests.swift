@@ -10,7 +10,8 @@ import Testing
     private static let present = FileCondition(isNegated: false, isAny: true)
 
     private static func unchanged(_ result: DriveResult) -> FileCondition {
-        let tag = FileTag(node: result.node ?? 0, version: result.version ?? 0)
+        let tag = FileTag(
+            node: result.node ?? 0, version: result.version ?? 0, saved: result.written?.saved ?? 0)
         return FileCondition(isNegated: false, isAny: false, tags: [tag])
     }
 

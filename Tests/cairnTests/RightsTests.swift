@@ -132,7 +132,7 @@ import Testing
             GET devices
             POST devices/register {"device_name":"phone"}
             GET notifications
-            POST notifications/seen {"notification_id":"1"}
+            POST notifications/seen {"notification_id":"0"}
             POST access-requests {"resource_id":"{file_id}"}
             POST logout
             """

@@ -48,6 +48,7 @@ package final class NodeServer: Sendable {
         }
     }
 
+    package let cluster: ClusterID
     package let readiness: Readiness
     package let nodeEndpoint: Endpoint
     package let nativeEndpoint: Endpoint
@@ -78,6 +79,7 @@ package final class NodeServer: Sendable {
         }
         let certificates = try folder.readCertificates()
         self.folder = folder
+        cluster = record.cluster
         // An expired certificate is renewed once the node runs.
         let now = SystemClock.shared.wallTime()
         let isGood = try CertificateAge(certificate: certificates.certificate).isGood(at: now)

@@ -8,6 +8,8 @@ package struct FileContent: Sendable {
     package let drive: UInt64
     package let node: UInt64
     package let version: UInt64
+    /// When the version was saved.
+    let saved: UInt64
     package let byteCount: UInt64
     /// SHA-256 of the bytes, if it is known.
     package let checksum: FixedBytes<32>?
@@ -17,6 +19,8 @@ package struct FileContent: Sendable {
     package let data: [UInt8]?
     /// Pages of chunks that are known, by their number.
     fileprivate var pages: [UInt32: ManifestAnswer]
+
+    package var tag: FileTag { FileTag(node: node, version: version, saved: saved) }
 }
 
 extension Files {
@@ -33,7 +37,8 @@ extension Files {
             pages[number] = try await page(number, of: node, first.version, in: drive, person)
         }
         return FileContent(
-            drive: drive, node: node, version: first.version, byteCount: first.byteCount,
+            drive: drive, node: node, version: first.version, saved: first.saved ?? 0,
+            byteCount: first.byteCount,
             checksum: first.checksum, item: item, data: first.data, pages: pages)
     }
 

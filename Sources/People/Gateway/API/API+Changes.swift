@@ -32,14 +32,14 @@ extension API {
             return .json(try await changes(after: nil, drive, call))
         }
         let seconds = try call.count("timeout").map { min(max($0, 1), 480) } ?? 60
-        if try await latest(of: drive, call.person) > cursor {
+        if try await hasChanges(after: cursor, drive, call.person) {
             return .json(try await changes(after: cursor, drive, call))
         }
         // Clients that were cut off together don't come back together.
         let time = Duration.seconds(Double(seconds) * Double.random(in: 0.8...1))
         let listenerCount = watch.listenerCount(of: drive)
         await DriveEvent.next(of: drive, watch, for: time) {
-            (try? await latest(of: drive, call.person)) ?? cursor > cursor
+            (try? await hasChanges(after: cursor, drive, call.person)) ?? false
         }
         // The session may have ended meanwhile, or the account may have left a group.
         try requireService()
@@ -49,17 +49,19 @@ extension API {
         return .json(try await changes(after: cursor, drive, renewed, backoff: backoff))
     }
 
-    private func cursor(_ call: Call) throws -> UInt64? {
+    private func cursor(_ call: Call) throws -> FeedCursor? {
         guard let text = try call.query("cursor") ?? call.query("since"), !text.isEmpty else {
             return nil
         }
-        guard let cursor = UInt64(text) else { throw DriveError(code: .cursorInvalid) }
-        return cursor
+        return try FeedCursor(text, epoch: epoch)
     }
 
-    /// The number of a drive's last change.
-    private func latest(of drive: UInt64, _ person: Person) async throws -> UInt64 {
-        try await feed(.end, of: drive, person).sequenceLast
+    /// Throws if the drive refuses the cursor.
+    private func hasChanges(after cursor: FeedCursor, _ drive: UInt64, _ person: Person)
+        async throws -> Bool
+    {
+        let query = ChangesQuery(after: cursor.sequence, countMax: 0, timeSeen: cursor.time)
+        return try await feed(query, of: drive, person).sequenceLast > cursor.sequence
     }
 
     private func feed(_ query: ChangesQuery, of drive: UInt64, _ person: Person) async throws
@@ -72,24 +74,21 @@ extension API {
 
     /// Without a cursor, none, and where they go on from now.
     private func changes(
-        after cursor: UInt64?, _ drive: UInt64, _ call: Call, backoff: Int = 0
+        after cursor: FeedCursor?, _ drive: UInt64, _ call: Call, backoff: Int = 0
     ) async throws -> JSONValue {
-        var items: [JSONValue] = []
-        var (end, hasMore) = (0 as UInt64, false)
-        if let cursor {
-            let query = ChangesQuery(after: cursor, countMax: try call.limit(500))
-            let page = try await feed(query, of: drive, call.person)
-            (end, hasMore) = (page.sequenceSeen, page.sequenceSeen < page.sequenceLast)
-            let own = try call.query("device_id").flatMap { UInt64($0, radix: 16) }
-            for change in page.changes where own == nil || change.change.device != own {
-                items.append(described(change, drive))
-            }
-        } else {
-            end = try await latest(of: drive, call.person)
+        let countMax = try call.limit(500)
+        let query = cursor.map {
+            ChangesQuery(after: $0.sequence, countMax: countMax, timeSeen: $0.time)
         }
+        let page = try await feed(query ?? .end, of: drive, call.person)
+        let own = try call.query("device_id").flatMap { UInt64($0, radix: 16) }
+        let items = page.changes.filter { own == nil || $0.change.device != own }
+        let next = FeedCursor(sequence: page.sequenceSeen, time: page.timeSeen)
         return object([
-            ("changes", array(items)), ("cursor", .string("\(end)")),
-            ("has_more", .boolean(hasMore)), ("backoff", number(backoff)),
+            ("changes", array(items.map { described($0, drive) })),
+            ("cursor", .string(next.text(epoch: epoch))),
+            ("has_more", .boolean(page.sequenceSeen < page.sequenceLast)),
+            ("backoff", number(backoff)),
         ])
     }
 
@@ -171,7 +170,7 @@ extension API {
 
     func openEvents(_ call: Call) async throws -> Response {
         let drive = try drive(call)
-        let seen = Mutex(try await latest(of: drive, call.person))
+        let seen = Mutex(try await feed(.end, of: drive, call.person).sequenceLast)
         let host = call.request.header("Host") ?? ""
         let (token, address) = (try Logins.token(of: call.request), call.request.remote.host)
         let socket = EventSocket(drive, watch) {

@@ -18,7 +18,7 @@ extension API {
         let content = try await files.content(
             of: id.number, version: version, in: id.drive, call.person)
         let item = content.item
-        let tag = FileTag(node: id.number, version: content.version).etag
+        let tag = content.tag.etag
         var headers = [
             HeaderField("ETag", tag), HeaderField("Accept-Ranges", "bytes"),
             HeaderField("Content-Type", item.entry.type ?? "application/octet-stream"),

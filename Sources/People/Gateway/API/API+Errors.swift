@@ -65,7 +65,7 @@ extension DriveErrorCode {
         case .quotaExceeded: 507
         case .slotFrozen, .slotMoved, .slotElsewhere, .checkTooOld, .outboxFull: 503
         case .fileTooLarge: 413
-        case .resync: 410
+        case .resync, .rewound: 410
         default: 400
         }
     }

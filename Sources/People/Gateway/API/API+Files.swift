@@ -152,7 +152,7 @@ extension API {
             members += [
                 ("size", number(entry.byteCount ?? 0)), ("version", number(entry.version ?? 0)),
                 ("mime_type", .string(entry.type ?? "application/octet-stream")),
-                ("etag", .string(FileTag(node: entry.node, version: entry.version ?? 0).etag)),
+                ("etag", .string(entry.tag.etag)),
                 ("checksum", entry.checksum.map { .string($0.hex) } ?? .null),
             ]
         } else {
@@ -205,16 +205,14 @@ extension API {
             // Even the name would tell whether a file of that name was there before.
             return .json(object([]), status: 201)
         }
-        var headers: [HeaderField] = []
-        if let version = made.version {
-            headers.append(
-                HeaderField("ETag", FileTag(node: made.node ?? 0, version: version).etag))
-        }
         if let written = Item(written: made, by: call.person) {
             let members = await described(written: written, drive, call) + Self.conflictMark(made)
-            return .json(JSONValue(.object(members)), status: 201, headers)
+            let etag = HeaderField("ETag", written.entry.tag.etag)
+            return .json(JSONValue(.object(members)), status: 201, [etag])
         }
         let stat = try await files.stat(made.node ?? 0, in: drive, call.person)
+        let entry = stat.item.entry
+        let headers = entry.kind == .file ? [HeaderField("ETag", entry.tag.etag)] : []
         return .json(try await described(stat, drive, call), status: 201, headers)
     }
 
@@ -348,13 +346,15 @@ extension API {
         let answer = try await files.versions(
             of: id.number, before: before, countMax: 100, in: id.drive, call.person)
         let items = answer.versions.map { version in
-            object([
+            let tag = FileTag(
+                node: id.number, version: version.number, saved: version.version.created)
+            return object([
                 ("version_id", .string("\(version.number)")),
                 ("modified_at", .string(time(version.version.created))),
                 ("modified_by", .string("\(version.version.user)")),
                 ("size", number(version.version.byteCount)), ("is_kept", .boolean(version.isKept)),
                 ("client_modified_at", .string(preciseTime(version.version.modified))),
-                ("etag", .string(FileTag(node: id.number, version: version.number).etag)),
+                ("etag", .string(tag.etag)),
                 ("checksum", version.version.checksum.map { .string($0.hex) } ?? .null),
             ])
         }
@@ -386,7 +386,8 @@ extension Item {
         let entry = EntryRow(
             node: node, kind: .file, created: file.created, modified: file.modified,
             user: person.account, revision: result.revision ?? 0, byteCount: file.byteCount,
-            version: result.version, type: file.type, checksum: file.checksum)
+            version: result.version, type: file.type, checksum: file.checksum,
+            saved: file.saved)
         self.init(parent: file.parent, name: name, entry: entry)
     }
 }

@@ -50,8 +50,9 @@ extension API {
 
     private func described(_ notice: Notice, isSeen: Bool, _ call: Call) async throws -> JSONValue {
         let row = notice.row
+        let id = FeedCursor(sequence: notice.sequence, time: row.time).text(epoch: epoch)
         var members: [(String, JSONValue.Content)] = [
-            ("notification_id", .string("\(notice.sequence)")),
+            ("notification_id", .string(id)),
             ("type", .string(row.kind == .accessRequested ? "access_requested" : "\(row.kind)")),
             ("time", .string(time(row.time))), ("is_seen", .boolean(isSeen)),
         ]
@@ -71,12 +72,10 @@ extension API {
     }
 
     private func seeNotifications(_ call: Call) async throws -> Response {
-        guard let last = UInt64(try await call.body().required("notification_id")) else {
-            throw HTTPError(
-                status: 400, code: "bad_field", message: "`notification_id` is one from the list")
-        }
+        let last = try FeedCursor(await call.body().required("notification_id"), epoch: epoch)
         _ = try await files.change(
-            .seeNotices(SeeNotices(last: last)), in: call.person.drive, call.person)
+            .seeNotices(SeeNotices(last: last.sequence, time: last.time)), in: call.person.drive,
+            call.person)
         return .noContent
     }
 

@@ -29,7 +29,7 @@ extension API {
                     "this server draws no pictures; the packages bubblewrap, libvips-tools and, for "
                     + "videos, ffmpeg are needed for it")
         }
-        let name = "\(id.drive)-\(id.number)-\(content.version)"
+        let name = "\(id.drive)-\(id.number)-\(content.version)-\(content.tag.saved)"
         let tag = "\"\(name)-\(size)\""
         let headers = [
             HeaderField("ETag", tag), HeaderField("Content-Type", "image/webp"),

@@ -15,6 +15,8 @@ internal import World
 package struct API: Sendable {
     package static let prefix = "/api/v1/"
 
+    /// Differs between a cluster and every cluster that is restored from its backups.
+    let epoch: UInt64
     let files: Files
     let logins: Logins
     /// Addresses of the other gateways, for clients whose gateway has died.
@@ -29,10 +31,12 @@ package struct API: Sendable {
 
     package init(
         _ files: Files, _ logins: Logins, _ watch: DriveWatch, _ thumbnails: Thumbnails,
+        epoch: UInt64,
         gateways: @escaping @Sendable () async -> [String],
         clusterStatus: @escaping @Sendable () async throws -> JSONValue,
         isDrained: @escaping @Sendable () -> Bool
     ) {
+        self.epoch = epoch
         self.isDrained = isDrained
         limits = RequestLimits(logins)
         self.clusterStatus = clusterStatus

@@ -4,13 +4,13 @@ internal import Schema
 // The text of ETags is made and parsed only here. Clients treat it as opaque.
 extension FileTag {
     /// With its quotes. It changes with the content, and not with the name.
-    var etag: String { "\"\(node)-\(version)\"" }
+    var etag: String { "\"\(node)-\(version)-\(saved)\"" }
 
     /// Nil for a tag that this server never gives out.
     fileprivate init?(etag: String) {
         let numbers = etag.dropFirst().dropLast().split(separator: "-").compactMap { UInt64($0) }
-        guard numbers.count == 2 else { return nil }
-        self.init(node: numbers[0], version: numbers[1])
+        guard numbers.count == 3 else { return nil }
+        self.init(node: numbers[0], version: numbers[1], saved: numbers[2])
         guard self.etag == etag else { return nil }
     }
 }

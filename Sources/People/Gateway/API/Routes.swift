@@ -333,7 +333,10 @@ extension API {
             API.listStarred),
 
         Route(
-            "GET", "sync/changes", "What has changed since a cursor. Without one, none.",
+            "GET", "sync/changes",
+            "The changes after a cursor. Without a cursor, only the current one; `0` is the start. "
+                + "410 `resync` means that the cursor is too old, and 410 `rewound` that the "
+                + "cluster was restored to an earlier state since.",
             query: changesQuery, gives: changes, API.listChanges),
         Route(
             "GET", "sync/changes/wait", "The same, as soon as there is a change.",

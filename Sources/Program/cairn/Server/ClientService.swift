@@ -4,6 +4,7 @@ internal import Gateway
 internal import HTTP
 internal import Platform
 internal import Node
+internal import Replication
 internal import Telemetry
 internal import World
 
@@ -83,7 +84,7 @@ final class ClientService: Sendable {
         }
         let thumbnails = Thumbnails(in: folder.path + "/pictures", on: drawingLanes)
         return API(
-            files, logins, node.replicas.watch, thumbnails,
+            files, logins, node.replicas.watch, thumbnails, epoch: node.cluster.low,
             gateways: { await node.gateways() },
             clusterStatus: { await node.clusterStatus },
             isDrained: { node.readiness.obstacle == Readiness.drained })

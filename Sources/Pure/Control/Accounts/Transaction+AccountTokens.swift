@@ -4,7 +4,7 @@ internal import Schema
 // Account tokens: the secrets by which programs act for an account. Each is a row, so it can be
 // listed, and stops working everywhere as soon as it is removed.
 //
-// 1. A token's number is the sequence of the command that created it. So it is never given twice.
+// 1. Token numbers grow, and are never given twice.
 // 2. An expired token matches no account, and a sweep removes it.
 extension Transaction {
     func createAccountToken(_ create: CreateAccountToken) throws(Failure) -> ControlAnswer {
@@ -27,9 +27,11 @@ extension Transaction {
         let token = AccountTokenRow(
             kind: create.kind, hash: create.hash, name: create.name, created: time,
             expires: expires, isReadOnly: create.isReadOnly, origin: origin)
-        replace([], with: indexes(of: token, revision, of: create.account))
-        try put(token, at: ControlKeys.accountToken(revision, of: create.account))
-        let number = revision
+        var next = cluster.accountTokenNext ?? revision
+        let number = takeUniqueNumber(from: &next, at: time)
+        cluster.accountTokenNext = next
+        replace([], with: indexes(of: token, number, of: create.account))
+        try put(token, at: ControlKeys.accountToken(number, of: create.account))
         var answer = try record(.accountTokenCreated, create.account, name: account.name)
         answer.number = number
         return answer

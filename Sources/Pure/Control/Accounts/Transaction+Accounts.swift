@@ -22,8 +22,9 @@ extension Transaction {
         guard cluster.accountCount < limits.accountCountMax else {
             throw refusal(.tooManyAccounts, limit: limits.accountCountMax)
         }
-        let number = cluster.accountNext
-        cluster.accountNext += 1
+        // The first account is created with the cluster, so every backup has it. It is number 1.
+        let isFirst = cluster.accountNext == 1
+        let number = takeUniqueNumber(from: &cluster.accountNext, at: isFirst ? 0 : time)
         cluster.accountCount += 1
         try replace(
             nil,

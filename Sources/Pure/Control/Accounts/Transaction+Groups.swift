@@ -12,8 +12,7 @@ extension Transaction {
         guard cluster.groupCount < limits.groupCountMax else {
             throw refusal(.tooManyGroups, limit: UInt64(limits.groupCountMax))
         }
-        let number = cluster.groupNext
-        cluster.groupNext += 1
+        let number = takeUniqueNumber(from: &cluster.groupNext, at: time)
         cluster.groupCount += 1
         let group = AccountGroupRow(
             name: name, notes: create.notes, memberCount: 0, created: time, revision: revision)

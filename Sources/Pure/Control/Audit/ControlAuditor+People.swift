@@ -21,7 +21,8 @@ extension ControlAuditor {
         try forEach(.accountToken) { (key, row: AccountTokenRow) throws(Failure) in
             let account = try Transaction.number(key.prefix(8))
             let token = try Transaction.number(key.dropFirst(8))
-            expect(token < rows.cluster.changeNext, "token \(token) was never given")
+            let next = rows.cluster.accountTokenNext ?? rows.cluster.changeNext
+            expect(token < next, "token \(token) was never given")
             try expect(rows.indexes(of: row, token, of: account))
             let owner: AccountRow? = try rows.row(at: ControlKeys.account(account))
             expect(

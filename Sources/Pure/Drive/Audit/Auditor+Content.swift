@@ -43,6 +43,9 @@ extension Auditor {
             if number == entry.version, version.byteCount != entry.byteCount ?? 0 {
                 report("\(file) has another length than its version")
             }
+            if number == entry.version, let saved = entry.saved, saved != version.created {
+                report("\(file) has another time of saving than its version")
+            }
             // Entries from before checksums were listed have none.
             if number == entry.version, let listed = entry.checksum, listed != version.checksum {
                 report("\(file) has another checksum than its version")

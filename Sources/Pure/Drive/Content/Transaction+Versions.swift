@@ -96,6 +96,7 @@ extension Transaction {
         entry.byteCount = version.byteCount == 0 ? nil : version.byteCount
         entry.modified = version.modified
         entry.checksum = version.checksum
+        entry.saved = version.created
         entry.blurHash = nil
         let key = keys.version(entry.node, number)
         try put(version, at: key, isNew: true)
@@ -336,7 +337,8 @@ extension Transaction {
         let version = try storedVersion(number, of: walk.number)
         var answer = ManifestAnswer(
             version: number, byteCount: version.byteCount, chunks: [], pageCount: 1,
-            page: query.page, start: 0, item: item, checksum: version.checksum)
+            page: query.page, start: 0, item: item, checksum: version.checksum,
+            saved: number == entry.version ? entry.saved : version.created)
         if let manifest = version.manifest {
             answer.pageCount = try self.manifest(manifest).pageCount
             if answer.pageCount == 0 { answer.data = try data(of: manifest) }

@@ -1,5 +1,5 @@
 internal import KeyValue
-internal import Schema
+package import Schema
 
 // Conditional saves, by name or by number.
 //
@@ -98,13 +98,18 @@ extension Transaction {
         let entry = try entry(of: number, node)
         return WrittenFile(
             parent: node.parent, created: entry.created, modified: entry.modified,
-            byteCount: entry.byteCount ?? 0, type: entry.type, checksum: entry.checksum)
+            byteCount: entry.byteCount ?? 0, type: entry.type, checksum: entry.checksum,
+            saved: entry.saved ?? 0)
     }
 }
 
 extension FileCondition {
     func holds(for entry: EntryRow) -> Bool {
-        let tag = FileTag(node: entry.node, version: entry.version ?? 0)
-        return (isAny || entry.kind == .file && tags.contains(tag)) != isNegated
+        (isAny || entry.kind == .file && tags.contains(entry.tag)) != isNegated
     }
+}
+
+extension EntryRow {
+    /// Identifies a file's current version.
+    package var tag: FileTag { FileTag(node: node, version: version ?? 0, saved: saved ?? 0) }
 }

@@ -10,6 +10,8 @@ package import Schema
 //    the ancestors in batches, and answers add the changes that aren't raised yet.
 // 4. Actors other than the owner see each change with the node's current name and folder, never
 //    those from before it was shared. A client that has read all changes knows where every node is.
+// 5. A restore or a rollback makes the feed reuse sequences, but at later times. So a cursor names
+//    the time of its change, and a cursor from a discarded history is refused as `rewound`.
 extension Transaction {
     /// Returns the change's sequence, which is the node's new revision.
     func record(
@@ -82,7 +84,11 @@ extension Transaction {
     func changes(_ query: ChangesQuery) throws(Failure) -> ChangesAnswer {
         try requireFeed()
         let last = drive.changeNext - 1
-        if query == .end { return ChangesAnswer(sequenceSeen: last, sequenceLast: last) }
+        if query == .end {
+            return ChangesAnswer(
+                sequenceSeen: last, sequenceLast: last, timeSeen: try timeOfChange(last))
+        }
+        if let seen = query.timeSeen { try requireChange(query.after, at: seen) }
         guard query.after < drive.changeNext, query.after + 1 >= drive.changeFirst else {
             throw refusal(.resync, value: query.after, limit: drive.changeFirst)
         }
@@ -101,7 +107,27 @@ extension Transaction {
             }
             sequence += 1
         }
-        return ChangesAnswer(changes: changes, sequenceSeen: sequence - 1, sequenceLast: last)
+        return ChangesAnswer(
+            changes: changes, sequenceSeen: sequence - 1, sequenceLast: last,
+            timeSeen: try timeOfChange(sequence - 1))
+    }
+
+    /// Nil if the change hasn't happened, or has left the feed. Sequence 0 is the drive's creation.
+    private func timeOfChange(_ sequence: UInt64) throws(Failure) -> UInt64? {
+        sequence == 0 ? drive.created : try row(ChangeRow.self, at: keys.change(sequence))?.time
+    }
+
+    /// Refuses a cursor unless its change is known to be part of this drive's history (5).
+    private func requireChange(_ sequence: UInt64, at seen: UInt64) throws(Failure) {
+        if let found = try timeOfChange(sequence) {
+            guard found == seen else { throw refusal(.rewound) }
+            return
+        }
+        // A change that has left the feed can't be later than the oldest one in it.
+        guard sequence < drive.changeFirst, let oldest = try timeOfChange(drive.changeFirst),
+            seen <= oldest
+        else { throw refusal(.rewound) }
+        throw refusal(.resync, value: sequence, limit: drive.changeFirst)
     }
 
     /// Refuses the feed unless the actor is the owner, the drive has grants, or the actor has a

@@ -29,6 +29,7 @@ extension DriveErrorCode {
         case .forbidden: "forbidden"
         case .cursorInvalid: "cursor_invalid"
         case .resync: "resync"
+        case .rewound: "rewound"
         case .quotaExceeded: "quota_exceeded"
         case .noUpload: "no_upload"
         case .uploadPage: "upload_page"
@@ -105,6 +106,9 @@ extension DriveError: CustomStringConvertible {
         case .cursorInvalid: "not a cursor of this list; start again without one"
         case .resync:
             "changes after \(value) are not kept, the oldest is \(limit); list the drive anew"
+        case .rewound:
+            "the cluster was restored to an earlier state after this cursor was issued; "
+                + "list the drive again, and start without a cursor"
         case .quotaExceeded:
             "needs \(value) bytes, \(limit) are free; empty the trash or ask for a larger quota"
         case .noUpload: "no upload \(value) of yours; it ended or expired, so begin another"

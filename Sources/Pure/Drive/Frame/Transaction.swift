@@ -325,10 +325,7 @@ final class Transaction: TypedRows {
 
     /// Allocates the next number. It is unique in the drive even after a move to another shard,
     /// which log indexes would not be.
-    func takeNumber() -> UInt64 {
-        defer { drive.numberNext += 1 }
-        return drive.numberNext
-    }
+    func takeNumber() -> UInt64 { takeUniqueNumber(from: &drive.numberNext, at: time) }
 }
 
 extension DriveRow {

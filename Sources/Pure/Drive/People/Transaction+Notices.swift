@@ -52,6 +52,11 @@ extension Transaction {
 
     func seeNotices(_ see: SeeNotices) throws(Failure) -> DriveResult {
         guard isOwner else { throw refusal(.noDrive) }
+        if let time = see.time, see.last >= drive.noticeFirst ?? 1,
+            try row(NoticeRow.self, at: keys.notice(see.last))?.time != time
+        {
+            throw refusal(.rewound)
+        }
         let last = (drive.noticeNext ?? 1) - 1
         let seen = max(drive.noticeSeen ?? 0, min(see.last, last))
         drive.noticeSeen = seen == 0 ? nil : seen
