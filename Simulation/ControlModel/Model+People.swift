@@ -147,7 +147,7 @@ extension Model {
             if factor.recoveryCodes.count % 32 != 0 { throw Refusal(.recoveryCodesMalformed) }
         }
         account.factor = set.secondFactor
-        account.step = nil
+        account.step = set.secondFactor == nil ? nil : set.step
         account.row.hasSecondFactor = set.secondFactor != nil
         return try put(account, set.account, .secondFactorSet)
     }

@@ -41,7 +41,7 @@ extension Model {
     // MARK: The cluster
 
     private var clusterAnswer: ClusterAnswer {
-        let row = ClusterRow(
+        var row = ClusterRow(
             cluster: cluster, created: founded, formatVersion: version,
             changeNext: UInt64(audit.count) + 1, changeFirst: UInt64(trimmedCount) + 1,
             nodeNext: last.node + 1, tokenNext: last.token + 1, shardNext: last.shard + 1,
@@ -58,6 +58,7 @@ extension Model {
             placementEpoch: placementEpoch,
             placementNext: isChanging ? UInt64(placements.count) : nil,
             accountTokenNext: given.tokens.last.map { $0 + 1 })
+        row.requestCount = requests.isEmpty ? nil : UInt64(requests.count)
         return ClusterAnswer(cluster: row)
     }
 

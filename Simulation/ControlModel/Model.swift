@@ -28,6 +28,10 @@ package struct Model {
     package var time: UInt64
     package var actor: UInt64 = 0
     package var origin: String? = "test"
+    package var request: ControlRequest?
+    /// Answers that are kept, the oldest first.
+    var requests: [(actor: UInt64, request: ControlRequest, time: UInt64, answer: ControlAnswer)] =
+        []
     package var version: UInt32 = 1
     package var nodes: [UInt64: ClusterNodeRow] = [:]
     package var tokens: [UInt64: JoinTokenRow] = [:]
@@ -84,11 +88,53 @@ package struct Model {
         self.time = time
         do throws(Refusal) {
             try authorise(body)
-            return try carryOut(body)
+            guard let request else { return try carryOut(body) }
+            if case .initCluster = body { throw Refusal(.clusterExists) }
+            return try carryOut(body, once: request)
         } catch {
             self = before
             return ControlAnswer(refused: ControlError(code: error.code))
         }
+    }
+
+    private mutating func carryOut(
+        _ body: ControlCommandBody, once request: ControlRequest
+    ) throws(Refusal) -> ControlAnswer {
+        if let place = requests.firstIndex(where: {
+            $0.actor == actor && $0.request.id == request.id
+        }) {
+            let known = requests[place]
+            if time <= known.time + limits.requestTime {
+                if known.request.digest != request.digest { throw Refusal(.requestReused) }
+                return known.answer
+            }
+            requests.remove(at: place)
+        }
+        var answer = try carryOut(body)
+        answer.memo = request.memo
+        requests.append((actor, request, time, answer))
+        for _ in 0..<2
+        where requests.count > limits.requestCountMax
+            || time > requests[0].time + limits.requestTime
+        {
+            requests.removeFirst()
+        }
+        return answer
+    }
+
+    private func parts(of change: ChangeAccount) -> [ControlCommandBody] {
+        var parts: [ControlCommandBody] = []
+        if let status = change.status { parts.append(.setAccountStatus(status)) }
+        if let update = change.update { parts.append(.updateAccount(update)) }
+        if let password = change.password { parts.append(.setPassword(password)) }
+        if let token = change.token { parts.append(.createAccountToken(token)) }
+        return parts
+    }
+
+    private mutating func change(_ change: ChangeAccount) throws(Refusal) -> ControlAnswer {
+        var answer = ControlAnswer()
+        for part in parts(of: change) { answer = try carryOut(part) }
+        return answer
     }
 
     private func authorise(_ body: ControlCommandBody) throws(Refusal) {
@@ -97,6 +143,7 @@ package struct Model {
             throw Refusal(.forbidden)
         }
         switch body {
+        case .changeAccount(let change): for part in parts(of: change) { try authorise(part) }
         case .setPassword(let set) where set.account == actor: return
         case .setSecondFactor(let set) where set.account == actor: return
         case .revokeSessions(let revoke) where revoke.account == actor: return
@@ -148,6 +195,7 @@ package struct Model {
         case .createAccount(let command): try create(command)
         case .updateAccount(let command): try update(command)
         case .setAccountStatus(let command): try setStatus(command)
+        case .changeAccount(let command): try change(command)
         case .forgetAccount(let command): try forget(command)
         case .setPassword(let command): try set(command)
         case .setSecondFactor(let command): try set(command)

@@ -284,11 +284,17 @@ package struct Workload {
                     status: draws.pick([.active, .active, .disabled, .deleted])))
         case 9: return .forgetAccount(ForgetAccount(account: account))
         case 10:
-            return .setPassword(
-                SetPassword(account: account, revision: revision, password: password()))
+            let set = SetPassword(account: account, revision: revision, password: password())
+            guard account % 3 == 0 else { return .setPassword(set) }
+            return .changeAccount(
+                ChangeAccount(
+                    status: SetAccountStatus(account: account, status: .active),
+                    update: UpdateAccount(account: account, byteCountMax: 9), password: set))
         case 11..<13:
             return .setSecondFactor(
-                SetSecondFactor(account: account, revision: revision, secondFactor: factor()))
+                SetSecondFactor(
+                    account: account, revision: revision, secondFactor: factor(),
+                    step: account % 3 == 0 ? 10 : nil))
         case 13:
             return .useSecondFactor(
                 UseSecondFactor(account: account, step: UInt64(draws.below(30))))
@@ -308,9 +314,11 @@ package struct Workload {
             return .revokeAccountToken(
                 RevokeAccountToken(account: account, token: draws.pick(tokens + [7])))
         default:
+            // Many tokens go to the first account, so that it reaches its limit.
+            let owner = draws.chance(40) ? 1 : account
             return .createAccountToken(
                 CreateAccountToken(
-                    account: account, kind: draws.pick(AccountTokenKind.allCases),
+                    account: owner, kind: draws.pick(AccountTokenKind.allCases),
                     hash: Founding.bytes(draws.below(30)), name: display(),
                     expires: draws.chance(50)
                         ? model.time + UInt64(draws.below(400)) * Founding.second : nil,

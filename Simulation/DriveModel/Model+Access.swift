@@ -217,6 +217,7 @@ extension Model {
         _ principal: Principal, _ role: AccessRole, until expires: UInt64?, at number: UInt64
     ) throws(Refusal) -> Bool {
         let own = try requireMayGive(role, at: number)
+        if let expires, expires <= time { throw Refusal(code: .expiryInPast) }
         if expires ?? .max > own.expires { throw Refusal(code: .expiryTooLate) }
         let said = way(up: number).flatMap(live)
             .first { $0.isFirm == true && Self.isSame($0.principal, principal) }

@@ -95,7 +95,8 @@ package struct Model {
     package var notices: [NoticeRow] = []
     package var uploads: [UInt64: Upload] = [:]
     /// Answers that are kept, the oldest first.
-    package var requests: [(request: Request, time: UInt64, answer: DriveAnswer)] = []
+    package var requests:
+        [(request: Request, digest: FixedBytes<32>?, time: UInt64, answer: DriveAnswer)] = []
     package var links: [FixedBytes<32>: LinkRow] = [:]
     package var devices: [UInt64: DeviceRow] = [:]
     /// How much each other drive was told, and how much of it was cleared.
@@ -149,7 +150,8 @@ package struct Model {
         if let known = requests.last(where: { $0.request == request }),
             time <= known.time + limits.requestTime
         {
-            return known.answer
+            return known.digest == transaction.requestDigest
+                ? known.answer : DriveAnswer(refused: DriveError(code: .requestReused))
         }
         made = []
         self.answered = answered.results
@@ -157,7 +159,11 @@ package struct Model {
         for (place, operation) in transaction.operations.enumerated() {
             let previous = self
             do throws(Refusal) {
-                let result = try carryOut(operation)
+                var result = try carryOut(operation)
+                // An outcome is the answer to a query, and queries are checked separately.
+                if operation.wantsOutcome == true, place < answered.results.count {
+                    result.outcome = answered.results[place].outcome
+                }
                 note(operation, result, since: previous)
                 made.append(result.node)
                 results.append(result)
@@ -179,14 +185,17 @@ package struct Model {
         if transaction.isIndependent == true, results.allSatisfy({ $0.refused != nil }) {
             return DriveAnswer(results: results)
         }
-        let answer = DriveAnswer(results: results, changeLast: UInt64(changes.count))
-        if let request { keep(answer, to: request) }
+        let answer = DriveAnswer(
+            results: results, changeLast: UInt64(changes.count), memo: transaction.memo)
+        if let request { keep(answer, to: request, transaction.requestDigest) }
         return answer
     }
 
-    private mutating func keep(_ answer: DriveAnswer, to request: Request) {
+    private mutating func keep(
+        _ answer: DriveAnswer, to request: Request, _ digest: FixedBytes<32>?
+    ) {
         requests.removeAll { $0.request == request }
-        requests.append((request, time, answer))
+        requests.append((request, digest, time, answer))
         for _ in 0..<2 where !requests.isEmpty {
             if requests.count > limits.requestCountMax
                 || time > requests[0].time + limits.requestTime

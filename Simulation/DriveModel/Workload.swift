@@ -40,7 +40,13 @@ package struct Workload {
         transaction.checked = model.time &- UInt64(age) * 1_000_000_000
         if draws.chance(20) {
             let id = UInt8(draws.below(40))
+            let count = UInt8(transaction.operations.count)
             transaction.request = FixedBytes { _ in id }
+            transaction.requestDigest = FixedBytes { _ in count }
+            transaction.memo = [id, UInt8(truncatingIfNeeded: age)]
+            for place in transaction.operations.indices {
+                transaction.operations[place].wantsOutcome = true
+            }
         }
         if transaction.operations.count > 1, draws.chance(30) { transaction.isIndependent = true }
         return transaction

@@ -14,6 +14,7 @@ struct ControlGroup {
     var rows: PendingWrites
     var time = start
     var actor: UInt64 = 0
+    var request: ControlRequest?
 
     /// With a founder, node 1, and its administrator, account 1.
     init(
@@ -48,7 +49,8 @@ struct ControlGroup {
     mutating func apply(_ body: ControlCommandBody) throws -> ControlAnswer {
         time += Self.second
         return try machine.apply(
-            ControlCommand(actor: actor, origin: "test", body: body), time: time, to: &rows)
+            ControlCommand(actor: actor, origin: "test", request: request, body: body), time: time,
+            to: &rows)
     }
 
     /// What `apply` would answer next; nothing changes.

@@ -26,6 +26,8 @@ import Testing
         limits.membershipCountMax = 2
         limits.domainCountMax = 1
         limits.accountTokenCountMax = 3
+        limits.requestCountMax = 4
+        limits.requestTime = 60 * ControlGroup.second
         return limits
     }
 
@@ -43,7 +45,13 @@ import Testing
             }
             let command = workload.command(model)
             let tried = workload.draws.chance(20) ? try group.attempt(command) : nil
+            if tried == nil, step % 5 == 0 {
+                group.request = ControlRequest(
+                    id: FixedBytes { _ in UInt8(step % 7) }, digest: ControlGroup.bytes(step % 3),
+                    memo: [UInt8(step % 256)])
+            }
             var answer = try group.apply(command)
+            model.request = group.request.take()
             if let tried {
                 let isSame =
                     if case .refused(let error) = tried {
@@ -54,6 +62,7 @@ import Testing
                 try #require(isSame, "\(place): \(command), tried first, gave \(tried)")
             }
             let expected = model.apply(command, time: group.time)
+            model.request = nil
             if let refused = answer.refused {
                 #expect(!refused.description.contains("?"), "\(place): \(refused)")
                 answer.refused = ControlError(code: refused.code)
@@ -77,7 +86,7 @@ import Testing
     @Test func `the workload meets every command and nearly every error`() throws {
         let rare: Set<ControlErrorCode> = [
             .malformed, .noCluster, .forbidden, .lastCertificate, .nodeRemoved, .roleMissing,
-            .shardTooSmall, .tokenUsedUp, .tooManyNodes,
+            .shardTooSmall, .tokenUsedUp, .tooManyNodes, .requestReused,
         ]
         var done: Set<String> = []
         var errors: Set<ControlErrorCode> = []
@@ -98,7 +107,7 @@ import Testing
         let missed = Set(ControlErrorCode.allCases).subtracting(errors).subtracting(rare)
         #expect(missed == [], "\(missed)")
         // All but the one that makes a cluster and the one that sweeps.
-        #expect(done.count == 45, "\(done.sorted())")
+        #expect(done.count == 46, "\(done.sorted())")
     }
 
     /// As a leader does, until nothing is due.

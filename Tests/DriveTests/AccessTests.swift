@@ -524,7 +524,6 @@ import Testing
         #expect(try story.shard.refused(.rename(story.file, "x")) == .forbidden)
         for off in [
             Self.link(story.middle, isDisabled: true),
-            Self.link(story.middle, expires: story.shard.time),
             Self.link(story.middle, password: [1]),
             .removeLink(RemoveLink(token: Self.token)),
         ] {
@@ -532,7 +531,21 @@ import Testing
             _ = try story.shard.done(off)
             #expect(try story.role(story.file, Self.byLink) == nil)
         }
+        story.shard.actor = Self.owner
+        let end = story.shard.time + 10 * Shard.second
+        _ = try story.shard.done(Self.link(story.middle, expires: end))
+        story.shard.time = end
+        #expect(try story.role(story.file, Self.byLink) == nil)
         #expect(try story.shard.problems() == [])
+    }
+
+    @Test func `an expiry in the past is refused, and access stays`() throws {
+        var story = try Story()
+        _ = try story.grant(story.top, Self.ann, .editor)
+        let past = story.shard.time
+        #expect(try story.grant(story.top, Self.ann, .viewer, expires: past) == .expiryInPast)
+        #expect(try story.shard.refused(Self.link(story.top, expires: past)) == .expiryInPast)
+        #expect(try story.role(story.file, Self.asAnn) == .editor)
     }
 
     @Test func `the access query says what a link still opens`() throws {

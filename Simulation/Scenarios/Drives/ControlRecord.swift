@@ -35,6 +35,7 @@ final class ControlRecord: @unchecked Sendable {
         }
         model?.actor = command.actor
         model?.origin = command.origin
+        model?.request = command.request
         let expected = model?.apply(command.body, time: time)
         if expected != answer {
             flaw = "at \(index): \(command) got \(answer), and not \(expected, default: "nothing")"

@@ -13,6 +13,12 @@ void   cairn__control_command__init
   static const Cairn__ControlCommand init_value = CAIRN__CONTROL_COMMAND__INIT;
   *message = init_value;
 }
+void   cairn__control_request__init
+                     (Cairn__ControlRequest         *message)
+{
+  static const Cairn__ControlRequest init_value = CAIRN__CONTROL_REQUEST__INIT;
+  *message = init_value;
+}
 void   cairn__init_cluster__init
                      (Cairn__InitCluster         *message)
 {
@@ -217,6 +223,12 @@ void   cairn__set_account_status__init
   static const Cairn__SetAccountStatus init_value = CAIRN__SET_ACCOUNT_STATUS__INIT;
   *message = init_value;
 }
+void   cairn__change_account__init
+                     (Cairn__ChangeAccount         *message)
+{
+  static const Cairn__ChangeAccount init_value = CAIRN__CHANGE_ACCOUNT__INIT;
+  *message = init_value;
+}
 void   cairn__forget_account__init
                      (Cairn__ForgetAccount         *message)
 {
@@ -331,7 +343,7 @@ void   cairn__control_error__init
   static const Cairn__ControlError init_value = CAIRN__CONTROL_ERROR__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[50] =
+static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[52] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -933,22 +945,104 @@ static const ProtobufCFieldDescriptor cairn__control_command__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    60,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlCommand, body_case),
+    offsetof(Cairn__ControlCommand, change_account),
+    &cairn__change_account__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    100,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ControlCommand, request),
+    &cairn__control_request__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_command__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__control_command__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 0, 50 }
+  { 60, 50 },
+  { 100, 51 },
+  { 0, 52 }
 };
 const ProtobufCMessageDescriptor cairn__control_command__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlCommand),
-  50,
+  52,
   cairn__control_command__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__control_command__number_ranges,
+  3,  cairn__control_command__number_ranges,
   (ProtobufCMessageInit) cairn__control_command__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__control_request__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ControlRequest, id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ControlRequest, digest),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__ControlRequest, has_memo),
+    offsetof(Cairn__ControlRequest, memo),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__control_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__control_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ControlRequest),
+  3,
+  cairn__control_request__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__control_request__number_ranges,
+  (ProtobufCMessageInit) cairn__control_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__init_cluster__field_descriptors[2] =
@@ -2838,6 +2932,74 @@ const ProtobufCMessageDescriptor cairn__set_account_status__descriptor =
   (ProtobufCMessageInit) cairn__set_account_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor cairn__change_account__field_descriptors[4] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ChangeAccount, status),
+    &cairn__set_account_status__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ChangeAccount, update),
+    &cairn__update_account__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ChangeAccount, password),
+    &cairn__set_password__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ChangeAccount, token),
+    &cairn__create_account_token__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__change_account__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor cairn__change_account__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ChangeAccount),
+  4,
+  cairn__change_account__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__change_account__number_ranges,
+  (ProtobufCMessageInit) cairn__change_account__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor cairn__forget_account__field_descriptors[1] =
 {
   {
@@ -3074,7 +3236,7 @@ const ProtobufCMessageDescriptor cairn__revoke_account_token__descriptor =
   (ProtobufCMessageInit) cairn__revoke_account_token__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__set_second_factor__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__set_second_factor__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3112,18 +3274,30 @@ static const ProtobufCFieldDescriptor cairn__set_second_factor__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__SetSecondFactor, has_step),
+    offsetof(Cairn__SetSecondFactor, step),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__set_second_factor__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__set_second_factor__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__SetSecondFactor),
-  3,
+  4,
   cairn__set_second_factor__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__set_second_factor__number_ranges,
@@ -3670,7 +3844,7 @@ const ProtobufCMessageDescriptor cairn__remove_domain__descriptor =
   (ProtobufCMessageInit) cairn__remove_domain__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__control_answer__field_descriptors[7] =
+static const ProtobufCFieldDescriptor cairn__control_answer__field_descriptors[8] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3756,21 +3930,34 @@ static const ProtobufCFieldDescriptor cairn__control_answer__field_descriptors[7
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    15,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__ControlAnswer, has_memo),
+    offsetof(Cairn__ControlAnswer, memo),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_answer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__control_answer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 15, 7 },
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor cairn__control_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlAnswer),
-  7,
+  8,
   cairn__control_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__control_answer__number_ranges,
+  2,  cairn__control_answer__number_ranges,
   (ProtobufCMessageInit) cairn__control_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3854,7 +4041,7 @@ const ProtobufCMessageDescriptor cairn__control_error__descriptor =
   (ProtobufCMessageInit) cairn__control_error__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[85] =
+static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number[86] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -3941,18 +4128,19 @@ static const ProtobufCEnumValue cairn__control_error_code__enum_values_by_number
   { NULL, NULL, 83 }, /* CODE_SIZE */
   { NULL, NULL, 84 }, /* CODE_SIZE */
   { NULL, NULL, 85 }, /* CODE_SIZE */
+  { NULL, NULL, 100 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__control_error_code__value_ranges[] = {
-{1, 0},{0, 85}
+{1, 0},{100, 85},{0, 86}
 };
 const ProtobufCEnumDescriptor cairn__control_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  85,
+  86,
   cairn__control_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  1,
+  2,
   cairn__control_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -19,6 +19,18 @@ void   cairn__control_query_answer__init
   static const Cairn__ControlQueryAnswer init_value = CAIRN__CONTROL_QUERY_ANSWER__INIT;
   *message = init_value;
 }
+void   cairn__control_request_query__init
+                     (Cairn__ControlRequestQuery         *message)
+{
+  static const Cairn__ControlRequestQuery init_value = CAIRN__CONTROL_REQUEST_QUERY__INIT;
+  *message = init_value;
+}
+void   cairn__control_request_answer__init
+                     (Cairn__ControlRequestAnswer         *message)
+{
+  static const Cairn__ControlRequestAnswer init_value = CAIRN__CONTROL_REQUEST_ANSWER__INIT;
+  *message = init_value;
+}
 void   cairn__trial_query__init
                      (Cairn__TrialQuery         *message)
 {
@@ -319,7 +331,7 @@ void   cairn__control_due_answer__init
   static const Cairn__ControlDueAnswer init_value = CAIRN__CONTROL_DUE_ANSWER__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[22] =
+static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[23] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -585,25 +597,38 @@ static const ProtobufCFieldDescriptor cairn__control_query__field_descriptors[22
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    30,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQuery, question_case),
+    offsetof(Cairn__ControlQuery, request),
+    &cairn__control_request_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_query__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__control_query__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 22 }
+  { 30, 22 },
+  { 0, 23 }
 };
 const ProtobufCMessageDescriptor cairn__control_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlQuery),
-  22,
+  23,
   cairn__control_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__control_query__number_ranges,
+  2,  cairn__control_query__number_ranges,
   (ProtobufCMessageInit) cairn__control_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descriptors[19] =
+static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descriptors[20] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -833,22 +858,111 @@ static const ProtobufCFieldDescriptor cairn__control_query_answer__field_descrip
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    30,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__ControlQueryAnswer, answer_case),
+    offsetof(Cairn__ControlQueryAnswer, request),
+    &cairn__control_request_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__control_query_answer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__control_query_answer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 19 }
+  { 30, 19 },
+  { 0, 20 }
 };
 const ProtobufCMessageDescriptor cairn__control_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ControlQueryAnswer),
-  19,
+  20,
   cairn__control_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__control_query_answer__number_ranges,
+  2,  cairn__control_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__control_query_answer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__control_request_query__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ControlRequestQuery, request),
+    &cairn__control_request__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ControlRequestQuery, time),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__control_request_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__control_request_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ControlRequestQuery),
+  2,
+  cairn__control_request_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__control_request_query__number_ranges,
+  (ProtobufCMessageInit) cairn__control_request_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__control_request_answer__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ControlRequestAnswer, answer),
+    &cairn__control_answer__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__control_request_answer__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__control_request_answer__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ControlRequestAnswer),
+  1,
+  cairn__control_request_answer__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__control_request_answer__number_ranges,
+  (ProtobufCMessageInit) cairn__control_request_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__trial_query__field_descriptors[2] =

@@ -13,6 +13,12 @@ void   cairn__cluster_row__init
   static const Cairn__ClusterRow init_value = CAIRN__CLUSTER_ROW__INIT;
   *message = init_value;
 }
+void   cairn__control_request_row__init
+                     (Cairn__ControlRequestRow         *message)
+{
+  static const Cairn__ControlRequestRow init_value = CAIRN__CONTROL_REQUEST_ROW__INIT;
+  *message = init_value;
+}
 void   cairn__node_roles__init
                      (Cairn__NodeRoles         *message)
 {
@@ -175,7 +181,7 @@ void   cairn__audit_row__init
   static const Cairn__AuditRow init_value = CAIRN__AUDIT_ROW__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor cairn__cluster_row__field_descriptors[24] =
+static const ProtobufCFieldDescriptor cairn__cluster_row__field_descriptors[26] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -465,22 +471,104 @@ static const ProtobufCFieldDescriptor cairn__cluster_row__field_descriptors[24] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    30,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__ClusterRow, has_account_token_next),
+    offsetof(Cairn__ClusterRow, account_token_next),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    35,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Cairn__ClusterRow, has_request_count),
+    offsetof(Cairn__ClusterRow, request_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__cluster_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__cluster_row__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 0, 24 }
+  { 30, 24 },
+  { 35, 25 },
+  { 0, 26 }
 };
 const ProtobufCMessageDescriptor cairn__cluster_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ClusterRow),
-  24,
+  26,
   cairn__cluster_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__cluster_row__number_ranges,
+  3,  cairn__cluster_row__number_ranges,
   (ProtobufCMessageInit) cairn__cluster_row__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__control_request_row__field_descriptors[3] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ControlRequestRow, time),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ControlRequestRow, digest),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__ControlRequestRow, answer),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__control_request_row__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor cairn__control_request_row__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__ControlRequestRow),
+  3,
+  cairn__control_request_row__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__control_request_row__number_ranges,
+  (ProtobufCMessageInit) cairn__control_request_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__node_roles__field_descriptors[3] =

@@ -1027,7 +1027,7 @@ const ProtobufCMessageDescriptor cairn__sweep_drives__descriptor =
   (ProtobufCMessageInit) cairn__sweep_drives__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_transaction__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__drive_transaction__field_descriptors[8] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1091,6 +1091,30 @@ static const ProtobufCFieldDescriptor cairn__drive_transaction__field_descriptor
   },
   {
     NULL, /* CODE_SIZE */
+    15,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__DriveTransaction, has_request_digest),
+    offsetof(Cairn__DriveTransaction, request_digest),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    16,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__DriveTransaction, has_memo),
+    offsetof(Cairn__DriveTransaction, memo),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     20,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_BOOL,
@@ -1102,21 +1126,22 @@ static const ProtobufCFieldDescriptor cairn__drive_transaction__field_descriptor
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_transaction__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__drive_transaction__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 20, 5 },
-  { 0, 6 }
+  { 15, 5 },
+  { 20, 7 },
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor cairn__drive_transaction__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveTransaction),
-  6,
+  8,
   cairn__drive_transaction__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__drive_transaction__number_ranges,
+  3,  cairn__drive_transaction__number_ranges,
   (ProtobufCMessageInit) cairn__drive_transaction__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1324,7 +1349,7 @@ const ProtobufCMessageDescriptor cairn__actor_group__descriptor =
   (ProtobufCMessageInit) cairn__actor_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[31] =
+static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[32] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1698,23 +1723,36 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    60,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Cairn__DriveOperation, has_wants_outcome),
+    offsetof(Cairn__DriveOperation, wants_outcome),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_operation__number_ranges[3 + 1] =
+static const ProtobufCIntRange cairn__drive_operation__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 30, 26 },
   { 40, 30 },
-  { 0, 31 }
+  { 60, 31 },
+  { 0, 32 }
 };
 const ProtobufCMessageDescriptor cairn__drive_operation__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveOperation),
-  31,
+  32,
   cairn__drive_operation__field_descriptors,
   NULL, /* CODE_SIZE */
-  3,  cairn__drive_operation__number_ranges,
+  4,  cairn__drive_operation__number_ranges,
   (ProtobufCMessageInit) cairn__drive_operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3656,7 +3694,7 @@ const ProtobufCMessageDescriptor cairn__request_access__descriptor =
   (ProtobufCMessageInit) cairn__request_access__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__see_notices__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__see_notices__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3670,25 +3708,37 @@ static const ProtobufCFieldDescriptor cairn__see_notices__field_descriptors[1] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__SeeNotices, has_time),
+    offsetof(Cairn__SeeNotices, time),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__see_notices__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor cairn__see_notices__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__SeeNotices),
-  1,
+  2,
   cairn__see_notices__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__see_notices__number_ranges,
   (ProtobufCMessageInit) cairn__see_notices__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_answer__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__drive_answer__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3738,25 +3788,38 @@ static const ProtobufCFieldDescriptor cairn__drive_answer__field_descriptors[4] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    10,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__DriveAnswer, has_memo),
+    offsetof(Cairn__DriveAnswer, memo),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_answer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__drive_answer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 10, 4 },
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor cairn__drive_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveAnswer),
-  4,
+  5,
   cairn__drive_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__drive_answer__number_ranges,
+  2,  cairn__drive_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[10] =
+static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[11] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3856,6 +3919,18 @@ static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[10]
   },
   {
     NULL, /* CODE_SIZE */
+    15,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__DriveResult, has_outcome),
+    offsetof(Cairn__DriveResult, outcome),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
     20,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
@@ -3879,25 +3954,26 @@ static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[10]
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_result__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__drive_result__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 20, 8 },
-  { 0, 10 }
+  { 15, 8 },
+  { 20, 9 },
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor cairn__drive_result__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveResult),
-  10,
+  11,
   cairn__drive_result__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__drive_result__number_ranges,
+  3,  cairn__drive_result__number_ranges,
   (ProtobufCMessageInit) cairn__drive_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3971,18 +4047,30 @@ static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[6] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__WrittenFile, saved),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__written_file__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__written_file__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__WrittenFile),
-  6,
+  7,
   cairn__written_file__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__written_file__number_ranges,
@@ -4125,7 +4213,7 @@ const ProtobufCEnumDescriptor cairn__on_clash__descriptor =
   cairn__on_clash__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[57] =
+static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[61] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
@@ -4184,18 +4272,22 @@ static const ProtobufCEnumValue cairn__drive_error_code__enum_values_by_number[5
   { NULL, NULL, 60 }, /* CODE_SIZE */
   { NULL, NULL, 61 }, /* CODE_SIZE */
   { NULL, NULL, 62 }, /* CODE_SIZE */
+  { NULL, NULL, 70 }, /* CODE_SIZE */
+  { NULL, NULL, 80 }, /* CODE_SIZE */
+  { NULL, NULL, 81 }, /* CODE_SIZE */
+  { NULL, NULL, 82 }, /* CODE_SIZE */
 };
 static const ProtobufCIntRange cairn__drive_error_code__value_ranges[] = {
-{1, 0},{60, 54},{0, 57}
+{1, 0},{60, 54},{70, 57},{80, 58},{0, 61}
 };
 const ProtobufCEnumDescriptor cairn__drive_error_code__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  57,
+  61,
   cairn__drive_error_code__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
-  2,
+  4,
   cairn__drive_error_code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -97,6 +97,18 @@ void   cairn__drive_query_answer__init
   static const Cairn__DriveQueryAnswer init_value = CAIRN__DRIVE_QUERY_ANSWER__INIT;
   *message = init_value;
 }
+void   cairn__request_query__init
+                     (Cairn__RequestQuery         *message)
+{
+  static const Cairn__RequestQuery init_value = CAIRN__REQUEST_QUERY__INIT;
+  *message = init_value;
+}
+void   cairn__request_answer__init
+                     (Cairn__RequestAnswer         *message)
+{
+  static const Cairn__RequestAnswer init_value = CAIRN__REQUEST_ANSWER__INIT;
+  *message = init_value;
+}
 void   cairn__stat_query__init
                      (Cairn__StatQuery         *message)
 {
@@ -1092,7 +1104,7 @@ const ProtobufCMessageDescriptor cairn__export_answer__descriptor =
   (ProtobufCMessageInit) cairn__export_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[23] =
+static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[24] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1370,26 +1382,39 @@ static const ProtobufCFieldDescriptor cairn__drive_query__field_descriptors[23] 
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    30,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQuery, question_case),
+    offsetof(Cairn__DriveQuery, request),
+    &cairn__request_query__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_query__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__drive_query__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 20, 18 },
-  { 0, 23 }
+  { 30, 23 },
+  { 0, 24 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQuery),
-  23,
+  24,
   cairn__drive_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__drive_query__number_ranges,
+  3,  cairn__drive_query__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[20] =
+static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descriptors[21] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1631,23 +1656,112 @@ static const ProtobufCFieldDescriptor cairn__drive_query_answer__field_descripto
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    30,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__DriveQueryAnswer, answer_case),
+    offsetof(Cairn__DriveQueryAnswer, request),
+    &cairn__request_answer__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
-static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[2 + 1] =
+static const ProtobufCIntRange cairn__drive_query_answer__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 20, 15 },
-  { 0, 20 }
+  { 30, 20 },
+  { 0, 21 }
 };
 const ProtobufCMessageDescriptor cairn__drive_query_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__DriveQueryAnswer),
-  20,
+  21,
   cairn__drive_query_answer__field_descriptors,
   NULL, /* CODE_SIZE */
-  2,  cairn__drive_query_answer__number_ranges,
+  3,  cairn__drive_query_answer__number_ranges,
   (ProtobufCMessageInit) cairn__drive_query_answer__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__request_query__field_descriptors[2] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RequestQuery, request),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__RequestQuery, has_digest),
+    offsetof(Cairn__RequestQuery, digest),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__request_query__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor cairn__request_query__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__RequestQuery),
+  2,
+  cairn__request_query__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__request_query__number_ranges,
+  (ProtobufCMessageInit) cairn__request_query__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__request_answer__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__RequestAnswer, answer),
+    &cairn__drive_answer__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__request_answer__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__request_answer__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__RequestAnswer),
+  1,
+  cairn__request_answer__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__request_answer__number_ranges,
+  (ProtobufCMessageInit) cairn__request_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__stat_query__field_descriptors[3] =
@@ -2014,7 +2128,7 @@ const ProtobufCMessageDescriptor cairn__list_answer__descriptor =
   (ProtobufCMessageInit) cairn__list_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__changes_query__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__changes_query__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2040,25 +2154,37 @@ static const ProtobufCFieldDescriptor cairn__changes_query__field_descriptors[2]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__ChangesQuery, has_time_seen),
+    offsetof(Cairn__ChangesQuery, time_seen),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__changes_query__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__changes_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ChangesQuery),
-  2,
+  3,
   cairn__changes_query__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__changes_query__number_ranges,
   (ProtobufCMessageInit) cairn__changes_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__changes_answer__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__changes_answer__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2096,18 +2222,30 @@ static const ProtobufCFieldDescriptor cairn__changes_answer__field_descriptors[3
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__ChangesAnswer, has_time_seen),
+    offsetof(Cairn__ChangesAnswer, time_seen),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__changes_answer__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__changes_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ChangesAnswer),
-  3,
+  4,
   cairn__changes_answer__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__changes_answer__number_ranges,
@@ -2429,7 +2567,7 @@ const ProtobufCMessageDescriptor cairn__manifest_query__descriptor =
   (ProtobufCMessageInit) cairn__manifest_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[9] =
+static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[10] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2539,18 +2677,30 @@ static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    10,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__ManifestAnswer, has_saved),
+    offsetof(Cairn__ManifestAnswer, saved),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__manifest_answer__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor cairn__manifest_answer__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__ManifestAnswer),
-  9,
+  10,
   cairn__manifest_answer__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__manifest_answer__number_ranges,

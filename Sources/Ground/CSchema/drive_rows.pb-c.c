@@ -620,7 +620,7 @@ const ProtobufCMessageDescriptor cairn__trash_mark__descriptor =
   (ProtobufCMessageInit) cairn__trash_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[17] =
+static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[18] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -826,18 +826,30 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[17] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    18,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_FIXED64,
+    offsetof(Cairn__EntryRow, has_saved),
+    offsetof(Cairn__EntryRow, saved),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__entry_row__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 17 }
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor cairn__entry_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__EntryRow),
-  17,
+  18,
   cairn__entry_row__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__entry_row__number_ranges,
@@ -1612,7 +1624,7 @@ const ProtobufCMessageDescriptor cairn__file_condition__descriptor =
   (ProtobufCMessageInit) cairn__file_condition__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__file_tag__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__file_tag__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1638,18 +1650,30 @@ static const ProtobufCFieldDescriptor cairn__file_tag__field_descriptors[2] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__FileTag, saved),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__file_tag__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__file_tag__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__FileTag),
-  2,
+  3,
   cairn__file_tag__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__file_tag__number_ranges,
@@ -1712,7 +1736,7 @@ const ProtobufCMessageDescriptor cairn__manifest_page__descriptor =
   (ProtobufCMessageInit) cairn__manifest_page__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__request_row__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__request_row__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1738,18 +1762,30 @@ static const ProtobufCFieldDescriptor cairn__request_row__field_descriptors[2] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Cairn__RequestRow, has_digest),
+    offsetof(Cairn__RequestRow, digest),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__request_row__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor cairn__request_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__RequestRow),
-  2,
+  3,
   cairn__request_row__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__request_row__number_ranges,

@@ -57,7 +57,14 @@ package struct Control: Sendable {
     ) throws(StoreError) -> (ControlAnswer, ChangedRows?) {
         do throws(Failure) {
             let transaction = try transaction(command, time: time, on: state)
-            let answer = try transaction.carryOut(command.body)
+            if let request = command.request, let known = try transaction.answer(to: request) {
+                return (known, nil)
+            }
+            var answer = try transaction.carryOut(command.body)
+            if let request = command.request {
+                answer.memo = request.memo
+                try transaction.keep(answer, to: request)
+            }
             return (answer, try transaction.finish())
         } catch {
             return (ControlAnswer(refused: try error.answer()), nil)
@@ -97,6 +104,7 @@ package struct Control: Sendable {
             // A query uses a transaction that is never finished.
             var time: UInt64 = 0
             if case .trial(let trial) = query.question { time = trial.time }
+            if case .request(let request) = query.question { time = request.time }
             let transaction = try Transaction(actor: query.actor, time: time, limits, on: state)
             try transaction.authorise(query.question)
             return try transaction.answer(query.question)
@@ -141,6 +149,7 @@ extension Transaction {
         case .createAccount(let command): try createAccount(command)
         case .updateAccount(let command): try updateAccount(command)
         case .setAccountStatus(let command): try setAccountStatus(command)
+        case .changeAccount(let command): try changeAccount(command)
         case .forgetAccount(let command): try forgetAccount(command)
         case .setPassword(let command): try setPassword(command)
         case .setSecondFactor(let command): try setSecondFactor(command)
@@ -158,6 +167,15 @@ extension Transaction {
         case .putDomain(let command): try putDomain(command)
         case .removeDomain(let command): try removeDomain(command)
         }
+    }
+
+    private func changeAccount(_ change: ChangeAccount) throws(Failure) -> ControlAnswer {
+        var answer = ControlAnswer()
+        for part in change.parts {
+            beginPart()
+            answer = try carryOut(part)
+        }
+        return answer
     }
 
     fileprivate func answer(
@@ -184,6 +202,8 @@ extension Transaction {
         case .settings: .settings(try settings())
         case .audit(let query): .audit(try audit(query))
         case .due: .due(ControlDueAnswer(due: try due()))
+        case .request(let query):
+            .request(ControlRequestAnswer(answer: try answer(to: query.request)))
         case .trial(let query): .trial(try attempt(query.command.body))
         }
     }
@@ -191,5 +211,15 @@ extension Transaction {
     private func attempt(_ body: ControlCommandBody) throws(Failure) -> ControlAnswer {
         if case .initCluster = body { throw refusal(.clusterExists) }
         return try carryOut(body)
+    }
+}
+
+extension ChangeAccount {
+    var parts: [ControlCommandBody] {
+        let parts: [ControlCommandBody?] = [
+            status.map { .setAccountStatus($0) }, update.map { .updateAccount($0) },
+            password.map { .setPassword($0) }, token.map { .createAccountToken($0) },
+        ]
+        return parts.compactMap { $0 }
     }
 }

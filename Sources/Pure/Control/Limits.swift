@@ -73,6 +73,9 @@ package struct ControlLimits: Sendable {
     /// The latest time of a command, in the year 2262. A later time counts as this one, so adding a
     /// duration to a time can't overflow. The caller of a dry run chooses its time.
     static let timeMax = UInt64(Int64.max)
+    /// How many of the latest answers are kept for retries, and for how many nanoseconds.
+    package var requestCountMax: UInt64 = 100_000
+    package var requestTime: UInt64 = 24 * ControlLimits.hour
     /// Items of one page. Larger requests are capped.
     package var pageCountMax = 1_000
     /// What one sweep removes: tokens, and rows of the audit trail.

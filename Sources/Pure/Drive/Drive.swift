@@ -95,7 +95,9 @@ package struct Drive: Sendable {
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes?) {
         let transaction = try Transaction(
             drive: command.drive, actor: command.actor, time: time, limits, on: state, ancestors)
-        if let known = try command.request.flatMap(transaction.answer(to:)) {
+        if let request = command.request,
+            let known = try transaction.answer(to: request, digest: command.requestDigest)
+        {
             return (known, try transaction.finish())
         }
         transaction.checked = command.checked
@@ -109,8 +111,11 @@ package struct Drive: Sendable {
         } else {
             results = try transaction.carryOutAll(command.operations)
         }
-        let answer = DriveAnswer(results: results, changeLast: transaction.drive.changeNext - 1)
-        if let request = command.request { try transaction.keep(answer, to: request) }
+        let answer = DriveAnswer(
+            results: results, changeLast: transaction.drive.changeNext - 1, memo: command.memo)
+        if let request = command.request {
+            try transaction.keep(answer, to: request, digest: command.requestDigest)
+        }
         return (answer, try transaction.finish())
     }
 
@@ -354,7 +359,15 @@ extension Transaction {
 
     private func carryOut(_ operation: DriveOperation) throws(Failure) -> DriveResult {
         for expectation in operation.expectations { try check(expectation) }
-        return switch operation.action {
+        var result = try carryOut(operation.action)
+        if operation.wantsOutcome == true {
+            result.outcome = try outcome(of: operation.action, result)
+        }
+        return result
+    }
+
+    private func carryOut(_ action: DriveOperationAction) throws(Failure) -> DriveResult {
+        switch action {
         case .create(let create): try self.create(create)
         case .move(let move): try self.move(move)
         case .copy(let copy): try self.copy(copy)
@@ -426,6 +439,8 @@ extension Transaction {
         case .activity(let query): .activity(try activity(query))
         case .audit(let query): .audit(try audit(query))
         case .notices(let query): .notices(try notices(query))
+        case .request(let query):
+            .request(RequestAnswer(answer: try answer(to: query.request, digest: query.digest)))
         }
     }
 

@@ -17,6 +17,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "control_rows.pb-c.h"
 
 typedef struct Cairn__ControlCommand Cairn__ControlCommand;
+typedef struct Cairn__ControlRequest Cairn__ControlRequest;
 typedef struct Cairn__InitCluster Cairn__InitCluster;
 typedef struct Cairn__RestoreCluster Cairn__RestoreCluster;
 typedef struct Cairn__RaiseVersion Cairn__RaiseVersion;
@@ -51,6 +52,7 @@ typedef struct Cairn__FinishPlacement Cairn__FinishPlacement;
 typedef struct Cairn__CreateAccount Cairn__CreateAccount;
 typedef struct Cairn__UpdateAccount Cairn__UpdateAccount;
 typedef struct Cairn__SetAccountStatus Cairn__SetAccountStatus;
+typedef struct Cairn__ChangeAccount Cairn__ChangeAccount;
 typedef struct Cairn__ForgetAccount Cairn__ForgetAccount;
 typedef struct Cairn__SetPassword Cairn__SetPassword;
 typedef struct Cairn__CreateAccountToken Cairn__CreateAccountToken;
@@ -159,7 +161,8 @@ typedef enum _Cairn__ControlErrorCode {
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_NO_DOMAIN = 82,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_TOO_MANY_DOMAINS = 83,
   CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_NO_ACCOUNT_TOKEN = 84,
-  CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_TOO_MANY_ACCOUNT_TOKENS = 85
+  CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_TOO_MANY_ACCOUNT_TOKENS = 85,
+  CAIRN__CONTROL_ERROR_CODE__CONTROL_ERROR_CODE_REQUEST_REUSED = 100
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CONTROL_ERROR_CODE)
 } Cairn__ControlErrorCode;
 
@@ -214,7 +217,8 @@ typedef enum {
   CAIRN__CONTROL_COMMAND__BODY_RESTORE_CLUSTER = 47,
   CAIRN__CONTROL_COMMAND__BODY_PLACE_SHARD = 48,
   CAIRN__CONTROL_COMMAND__BODY_CREATE_ACCOUNT_TOKEN = 49,
-  CAIRN__CONTROL_COMMAND__BODY_REVOKE_ACCOUNT_TOKEN = 50
+  CAIRN__CONTROL_COMMAND__BODY_REVOKE_ACCOUNT_TOKEN = 50,
+  CAIRN__CONTROL_COMMAND__BODY_CHANGE_ACCOUNT = 60
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CONTROL_COMMAND__BODY__CASE)
 } Cairn__ControlCommand__BodyCase;
 
@@ -233,6 +237,7 @@ struct  Cairn__ControlCommand
    * From where, for the audit trail. At most 64 bytes.
    */
   char *origin;
+  Cairn__ControlRequest *request;
   Cairn__ControlCommand__BodyCase body_case;
   union {
     Cairn__InitCluster *init_cluster;
@@ -283,11 +288,40 @@ struct  Cairn__ControlCommand
     Cairn__PlaceShard *place_shard;
     Cairn__CreateAccountToken *create_account_token;
     Cairn__RevokeAccountToken *revoke_account_token;
+    Cairn__ChangeAccount *change_account;
   };
 };
 #define CAIRN__CONTROL_COMMAND__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__control_command__descriptor) \
-    , 0, NULL, CAIRN__CONTROL_COMMAND__BODY__NOT_SET, {0} }
+    , 0, NULL, NULL, CAIRN__CONTROL_COMMAND__BODY__NOT_SET, {0} }
+
+
+/*
+ * A command with the same id gets the first answer for a day, and changes nothing. Only accepted
+ * commands are remembered.
+ */
+struct  Cairn__ControlRequest
+{
+  ProtobufCMessage base;
+  /*
+   * Exactly 16 bytes.
+   */
+  ProtobufCBinaryData id;
+  /*
+   * Identifies what was asked under the id. The same id with another digest is refused. Exactly 32
+   * bytes.
+   */
+  ProtobufCBinaryData digest;
+  /*
+   * Returned in the answer, so that a retry gets the memo of the first attempt. Gateways keep
+   * encrypted secrets here. At most 512 bytes.
+   */
+  protobuf_c_boolean has_memo;
+  ProtobufCBinaryData memo;
+};
+#define CAIRN__CONTROL_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__control_request__descriptor) \
+    , {0,NULL}, {0,NULL}, 0, {0,NULL} }
 
 
 /*
@@ -887,6 +921,23 @@ struct  Cairn__SetAccountStatus
 
 
 /*
+ * Applies all parts in this order, or none. Each part is authorised and recorded like a command.
+ * The answer is that of the last part.
+ */
+struct  Cairn__ChangeAccount
+{
+  ProtobufCMessage base;
+  Cairn__SetAccountStatus *status;
+  Cairn__UpdateAccount *update;
+  Cairn__SetPassword *password;
+  Cairn__CreateAccountToken *token;
+};
+#define CAIRN__CHANGE_ACCOUNT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__change_account__descriptor) \
+    , NULL, NULL, NULL, NULL }
+
+
+/*
  * Drops the row of an account that was deleted.
  */
 struct  Cairn__ForgetAccount
@@ -969,10 +1020,15 @@ struct  Cairn__SetSecondFactor
    * Absent: it is taken away.
    */
   Cairn__SecondFactor *second_factor;
+  /*
+   * The time step of the code that confirmed the secret. That code is used up.
+   */
+  protobuf_c_boolean has_step;
+  uint64_t step;
 };
 #define CAIRN__SET_SECOND_FACTOR__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__set_second_factor__descriptor) \
-    , 0, 0, 0, NULL }
+    , 0, 0, 0, NULL, 0, 0 }
 
 
 /*
@@ -1205,10 +1261,15 @@ struct  Cairn__ControlAnswer
    */
   protobuf_c_boolean has_count;
   uint32_t count;
+  /*
+   * The memo of the request. At most 512 bytes.
+   */
+  protobuf_c_boolean has_memo;
+  ProtobufCBinaryData memo;
 };
 #define CAIRN__CONTROL_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__control_answer__descriptor) \
-    , NULL, 0, 0, 0, 0, 0, CAIRN__MOVE_STATE__MOVE_STATE_PLANNED, 0, 0, 0, 0, 0, 0 }
+    , NULL, 0, 0, 0, 0, 0, CAIRN__MOVE_STATE__MOVE_STATE_PLANNED, 0, 0, 0, 0, 0, 0, 0, {0,NULL} }
 
 
 /*
@@ -1246,6 +1307,9 @@ struct  Cairn__ControlError
 /* Cairn__ControlCommand methods */
 void   cairn__control_command__init
                      (Cairn__ControlCommand         *message);
+/* Cairn__ControlRequest methods */
+void   cairn__control_request__init
+                     (Cairn__ControlRequest         *message);
 /* Cairn__InitCluster methods */
 void   cairn__init_cluster__init
                      (Cairn__InitCluster         *message);
@@ -1348,6 +1412,9 @@ void   cairn__update_account__init
 /* Cairn__SetAccountStatus methods */
 void   cairn__set_account_status__init
                      (Cairn__SetAccountStatus         *message);
+/* Cairn__ChangeAccount methods */
+void   cairn__change_account__init
+                     (Cairn__ChangeAccount         *message);
 /* Cairn__ForgetAccount methods */
 void   cairn__forget_account__init
                      (Cairn__ForgetAccount         *message);
@@ -1409,6 +1476,9 @@ void   cairn__control_error__init
 
 typedef void (*Cairn__ControlCommand_Closure)
                  (const Cairn__ControlCommand *message,
+                  void *closure_data);
+typedef void (*Cairn__ControlRequest_Closure)
+                 (const Cairn__ControlRequest *message,
                   void *closure_data);
 typedef void (*Cairn__InitCluster_Closure)
                  (const Cairn__InitCluster *message,
@@ -1512,6 +1582,9 @@ typedef void (*Cairn__UpdateAccount_Closure)
 typedef void (*Cairn__SetAccountStatus_Closure)
                  (const Cairn__SetAccountStatus *message,
                   void *closure_data);
+typedef void (*Cairn__ChangeAccount_Closure)
+                 (const Cairn__ChangeAccount *message,
+                  void *closure_data);
 typedef void (*Cairn__ForgetAccount_Closure)
                  (const Cairn__ForgetAccount *message,
                   void *closure_data);
@@ -1577,6 +1650,7 @@ typedef void (*Cairn__ControlError_Closure)
 
 extern const ProtobufCEnumDescriptor    cairn__control_error_code__descriptor;
 extern const ProtobufCMessageDescriptor cairn__control_command__descriptor;
+extern const ProtobufCMessageDescriptor cairn__control_request__descriptor;
 extern const ProtobufCMessageDescriptor cairn__init_cluster__descriptor;
 extern const ProtobufCMessageDescriptor cairn__restore_cluster__descriptor;
 extern const ProtobufCMessageDescriptor cairn__raise_version__descriptor;
@@ -1611,6 +1685,7 @@ extern const ProtobufCMessageDescriptor cairn__finish_placement__descriptor;
 extern const ProtobufCMessageDescriptor cairn__create_account__descriptor;
 extern const ProtobufCMessageDescriptor cairn__update_account__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_account_status__descriptor;
+extern const ProtobufCMessageDescriptor cairn__change_account__descriptor;
 extern const ProtobufCMessageDescriptor cairn__forget_account__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_password__descriptor;
 extern const ProtobufCMessageDescriptor cairn__create_account_token__descriptor;

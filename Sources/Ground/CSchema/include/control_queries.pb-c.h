@@ -19,6 +19,8 @@ PROTOBUF_C__BEGIN_DECLS
 
 typedef struct Cairn__ControlQuery Cairn__ControlQuery;
 typedef struct Cairn__ControlQueryAnswer Cairn__ControlQueryAnswer;
+typedef struct Cairn__ControlRequestQuery Cairn__ControlRequestQuery;
+typedef struct Cairn__ControlRequestAnswer Cairn__ControlRequestAnswer;
 typedef struct Cairn__TrialQuery Cairn__TrialQuery;
 typedef struct Cairn__ClusterQuery Cairn__ClusterQuery;
 typedef struct Cairn__ClusterAnswer Cairn__ClusterAnswer;
@@ -98,7 +100,8 @@ typedef enum {
   CAIRN__CONTROL_QUERY__QUESTION_AUDIT = 19,
   CAIRN__CONTROL_QUERY__QUESTION_DUE = 20,
   CAIRN__CONTROL_QUERY__QUESTION_TRIAL = 21,
-  CAIRN__CONTROL_QUERY__QUESTION_ACCOUNT_TOKENS = 22
+  CAIRN__CONTROL_QUERY__QUESTION_ACCOUNT_TOKENS = 22,
+  CAIRN__CONTROL_QUERY__QUESTION_REQUEST = 30
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CONTROL_QUERY__QUESTION__CASE)
 } Cairn__ControlQuery__QuestionCase;
 
@@ -136,6 +139,7 @@ struct  Cairn__ControlQuery
     Cairn__ControlDueQuery *due;
     Cairn__TrialQuery *trial;
     Cairn__AccountTokensQuery *account_tokens;
+    Cairn__ControlRequestQuery *request;
   };
 };
 #define CAIRN__CONTROL_QUERY__INIT \
@@ -163,7 +167,8 @@ typedef enum {
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_AUDIT = 16,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_DUE = 17,
   CAIRN__CONTROL_QUERY_ANSWER__ANSWER_TRIAL = 18,
-  CAIRN__CONTROL_QUERY_ANSWER__ANSWER_ACCOUNT_TOKENS = 19
+  CAIRN__CONTROL_QUERY_ANSWER__ANSWER_ACCOUNT_TOKENS = 19,
+  CAIRN__CONTROL_QUERY_ANSWER__ANSWER_REQUEST = 30
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CONTROL_QUERY_ANSWER__ANSWER__CASE)
 } Cairn__ControlQueryAnswer__AnswerCase;
 
@@ -191,11 +196,39 @@ struct  Cairn__ControlQueryAnswer
     Cairn__ControlDueAnswer *due;
     Cairn__ControlAnswer *trial;
     Cairn__AccountTokensAnswer *account_tokens;
+    Cairn__ControlRequestAnswer *request;
   };
 };
 #define CAIRN__CONTROL_QUERY_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__control_query_answer__descriptor) \
     , CAIRN__CONTROL_QUERY_ANSWER__ANSWER__NOT_SET, {0} }
+
+
+/*
+ * Asks how a command with this request was answered. `time` is in nanoseconds since 1970.
+ */
+struct  Cairn__ControlRequestQuery
+{
+  ProtobufCMessage base;
+  Cairn__ControlRequest *request;
+  uint64_t time;
+};
+#define CAIRN__CONTROL_REQUEST_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__control_request_query__descriptor) \
+    , NULL, 0 }
+
+
+struct  Cairn__ControlRequestAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * Absent if the group doesn't know the request.
+   */
+  Cairn__ControlAnswer *answer;
+};
+#define CAIRN__CONTROL_REQUEST_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__control_request_answer__descriptor) \
+    , NULL }
 
 
 /*
@@ -966,6 +999,12 @@ void   cairn__control_query__init
 /* Cairn__ControlQueryAnswer methods */
 void   cairn__control_query_answer__init
                      (Cairn__ControlQueryAnswer         *message);
+/* Cairn__ControlRequestQuery methods */
+void   cairn__control_request_query__init
+                     (Cairn__ControlRequestQuery         *message);
+/* Cairn__ControlRequestAnswer methods */
+void   cairn__control_request_answer__init
+                     (Cairn__ControlRequestAnswer         *message);
 /* Cairn__TrialQuery methods */
 void   cairn__trial_query__init
                      (Cairn__TrialQuery         *message);
@@ -1123,6 +1162,12 @@ typedef void (*Cairn__ControlQuery_Closure)
                   void *closure_data);
 typedef void (*Cairn__ControlQueryAnswer_Closure)
                  (const Cairn__ControlQueryAnswer *message,
+                  void *closure_data);
+typedef void (*Cairn__ControlRequestQuery_Closure)
+                 (const Cairn__ControlRequestQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__ControlRequestAnswer_Closure)
+                 (const Cairn__ControlRequestAnswer *message,
                   void *closure_data);
 typedef void (*Cairn__TrialQuery_Closure)
                  (const Cairn__TrialQuery *message,
@@ -1282,6 +1327,8 @@ typedef void (*Cairn__ControlDueAnswer_Closure)
 
 extern const ProtobufCMessageDescriptor cairn__control_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__control_query_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__control_request_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__control_request_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__trial_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__cluster_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__cluster_answer__descriptor;

@@ -16,6 +16,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 
 typedef struct Cairn__ClusterRow Cairn__ClusterRow;
+typedef struct Cairn__ControlRequestRow Cairn__ControlRequestRow;
 typedef struct Cairn__NodeRoles Cairn__NodeRoles;
 typedef struct Cairn__NodeAddress Cairn__NodeAddress;
 typedef struct Cairn__NodeCertificate Cairn__NodeCertificate;
@@ -258,10 +259,41 @@ struct  Cairn__ClusterRow
    */
   protobuf_c_boolean has_placement_next;
   uint64_t placement_next;
+  /*
+   * Above the numbers of all account tokens.
+   */
+  protobuf_c_boolean has_account_token_next;
+  uint64_t account_token_next;
+  /*
+   * The number of answers that are kept for retries.
+   */
+  protobuf_c_boolean has_request_count;
+  uint64_t request_count;
 };
 #define CAIRN__CLUSTER_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__cluster_row__descriptor) \
-    , {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+    , {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+
+
+/*
+ * The answer to a command with a request id.
+ */
+struct  Cairn__ControlRequestRow
+{
+  ProtobufCMessage base;
+  uint64_t time;
+  /*
+   * Exactly 32 bytes.
+   */
+  ProtobufCBinaryData digest;
+  /*
+   * A `ControlAnswer`. At most 1 KiB.
+   */
+  ProtobufCBinaryData answer;
+};
+#define CAIRN__CONTROL_REQUEST_ROW__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__control_request_row__descriptor) \
+    , 0, {0,NULL}, {0,NULL} }
 
 
 /*
@@ -852,6 +884,9 @@ struct  Cairn__AuditRow
 /* Cairn__ClusterRow methods */
 void   cairn__cluster_row__init
                      (Cairn__ClusterRow         *message);
+/* Cairn__ControlRequestRow methods */
+void   cairn__control_request_row__init
+                     (Cairn__ControlRequestRow         *message);
 /* Cairn__NodeRoles methods */
 void   cairn__node_roles__init
                      (Cairn__NodeRoles         *message);
@@ -937,6 +972,9 @@ void   cairn__audit_row__init
 
 typedef void (*Cairn__ClusterRow_Closure)
                  (const Cairn__ClusterRow *message,
+                  void *closure_data);
+typedef void (*Cairn__ControlRequestRow_Closure)
+                 (const Cairn__ControlRequestRow *message,
                   void *closure_data);
 typedef void (*Cairn__NodeRoles_Closure)
                  (const Cairn__NodeRoles *message,
@@ -1033,6 +1071,7 @@ extern const ProtobufCEnumDescriptor    cairn__account_status__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__account_token_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__audit_kind__descriptor;
 extern const ProtobufCMessageDescriptor cairn__cluster_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__control_request_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_roles__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_address__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_certificate__descriptor;

@@ -173,7 +173,11 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_CHUNKS_MISSING = 54,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_SLOT_FROZEN = 60,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_SLOT_MOVED = 61,
-  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_SLOT_ELSEWHERE = 62
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_SLOT_ELSEWHERE = 62,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_REWOUND = 70,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_REQUEST_REUSED = 80,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_EXPIRY_IN_PAST = 81,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_ANSWER_TOO_LARGE = 82
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__DRIVE_ERROR_CODE)
 } Cairn__DriveErrorCode;
 
@@ -430,10 +434,22 @@ struct  Cairn__DriveTransaction
    */
   protobuf_c_boolean has_is_independent;
   protobuf_c_boolean is_independent;
+  /*
+   * Identifies what was asked under the id. The same id with another digest is refused. Exactly 32
+   * bytes.
+   */
+  protobuf_c_boolean has_request_digest;
+  ProtobufCBinaryData request_digest;
+  /*
+   * Returned in the answer, so that a retry gets the memo of the first attempt. Gateways keep
+   * encrypted secrets here. At most 512 bytes.
+   */
+  protobuf_c_boolean has_memo;
+  ProtobufCBinaryData memo;
 };
 #define CAIRN__DRIVE_TRANSACTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_transaction__descriptor) \
-    , 0, NULL, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0 }
+    , 0, NULL, 0,NULL, 0, {0,NULL}, 0, 0, 0, 0, 0, {0,NULL}, 0, {0,NULL} }
 
 
 /*
@@ -554,6 +570,11 @@ struct  Cairn__DriveOperation
    */
   size_t n_expectations;
   Cairn__Expectation **expectations;
+  /*
+   * The result is to have an `outcome`.
+   */
+  protobuf_c_boolean has_wants_outcome;
+  protobuf_c_boolean wants_outcome;
   Cairn__DriveOperation__ActionCase action_case;
   union {
     Cairn__CreateNode *create;
@@ -590,7 +611,7 @@ struct  Cairn__DriveOperation
 };
 #define CAIRN__DRIVE_OPERATION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_operation__descriptor) \
-    , 0,NULL, CAIRN__DRIVE_OPERATION__ACTION__NOT_SET, {0} }
+    , 0,NULL, 0, 0, CAIRN__DRIVE_OPERATION__ACTION__NOT_SET, {0} }
 
 
 /*
@@ -1284,10 +1305,15 @@ struct  Cairn__SeeNotices
 {
   ProtobufCMessage base;
   uint64_t last;
+  /*
+   * The time of that notice. If the drive has another, it is `rewound`.
+   */
+  protobuf_c_boolean has_time;
+  uint64_t time;
 };
 #define CAIRN__SEE_NOTICES__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__see_notices__descriptor) \
-    , 0 }
+    , 0, 0, 0 }
 
 
 struct  Cairn__DriveAnswer
@@ -1311,10 +1337,15 @@ struct  Cairn__DriveAnswer
    * The slot that the command was about, as it is now.
    */
   Cairn__SlotRow *slot;
+  /*
+   * The memo of the transaction. At most 512 bytes.
+   */
+  protobuf_c_boolean has_memo;
+  ProtobufCBinaryData memo;
 };
 #define CAIRN__DRIVE_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_answer__descriptor) \
-    , NULL, 0,NULL, 0, 0, NULL }
+    , NULL, 0,NULL, 0, 0, NULL, 0, {0,NULL} }
 
 
 struct  Cairn__DriveResult
@@ -1347,6 +1378,12 @@ struct  Cairn__DriveResult
   uint64_t count;
   protobuf_c_boolean has_comment;
   uint64_t comment;
+  /*
+   * A `DriveQueryAnswer` that shows the share or the node right after the operation. Absent if the
+   * actor may not see it. At most 65536 bytes.
+   */
+  protobuf_c_boolean has_outcome;
+  ProtobufCBinaryData outcome;
   Cairn__WrittenFile *written;
   /*
    * In an independent transaction: why this operation had no effect.
@@ -1355,7 +1392,7 @@ struct  Cairn__DriveResult
 };
 #define CAIRN__DRIVE_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_result__descriptor) \
-    , 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL }
+    , 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, NULL, NULL }
 
 
 /*
@@ -1377,10 +1414,11 @@ struct  Cairn__WrittenFile
    */
   protobuf_c_boolean has_checksum;
   ProtobufCBinaryData checksum;
+  uint64_t saved;
 };
 #define CAIRN__WRITTEN_FILE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__written_file__descriptor) \
-    , 0, 0, 0, 0, NULL, 0, {0,NULL} }
+    , 0, 0, 0, 0, NULL, 0, {0,NULL}, 0 }
 
 
 /*

@@ -32,6 +32,8 @@ typedef struct Cairn__ExportQuery Cairn__ExportQuery;
 typedef struct Cairn__ExportAnswer Cairn__ExportAnswer;
 typedef struct Cairn__DriveQuery Cairn__DriveQuery;
 typedef struct Cairn__DriveQueryAnswer Cairn__DriveQueryAnswer;
+typedef struct Cairn__RequestQuery Cairn__RequestQuery;
+typedef struct Cairn__RequestAnswer Cairn__RequestAnswer;
 typedef struct Cairn__StatQuery Cairn__StatQuery;
 typedef struct Cairn__StatAnswer Cairn__StatAnswer;
 typedef struct Cairn__Item Cairn__Item;
@@ -377,7 +379,8 @@ typedef enum {
   CAIRN__DRIVE_QUERY__QUESTION_AUDIT = 21,
   CAIRN__DRIVE_QUERY__QUESTION_NOTICES = 22,
   CAIRN__DRIVE_QUERY__QUESTION_UPLOADS = 23,
-  CAIRN__DRIVE_QUERY__QUESTION_KNOWN_CHUNKS = 24
+  CAIRN__DRIVE_QUERY__QUESTION_KNOWN_CHUNKS = 24,
+  CAIRN__DRIVE_QUERY__QUESTION_REQUEST = 30
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__DRIVE_QUERY__QUESTION__CASE)
 } Cairn__DriveQuery__QuestionCase;
 
@@ -415,6 +418,7 @@ struct  Cairn__DriveQuery
     Cairn__NoticesQuery *notices;
     Cairn__UploadsQuery *uploads;
     Cairn__KnownChunksQuery *known_chunks;
+    Cairn__RequestQuery *request;
   };
 };
 #define CAIRN__DRIVE_QUERY__INIT \
@@ -443,7 +447,8 @@ typedef enum {
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_AUDIT = 21,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_NOTICES = 22,
   CAIRN__DRIVE_QUERY_ANSWER__ANSWER_UPLOADS = 23,
-  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_KNOWN_CHUNKS = 24
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_KNOWN_CHUNKS = 24,
+  CAIRN__DRIVE_QUERY_ANSWER__ANSWER_REQUEST = 30
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__DRIVE_QUERY_ANSWER__ANSWER__CASE)
 } Cairn__DriveQueryAnswer__AnswerCase;
 
@@ -472,11 +477,46 @@ struct  Cairn__DriveQueryAnswer
     Cairn__NoticesAnswer *notices;
     Cairn__UploadsAnswer *uploads;
     Cairn__KnownChunksAnswer *known_chunks;
+    Cairn__RequestAnswer *request;
   };
 };
 #define CAIRN__DRIVE_QUERY_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_query_answer__descriptor) \
     , CAIRN__DRIVE_QUERY_ANSWER__ANSWER__NOT_SET, {0} }
+
+
+/*
+ * Asks how a transaction of the same actor was answered.
+ */
+struct  Cairn__RequestQuery
+{
+  ProtobufCMessage base;
+  /*
+   * Exactly 16 bytes.
+   */
+  ProtobufCBinaryData request;
+  /*
+   * Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_digest;
+  ProtobufCBinaryData digest;
+};
+#define CAIRN__REQUEST_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__request_query__descriptor) \
+    , {0,NULL}, 0, {0,NULL} }
+
+
+struct  Cairn__RequestAnswer
+{
+  ProtobufCMessage base;
+  /*
+   * Absent if the drive doesn't know the request.
+   */
+  Cairn__DriveAnswer *answer;
+};
+#define CAIRN__REQUEST_ANSWER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__request_answer__descriptor) \
+    , NULL }
 
 
 struct  Cairn__StatQuery
@@ -608,10 +648,15 @@ struct  Cairn__ChangesQuery
    */
   uint64_t after;
   uint32_t count_max;
+  /*
+   * The `time_seen` that came with that sequence. If the drive has another, it is `rewound`.
+   */
+  protobuf_c_boolean has_time_seen;
+  uint64_t time_seen;
 };
 #define CAIRN__CHANGES_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__changes_query__descriptor) \
-    , 0, 0 }
+    , 0, 0, 0, 0 }
 
 
 struct  Cairn__ChangesAnswer
@@ -630,10 +675,15 @@ struct  Cairn__ChangesAnswer
    * The drive's last: more follow if it is higher.
    */
   uint64_t sequence_last;
+  /*
+   * The time of the change at `sequence_seen`; before the first change, the drive's creation time.
+   */
+  protobuf_c_boolean has_time_seen;
+  uint64_t time_seen;
 };
 #define CAIRN__CHANGES_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__changes_answer__descriptor) \
-    , 0,NULL, 0, 0 }
+    , 0,NULL, 0, 0, 0, 0 }
 
 
 /*
@@ -776,10 +826,15 @@ struct  Cairn__ManifestAnswer
    */
   protobuf_c_boolean has_checksum;
   ProtobufCBinaryData checksum;
+  /*
+   * When the version was saved.
+   */
+  protobuf_c_boolean has_saved;
+  uint64_t saved;
 };
 #define CAIRN__MANIFEST_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__manifest_answer__descriptor) \
-    , 0, 0, {0,NULL}, 0, 0, 0, 0, {0,NULL}, NULL, 0, {0,NULL} }
+    , 0, 0, {0,NULL}, 0, 0, 0, 0, {0,NULL}, NULL, 0, {0,NULL}, 0, 0 }
 
 
 struct  Cairn__UploadQuery
@@ -1484,6 +1539,12 @@ void   cairn__drive_query__init
 /* Cairn__DriveQueryAnswer methods */
 void   cairn__drive_query_answer__init
                      (Cairn__DriveQueryAnswer         *message);
+/* Cairn__RequestQuery methods */
+void   cairn__request_query__init
+                     (Cairn__RequestQuery         *message);
+/* Cairn__RequestAnswer methods */
+void   cairn__request_answer__init
+                     (Cairn__RequestAnswer         *message);
 /* Cairn__StatQuery methods */
 void   cairn__stat_query__init
                      (Cairn__StatQuery         *message);
@@ -1684,6 +1745,12 @@ typedef void (*Cairn__DriveQuery_Closure)
 typedef void (*Cairn__DriveQueryAnswer_Closure)
                  (const Cairn__DriveQueryAnswer *message,
                   void *closure_data);
+typedef void (*Cairn__RequestQuery_Closure)
+                 (const Cairn__RequestQuery *message,
+                  void *closure_data);
+typedef void (*Cairn__RequestAnswer_Closure)
+                 (const Cairn__RequestAnswer *message,
+                  void *closure_data);
 typedef void (*Cairn__StatQuery_Closure)
                  (const Cairn__StatQuery *message,
                   void *closure_data);
@@ -1859,6 +1926,8 @@ extern const ProtobufCMessageDescriptor cairn__export_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__export_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_query_answer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__request_query__descriptor;
+extern const ProtobufCMessageDescriptor cairn__request_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__stat_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__stat_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__item__descriptor;

@@ -183,7 +183,7 @@ struct  Cairn__DriveRow
   uint64_t owner;
   uint64_t created;
   /*
-   * The number of the next node, upload or comment. They share one counter.
+   * Above the numbers of all nodes, uploads and comments. They share one counter.
    */
   uint64_t number_next;
   /*
@@ -391,10 +391,15 @@ struct  Cairn__EntryRow
    */
   protobuf_c_boolean has_checksum;
   ProtobufCBinaryData checksum;
+  /*
+   * When a file's current version was saved, repeated here for its `FileTag`.
+   */
+  protobuf_c_boolean has_saved;
+  uint64_t saved;
 };
 #define CAIRN__ENTRY_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__entry_row__descriptor) \
-    , 0, CAIRN__NODE_KIND__NODE_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL} }
+    , 0, CAIRN__NODE_KIND__NODE_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0 }
 
 
 struct  Cairn__FolderShape
@@ -669,10 +674,14 @@ struct  Cairn__FileTag
   ProtobufCMessage base;
   uint64_t node;
   uint64_t version;
+  /*
+   * When the version was saved. After a restore or a rollback, its number is given out again.
+   */
+  uint64_t saved;
 };
 #define CAIRN__FILE_TAG__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__file_tag__descriptor) \
-    , 0, 0 }
+    , 0, 0, 0 }
 
 
 struct  Cairn__ManifestPage
@@ -708,10 +717,15 @@ struct  Cairn__RequestRow
    * A `DriveAnswer`. At most 131072 bytes.
    */
   ProtobufCBinaryData answer;
+  /*
+   * Exactly 32 bytes.
+   */
+  protobuf_c_boolean has_digest;
+  ProtobufCBinaryData digest;
 };
 #define CAIRN__REQUEST_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__request_row__descriptor) \
-    , 0, {0,NULL} }
+    , 0, {0,NULL}, 0, {0,NULL} }
 
 
 struct  Cairn__Principal

@@ -89,6 +89,7 @@ package enum ControlErrorCode: UInt32, CaseIterable, Sendable {
     case tooManyDomains = 83
     case noAccountToken = 84
     case tooManyAccountTokens = 85
+    case requestReused = 100
 }
 
 package enum ControlCommandBody: Equatable, Sendable {
@@ -140,6 +141,7 @@ package enum ControlCommandBody: Equatable, Sendable {
     case placeShard(PlaceShard)
     case createAccountToken(CreateAccountToken)
     case revokeAccountToken(RevokeAccountToken)
+    case changeAccount(ChangeAccount)
 }
 
 /// A log entry of the control group. A command that names a revision is refused if the row has
@@ -149,11 +151,16 @@ package struct ControlCommand: Message {
     package var actor: UInt64
     /// From where, for the audit trail. At most 64 bytes.
     package var origin: String?
+    package var request: ControlRequest?
     package var body: ControlCommandBody
 
-    package init(actor: UInt64, origin: String? = nil, body: ControlCommandBody) {
+    package init(
+        actor: UInt64, origin: String? = nil, request: ControlRequest? = nil,
+        body: ControlCommandBody
+    ) {
         self.actor = actor
         self.origin = origin
+        self.request = request
         self.body = body
     }
 
@@ -165,6 +172,8 @@ package struct ControlCommand: Message {
         origin =
             unsafe try c.pointee.origin != nil
             ? readText(c.pointee.origin, max: 64, "ControlCommand.origin") : nil
+        request =
+            unsafe try c.pointee.request != nil ? ControlRequest(Native(c.pointee.request)) : nil
         switch unsafe c.pointee.body_case.rawValue {
         case 3:
             body = unsafe try .initCluster(InitCluster(Native(c.pointee.init_cluster)))
@@ -267,6 +276,8 @@ package struct ControlCommand: Message {
         case 50:
             body = unsafe try .revokeAccountToken(
                 RevokeAccountToken(Native(c.pointee.revoke_account_token)))
+        case 60:
+            body = unsafe try .changeAccount(ChangeAccount(Native(c.pointee.change_account)))
         default: throw .missing(field: "ControlCommand.body")
         }
     }
@@ -276,6 +287,9 @@ package struct ControlCommand: Message {
         unsafe c.pointee.actor = actor
         if let origin {
             unsafe c.pointee.origin = try arena.text(origin, max: 64, "ControlCommand.origin")
+        }
+        if let request {
+            unsafe c.pointee.request = try request.fill(arena).bound(to: Cairn__ControlRequest.self)
         }
         switch body {
         case .initCluster(let value):
@@ -446,6 +460,51 @@ package struct ControlCommand: Message {
             unsafe c.pointee.body_case = .init(rawValue: 50)
             unsafe c.pointee.revoke_account_token = try value.fill(arena).bound(
                 to: Cairn__RevokeAccountToken.self)
+        case .changeAccount(let value):
+            unsafe c.pointee.body_case = .init(rawValue: 60)
+            unsafe c.pointee.change_account = try value.fill(arena).bound(
+                to: Cairn__ChangeAccount.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// A command with the same id gets the first answer for a day, and changes nothing. Only accepted
+/// commands are remembered.
+package struct ControlRequest: Message {
+    /// Exactly 16 bytes.
+    package var id: FixedBytes<16>
+    /// Identifies what was asked under the id. The same id with another digest is refused. Exactly 32
+    /// bytes.
+    package var digest: FixedBytes<32>
+    /// Returned in the answer, so that a retry gets the memo of the first attempt. Gateways keep
+    /// encrypted secrets here. At most 512 bytes.
+    package var memo: [UInt8]?
+
+    package init(id: FixedBytes<16>, digest: FixedBytes<32>, memo: [UInt8]? = nil) {
+        self.id = id
+        self.digest = digest
+        self.memo = memo
+    }
+
+    package static let layout = unsafe Layout(cairn__control_request__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ControlRequest.self)
+        id = unsafe try readFixedBytes(c.pointee.id, "ControlRequest.id")
+        digest = unsafe try readFixedBytes(c.pointee.digest, "ControlRequest.digest")
+        memo =
+            unsafe try c.pointee.has_memo != 0
+            ? readBytes(c.pointee.memo, max: 512, "ControlRequest.memo") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__control_request__init, for: "ControlRequest")
+        unsafe c.pointee.id = try arena.bytes(id, "ControlRequest.id")
+        unsafe c.pointee.digest = try arena.bytes(digest, "ControlRequest.digest")
+        if let memo {
+            unsafe c.pointee.has_memo = 1
+            unsafe c.pointee.memo = try arena.bytes(memo, max: 512, "ControlRequest.memo")
         }
         return unsafe Native(c)
     }
@@ -1664,6 +1723,55 @@ package struct SetAccountStatus: Message {
     }
 }
 
+/// Applies all parts in this order, or none. Each part is authorised and recorded like a command.
+/// The answer is that of the last part.
+package struct ChangeAccount: Message {
+    package var status: SetAccountStatus?
+    package var update: UpdateAccount?
+    package var password: SetPassword?
+    package var token: CreateAccountToken?
+
+    package init(
+        status: SetAccountStatus? = nil, update: UpdateAccount? = nil, password: SetPassword? = nil,
+        token: CreateAccountToken? = nil
+    ) {
+        self.status = status
+        self.update = update
+        self.password = password
+        self.token = token
+    }
+
+    package static let layout = unsafe Layout(cairn__change_account__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ChangeAccount.self)
+        status =
+            unsafe try c.pointee.status != nil ? SetAccountStatus(Native(c.pointee.status)) : nil
+        update = unsafe try c.pointee.update != nil ? UpdateAccount(Native(c.pointee.update)) : nil
+        password =
+            unsafe try c.pointee.password != nil ? SetPassword(Native(c.pointee.password)) : nil
+        token =
+            unsafe try c.pointee.token != nil ? CreateAccountToken(Native(c.pointee.token)) : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__change_account__init, for: "ChangeAccount")
+        if let status {
+            unsafe c.pointee.status = try status.fill(arena).bound(to: Cairn__SetAccountStatus.self)
+        }
+        if let update {
+            unsafe c.pointee.update = try update.fill(arena).bound(to: Cairn__UpdateAccount.self)
+        }
+        if let password {
+            unsafe c.pointee.password = try password.fill(arena).bound(to: Cairn__SetPassword.self)
+        }
+        if let token {
+            unsafe c.pointee.token = try token.fill(arena).bound(to: Cairn__CreateAccountToken.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
 /// Drops the row of an account that was deleted.
 package struct ForgetAccount: Message {
     package var account: UInt64
@@ -1816,11 +1924,17 @@ package struct SetSecondFactor: Message {
     package var revision: UInt64?
     /// Absent: it is taken away.
     package var secondFactor: SecondFactor?
+    /// The time step of the code that confirmed the secret. That code is used up.
+    package var step: UInt64?
 
-    package init(account: UInt64, revision: UInt64? = nil, secondFactor: SecondFactor? = nil) {
+    package init(
+        account: UInt64, revision: UInt64? = nil, secondFactor: SecondFactor? = nil,
+        step: UInt64? = nil
+    ) {
         self.account = account
         self.revision = revision
         self.secondFactor = secondFactor
+        self.step = step
     }
 
     package static let layout = unsafe Layout(cairn__set_second_factor__init)
@@ -1832,6 +1946,7 @@ package struct SetSecondFactor: Message {
         secondFactor =
             unsafe try c.pointee.second_factor != nil
             ? SecondFactor(Native(c.pointee.second_factor)) : nil
+        step = unsafe c.pointee.has_step != 0 ? c.pointee.step : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1844,6 +1959,10 @@ package struct SetSecondFactor: Message {
         if let secondFactor {
             unsafe c.pointee.second_factor = try secondFactor.fill(arena).bound(
                 to: Cairn__SecondFactor.self)
+        }
+        if let step {
+            unsafe c.pointee.has_step = 1
+            unsafe c.pointee.step = step
         }
         return unsafe Native(c)
     }
@@ -2219,11 +2338,13 @@ package struct ControlAnswer: Message {
     package var lockedUntil: UInt64?
     /// Of moves that were planned, or members that came or went.
     package var count: UInt32?
+    /// The memo of the request. At most 512 bytes.
+    package var memo: [UInt8]?
 
     package init(
         refused: ControlError? = nil, number: UInt64? = nil, revision: UInt64? = nil,
         moveState: MoveState? = nil, epoch: UInt64? = nil, lockedUntil: UInt64? = nil,
-        count: UInt32? = nil
+        count: UInt32? = nil, memo: [UInt8]? = nil
     ) {
         self.refused = refused
         self.number = number
@@ -2232,6 +2353,7 @@ package struct ControlAnswer: Message {
         self.epoch = epoch
         self.lockedUntil = lockedUntil
         self.count = count
+        self.memo = memo
     }
 
     package static let layout = unsafe Layout(cairn__control_answer__init)
@@ -2248,6 +2370,9 @@ package struct ControlAnswer: Message {
         epoch = unsafe c.pointee.has_epoch != 0 ? c.pointee.epoch : nil
         lockedUntil = unsafe c.pointee.has_locked_until != 0 ? c.pointee.locked_until : nil
         count = unsafe c.pointee.has_count != 0 ? c.pointee.count : nil
+        memo =
+            unsafe try c.pointee.has_memo != 0
+            ? readBytes(c.pointee.memo, max: 512, "ControlAnswer.memo") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2278,6 +2403,10 @@ package struct ControlAnswer: Message {
         if let count {
             unsafe c.pointee.has_count = 1
             unsafe c.pointee.count = count
+        }
+        if let memo {
+            unsafe c.pointee.has_memo = 1
+            unsafe c.pointee.memo = try arena.bytes(memo, max: 512, "ControlAnswer.memo")
         }
         return unsafe Native(c)
     }

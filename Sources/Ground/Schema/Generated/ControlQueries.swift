@@ -25,6 +25,7 @@ package enum ControlQueryQuestion: Equatable, Sendable {
     case due(ControlDueQuery)
     case trial(TrialQuery)
     case accountTokens(AccountTokensQuery)
+    case request(ControlRequestQuery)
 }
 
 /// A read of the control group. Lists go by pages: each names the last that the caller has, and ends
@@ -88,6 +89,8 @@ package struct ControlQuery: Message {
         case 22:
             question = unsafe try .accountTokens(
                 AccountTokensQuery(Native(c.pointee.account_tokens)))
+        case 30:
+            question = unsafe try .request(ControlRequestQuery(Native(c.pointee.request)))
         default: throw .missing(field: "ControlQuery.question")
         }
     }
@@ -161,6 +164,10 @@ package struct ControlQuery: Message {
             unsafe c.pointee.question_case = .init(rawValue: 22)
             unsafe c.pointee.account_tokens = try value.fill(arena).bound(
                 to: Cairn__AccountTokensQuery.self)
+        case .request(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 30)
+            unsafe c.pointee.request = try value.fill(arena).bound(
+                to: Cairn__ControlRequestQuery.self)
         }
         return unsafe Native(c)
     }
@@ -186,6 +193,7 @@ package enum ControlQueryAnswerAnswer: Equatable, Sendable {
     case due(ControlDueAnswer)
     case trial(ControlAnswer)
     case accountTokens(AccountTokensAnswer)
+    case request(ControlRequestAnswer)
 }
 
 package struct ControlQueryAnswer: Message {
@@ -239,6 +247,8 @@ package struct ControlQueryAnswer: Message {
         case 19:
             answer = unsafe try .accountTokens(
                 AccountTokensAnswer(Native(c.pointee.account_tokens)))
+        case 30:
+            answer = unsafe try .request(ControlRequestAnswer(Native(c.pointee.request)))
         default: throw .missing(field: "ControlQueryAnswer.answer")
         }
     }
@@ -306,6 +316,62 @@ package struct ControlQueryAnswer: Message {
             unsafe c.pointee.answer_case = .init(rawValue: 19)
             unsafe c.pointee.account_tokens = try value.fill(arena).bound(
                 to: Cairn__AccountTokensAnswer.self)
+        case .request(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 30)
+            unsafe c.pointee.request = try value.fill(arena).bound(
+                to: Cairn__ControlRequestAnswer.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Asks how a command with this request was answered. `time` is in nanoseconds since 1970.
+package struct ControlRequestQuery: Message {
+    package var request: ControlRequest
+    package var time: UInt64
+
+    package init(request: ControlRequest, time: UInt64) {
+        self.request = request
+        self.time = time
+    }
+
+    package static let layout = unsafe Layout(cairn__control_request_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ControlRequestQuery.self)
+        request = unsafe try ControlRequest(Native(c.pointee.request))
+        time = unsafe c.pointee.time
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(
+            cairn__control_request_query__init, for: "ControlRequestQuery")
+        unsafe c.pointee.request = try request.fill(arena).bound(to: Cairn__ControlRequest.self)
+        unsafe c.pointee.time = time
+        return unsafe Native(c)
+    }
+}
+
+package struct ControlRequestAnswer: Message {
+    /// Absent if the group doesn't know the request.
+    package var answer: ControlAnswer?
+
+    package init(answer: ControlAnswer? = nil) {
+        self.answer = answer
+    }
+
+    package static let layout = unsafe Layout(cairn__control_request_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ControlRequestAnswer.self)
+        answer = unsafe try c.pointee.answer != nil ? ControlAnswer(Native(c.pointee.answer)) : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(
+            cairn__control_request_answer__init, for: "ControlRequestAnswer")
+        if let answer {
+            unsafe c.pointee.answer = try answer.fill(arena).bound(to: Cairn__ControlAnswer.self)
         }
         return unsafe Native(c)
     }

@@ -148,6 +148,10 @@ package struct ClusterRow: Message {
     package var placementEpoch: UInt64
     /// The one that it is changing to.
     package var placementNext: UInt64?
+    /// Above the numbers of all account tokens.
+    package var accountTokenNext: UInt64?
+    /// The number of answers that are kept for retries.
+    package var requestCount: UInt64?
 
     package init(
         cluster: FixedBytes<16>, created: UInt64, formatVersion: UInt32, changeNext: UInt64,
@@ -156,7 +160,7 @@ package struct ClusterRow: Message {
         tokenCount: UInt32, zoneCount: UInt32, shardCount: UInt32, accountCount: UInt64,
         groupCount: UInt32, domainCount: UInt32, administratorCount: UInt32,
         moveActiveCount: UInt32, slotEpoch: UInt64, slotEpochFirst: UInt64, placementEpoch: UInt64,
-        placementNext: UInt64? = nil
+        placementNext: UInt64? = nil, accountTokenNext: UInt64? = nil, requestCount: UInt64? = nil
     ) {
         self.cluster = cluster
         self.created = created
@@ -182,6 +186,8 @@ package struct ClusterRow: Message {
         self.slotEpochFirst = slotEpochFirst
         self.placementEpoch = placementEpoch
         self.placementNext = placementNext
+        self.accountTokenNext = accountTokenNext
+        self.requestCount = requestCount
     }
 
     package static let layout = unsafe Layout(cairn__cluster_row__init)
@@ -212,6 +218,9 @@ package struct ClusterRow: Message {
         slotEpochFirst = unsafe c.pointee.slot_epoch_first
         placementEpoch = unsafe c.pointee.placement_epoch
         placementNext = unsafe c.pointee.has_placement_next != 0 ? c.pointee.placement_next : nil
+        accountTokenNext =
+            unsafe c.pointee.has_account_token_next != 0 ? c.pointee.account_token_next : nil
+        requestCount = unsafe c.pointee.has_request_count != 0 ? c.pointee.request_count : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -243,6 +252,46 @@ package struct ClusterRow: Message {
             unsafe c.pointee.has_placement_next = 1
             unsafe c.pointee.placement_next = placementNext
         }
+        if let accountTokenNext {
+            unsafe c.pointee.has_account_token_next = 1
+            unsafe c.pointee.account_token_next = accountTokenNext
+        }
+        if let requestCount {
+            unsafe c.pointee.has_request_count = 1
+            unsafe c.pointee.request_count = requestCount
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// The answer to a command with a request id.
+package struct ControlRequestRow: Message {
+    package var time: UInt64
+    /// Exactly 32 bytes.
+    package var digest: FixedBytes<32>
+    /// A `ControlAnswer`. At most 1 KiB.
+    package var answer: [UInt8]
+
+    package init(time: UInt64, digest: FixedBytes<32>, answer: [UInt8]) {
+        self.time = time
+        self.digest = digest
+        self.answer = answer
+    }
+
+    package static let layout = unsafe Layout(cairn__control_request_row__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__ControlRequestRow.self)
+        time = unsafe c.pointee.time
+        digest = unsafe try readFixedBytes(c.pointee.digest, "ControlRequestRow.digest")
+        answer = unsafe try readBytes(c.pointee.answer, max: 1024, "ControlRequestRow.answer")
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__control_request_row__init, for: "ControlRequestRow")
+        unsafe c.pointee.time = time
+        unsafe c.pointee.digest = try arena.bytes(digest, "ControlRequestRow.digest")
+        unsafe c.pointee.answer = try arena.bytes(answer, max: 1024, "ControlRequestRow.answer")
         return unsafe Native(c)
     }
 }

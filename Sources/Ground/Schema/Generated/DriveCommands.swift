@@ -85,6 +85,10 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case slotFrozen = 60
     case slotMoved = 61
     case slotElsewhere = 62
+    case rewound = 70
+    case requestReused = 80
+    case expiryInPast = 81
+    case answerTooLarge = 82
 }
 
 package enum DriveCommandBody: Equatable, Sendable {
@@ -512,10 +516,17 @@ package struct DriveTransaction: Message {
     package var checked: UInt64?
     /// A refused operation fails alone: its result has the reason, and the others are applied.
     package var isIndependent: Bool?
+    /// Identifies what was asked under the id. The same id with another digest is refused. Exactly 32
+    /// bytes.
+    package var requestDigest: FixedBytes<32>?
+    /// Returned in the answer, so that a retry gets the memo of the first attempt. Gateways keep
+    /// encrypted secrets here. At most 512 bytes.
+    package var memo: [UInt8]?
 
     package init(
         drive: UInt64, actor: Actor, operations: [DriveOperation] = [],
-        request: FixedBytes<16>? = nil, checked: UInt64? = nil, isIndependent: Bool? = nil
+        request: FixedBytes<16>? = nil, checked: UInt64? = nil, isIndependent: Bool? = nil,
+        requestDigest: FixedBytes<32>? = nil, memo: [UInt8]? = nil
     ) {
         self.drive = drive
         self.actor = actor
@@ -523,6 +534,8 @@ package struct DriveTransaction: Message {
         self.request = request
         self.checked = checked
         self.isIndependent = isIndependent
+        self.requestDigest = requestDigest
+        self.memo = memo
     }
 
     package static let layout = unsafe Layout(cairn__drive_transaction__init)
@@ -541,6 +554,12 @@ package struct DriveTransaction: Message {
         checked = unsafe c.pointee.has_checked != 0 ? c.pointee.checked : nil
         isIndependent =
             unsafe c.pointee.has_is_independent != 0 ? c.pointee.is_independent != 0 : nil
+        requestDigest =
+            unsafe try c.pointee.has_request_digest != 0
+            ? readFixedBytes(c.pointee.request_digest, "DriveTransaction.request_digest") : nil
+        memo =
+            unsafe try c.pointee.has_memo != 0
+            ? readBytes(c.pointee.memo, max: 512, "DriveTransaction.memo") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -563,6 +582,15 @@ package struct DriveTransaction: Message {
         if let isIndependent {
             unsafe c.pointee.has_is_independent = 1
             unsafe c.pointee.is_independent = isIndependent ? 1 : 0
+        }
+        if let requestDigest {
+            unsafe c.pointee.has_request_digest = 1
+            unsafe c.pointee.request_digest = try arena.bytes(
+                requestDigest, "DriveTransaction.request_digest")
+        }
+        if let memo {
+            unsafe c.pointee.has_memo = 1
+            unsafe c.pointee.memo = try arena.bytes(memo, max: 512, "DriveTransaction.memo")
         }
         return unsafe Native(c)
     }
@@ -759,10 +787,15 @@ package enum DriveOperationAction: Equatable, Sendable {
 package struct DriveOperation: Message {
     /// At most 16 items.
     package var expectations: [Expectation]
+    /// The result is to have an `outcome`.
+    package var wantsOutcome: Bool?
     package var action: DriveOperationAction
 
-    package init(expectations: [Expectation] = [], action: DriveOperationAction) {
+    package init(
+        expectations: [Expectation] = [], wantsOutcome: Bool? = nil, action: DriveOperationAction
+    ) {
         self.expectations = expectations
+        self.wantsOutcome = wantsOutcome
         self.action = action
     }
 
@@ -774,6 +807,7 @@ package struct DriveOperation: Message {
             c.pointee.expectations, count: c.pointee.n_expectations, max: 16,
             "DriveOperation.expectations"
         ) { item throws(SchemaError) in unsafe try Expectation(Native(item)) }
+        wantsOutcome = unsafe c.pointee.has_wants_outcome != 0 ? c.pointee.wants_outcome != 0 : nil
         switch unsafe c.pointee.action_case.rawValue {
         case 2:
             action = unsafe try .create(CreateNode(Native(c.pointee.create)))
@@ -845,6 +879,10 @@ package struct DriveOperation: Message {
             expectations, max: 16, "DriveOperation.expectations"
         ) { item throws(SchemaError) in
             unsafe try item.fill(arena).bound(to: Cairn__Expectation.self)
+        }
+        if let wantsOutcome {
+            unsafe c.pointee.has_wants_outcome = 1
+            unsafe c.pointee.wants_outcome = wantsOutcome ? 1 : 0
         }
         switch action {
         case .create(let value):
@@ -2249,9 +2287,12 @@ package struct RequestAccess: Message {
 /// The owner has seen them, up to that one.
 package struct SeeNotices: Message {
     package var last: UInt64
+    /// The time of that notice. If the drive has another, it is `rewound`.
+    package var time: UInt64?
 
-    package init(last: UInt64) {
+    package init(last: UInt64, time: UInt64? = nil) {
         self.last = last
+        self.time = time
     }
 
     package static let layout = unsafe Layout(cairn__see_notices__init)
@@ -2259,11 +2300,16 @@ package struct SeeNotices: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__SeeNotices.self)
         last = unsafe c.pointee.last
+        time = unsafe c.pointee.has_time != 0 ? c.pointee.time : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__see_notices__init, for: "SeeNotices")
         unsafe c.pointee.last = last
+        if let time {
+            unsafe c.pointee.has_time = 1
+            unsafe c.pointee.time = time
+        }
         return unsafe Native(c)
     }
 }
@@ -2277,15 +2323,18 @@ package struct DriveAnswer: Message {
     package var changeLast: UInt64?
     /// The slot that the command was about, as it is now.
     package var slot: SlotRow?
+    /// The memo of the transaction. At most 512 bytes.
+    package var memo: [UInt8]?
 
     package init(
         refused: DriveError? = nil, results: [DriveResult] = [], changeLast: UInt64? = nil,
-        slot: SlotRow? = nil
+        slot: SlotRow? = nil, memo: [UInt8]? = nil
     ) {
         self.refused = refused
         self.results = results
         self.changeLast = changeLast
         self.slot = slot
+        self.memo = memo
     }
 
     package static let layout = unsafe Layout(cairn__drive_answer__init)
@@ -2298,6 +2347,9 @@ package struct DriveAnswer: Message {
         ) { item throws(SchemaError) in unsafe try DriveResult(Native(item)) }
         changeLast = unsafe c.pointee.has_change_last != 0 ? c.pointee.change_last : nil
         slot = unsafe try c.pointee.slot != nil ? SlotRow(Native(c.pointee.slot)) : nil
+        memo =
+            unsafe try c.pointee.has_memo != 0
+            ? readBytes(c.pointee.memo, max: 512, "DriveAnswer.memo") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2317,6 +2369,10 @@ package struct DriveAnswer: Message {
         if let slot {
             unsafe c.pointee.slot = try slot.fill(arena).bound(to: Cairn__SlotRow.self)
         }
+        if let memo {
+            unsafe c.pointee.has_memo = 1
+            unsafe c.pointee.memo = try arena.bytes(memo, max: 512, "DriveAnswer.memo")
+        }
         return unsafe Native(c)
     }
 }
@@ -2334,6 +2390,9 @@ package struct DriveResult: Message {
     package var upload: UInt64?
     package var count: UInt64?
     package var comment: UInt64?
+    /// A `DriveQueryAnswer` that shows the share or the node right after the operation. Absent if the
+    /// actor may not see it. At most 65536 bytes.
+    package var outcome: [UInt8]?
     package var written: WrittenFile?
     /// In an independent transaction: why this operation had no effect.
     package var refused: DriveError?
@@ -2341,7 +2400,8 @@ package struct DriveResult: Message {
     package init(
         node: UInt64? = nil, name: String? = nil, revision: UInt64? = nil, version: UInt64? = nil,
         isConflict: Bool? = nil, upload: UInt64? = nil, count: UInt64? = nil,
-        comment: UInt64? = nil, written: WrittenFile? = nil, refused: DriveError? = nil
+        comment: UInt64? = nil, outcome: [UInt8]? = nil, written: WrittenFile? = nil,
+        refused: DriveError? = nil
     ) {
         self.node = node
         self.name = name
@@ -2351,6 +2411,7 @@ package struct DriveResult: Message {
         self.upload = upload
         self.count = count
         self.comment = comment
+        self.outcome = outcome
         self.written = written
         self.refused = refused
     }
@@ -2369,6 +2430,9 @@ package struct DriveResult: Message {
         upload = unsafe c.pointee.has_upload != 0 ? c.pointee.upload : nil
         count = unsafe c.pointee.has_count != 0 ? c.pointee.count : nil
         comment = unsafe c.pointee.has_comment != 0 ? c.pointee.comment : nil
+        outcome =
+            unsafe try c.pointee.has_outcome != 0
+            ? readBytes(c.pointee.outcome, max: 65536, "DriveResult.outcome") : nil
         written = unsafe try c.pointee.written != nil ? WrittenFile(Native(c.pointee.written)) : nil
         refused = unsafe try c.pointee.refused != nil ? DriveError(Native(c.pointee.refused)) : nil
     }
@@ -2406,6 +2470,10 @@ package struct DriveResult: Message {
             unsafe c.pointee.has_comment = 1
             unsafe c.pointee.comment = comment
         }
+        if let outcome {
+            unsafe c.pointee.has_outcome = 1
+            unsafe c.pointee.outcome = try arena.bytes(outcome, max: 65536, "DriveResult.outcome")
+        }
         if let written {
             unsafe c.pointee.written = try written.fill(arena).bound(to: Cairn__WrittenFile.self)
         }
@@ -2426,10 +2494,11 @@ package struct WrittenFile: Message {
     package var type: String?
     /// Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
+    package var saved: UInt64
 
     package init(
         parent: UInt64, created: UInt64, modified: UInt64, byteCount: UInt64, type: String? = nil,
-        checksum: FixedBytes<32>? = nil
+        checksum: FixedBytes<32>? = nil, saved: UInt64
     ) {
         self.parent = parent
         self.created = created
@@ -2437,6 +2506,7 @@ package struct WrittenFile: Message {
         self.byteCount = byteCount
         self.type = type
         self.checksum = checksum
+        self.saved = saved
     }
 
     package static let layout = unsafe Layout(cairn__written_file__init)
@@ -2453,6 +2523,7 @@ package struct WrittenFile: Message {
         checksum =
             unsafe try c.pointee.has_checksum != 0
             ? readFixedBytes(c.pointee.checksum, "WrittenFile.checksum") : nil
+        saved = unsafe c.pointee.saved
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2468,6 +2539,7 @@ package struct WrittenFile: Message {
             unsafe c.pointee.has_checksum = 1
             unsafe c.pointee.checksum = try arena.bytes(checksum, "WrittenFile.checksum")
         }
+        unsafe c.pointee.saved = saved
         return unsafe Native(c)
     }
 }

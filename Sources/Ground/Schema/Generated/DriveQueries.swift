@@ -512,6 +512,7 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case notices(NoticesQuery)
     case uploads(UploadsQuery)
     case knownChunks(KnownChunksQuery)
+    case request(RequestQuery)
 }
 
 /// A read of one drive, for one actor.
@@ -577,6 +578,8 @@ package struct DriveQuery: Message {
             question = unsafe try .uploads(UploadsQuery(Native(c.pointee.uploads)))
         case 24:
             question = unsafe try .knownChunks(KnownChunksQuery(Native(c.pointee.known_chunks)))
+        case 30:
+            question = unsafe try .request(RequestQuery(Native(c.pointee.request)))
         default: throw .missing(field: "DriveQuery.question")
         }
     }
@@ -649,6 +652,9 @@ package struct DriveQuery: Message {
             unsafe c.pointee.question_case = .init(rawValue: 24)
             unsafe c.pointee.known_chunks = try value.fill(arena).bound(
                 to: Cairn__KnownChunksQuery.self)
+        case .request(let value):
+            unsafe c.pointee.question_case = .init(rawValue: 30)
+            unsafe c.pointee.request = try value.fill(arena).bound(to: Cairn__RequestQuery.self)
         }
         return unsafe Native(c)
     }
@@ -675,6 +681,7 @@ package enum DriveQueryAnswerAnswer: Equatable, Sendable {
     case notices(NoticesAnswer)
     case uploads(UploadsAnswer)
     case knownChunks(KnownChunksAnswer)
+    case request(RequestAnswer)
 }
 
 package struct DriveQueryAnswer: Message {
@@ -729,6 +736,8 @@ package struct DriveQueryAnswer: Message {
             answer = unsafe try .uploads(UploadsAnswer(Native(c.pointee.uploads)))
         case 24:
             answer = unsafe try .knownChunks(KnownChunksAnswer(Native(c.pointee.known_chunks)))
+        case 30:
+            answer = unsafe try .request(RequestAnswer(Native(c.pointee.request)))
         default: throw .missing(field: "DriveQueryAnswer.answer")
         }
     }
@@ -798,6 +807,66 @@ package struct DriveQueryAnswer: Message {
             unsafe c.pointee.answer_case = .init(rawValue: 24)
             unsafe c.pointee.known_chunks = try value.fill(arena).bound(
                 to: Cairn__KnownChunksAnswer.self)
+        case .request(let value):
+            unsafe c.pointee.answer_case = .init(rawValue: 30)
+            unsafe c.pointee.request = try value.fill(arena).bound(to: Cairn__RequestAnswer.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Asks how a transaction of the same actor was answered.
+package struct RequestQuery: Message {
+    /// Exactly 16 bytes.
+    package var request: FixedBytes<16>
+    /// Exactly 32 bytes.
+    package var digest: FixedBytes<32>?
+
+    package init(request: FixedBytes<16>, digest: FixedBytes<32>? = nil) {
+        self.request = request
+        self.digest = digest
+    }
+
+    package static let layout = unsafe Layout(cairn__request_query__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__RequestQuery.self)
+        request = unsafe try readFixedBytes(c.pointee.request, "RequestQuery.request")
+        digest =
+            unsafe try c.pointee.has_digest != 0
+            ? readFixedBytes(c.pointee.digest, "RequestQuery.digest") : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__request_query__init, for: "RequestQuery")
+        unsafe c.pointee.request = try arena.bytes(request, "RequestQuery.request")
+        if let digest {
+            unsafe c.pointee.has_digest = 1
+            unsafe c.pointee.digest = try arena.bytes(digest, "RequestQuery.digest")
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct RequestAnswer: Message {
+    /// Absent if the drive doesn't know the request.
+    package var answer: DriveAnswer?
+
+    package init(answer: DriveAnswer? = nil) {
+        self.answer = answer
+    }
+
+    package static let layout = unsafe Layout(cairn__request_answer__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__RequestAnswer.self)
+        answer = unsafe try c.pointee.answer != nil ? DriveAnswer(Native(c.pointee.answer)) : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__request_answer__init, for: "RequestAnswer")
+        if let answer {
+            unsafe c.pointee.answer = try answer.fill(arena).bound(to: Cairn__DriveAnswer.self)
         }
         return unsafe Native(c)
     }
@@ -1039,10 +1108,13 @@ package struct ChangesQuery: Message {
     /// The last sequence that the caller knows.
     package var after: UInt64
     package var countMax: UInt32
+    /// The `time_seen` that came with that sequence. If the drive has another, it is `rewound`.
+    package var timeSeen: UInt64?
 
-    package init(after: UInt64, countMax: UInt32) {
+    package init(after: UInt64, countMax: UInt32, timeSeen: UInt64? = nil) {
         self.after = after
         self.countMax = countMax
+        self.timeSeen = timeSeen
     }
 
     package static let layout = unsafe Layout(cairn__changes_query__init)
@@ -1051,12 +1123,17 @@ package struct ChangesQuery: Message {
         let c = unsafe native.bound(to: Cairn__ChangesQuery.self)
         after = unsafe c.pointee.after
         countMax = unsafe c.pointee.count_max
+        timeSeen = unsafe c.pointee.has_time_seen != 0 ? c.pointee.time_seen : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__changes_query__init, for: "ChangesQuery")
         unsafe c.pointee.after = after
         unsafe c.pointee.count_max = countMax
+        if let timeSeen {
+            unsafe c.pointee.has_time_seen = 1
+            unsafe c.pointee.time_seen = timeSeen
+        }
         return unsafe Native(c)
     }
 }
@@ -1068,11 +1145,16 @@ package struct ChangesAnswer: Message {
     package var sequenceSeen: UInt64
     /// The drive's last: more follow if it is higher.
     package var sequenceLast: UInt64
+    /// The time of the change at `sequence_seen`; before the first change, the drive's creation time.
+    package var timeSeen: UInt64?
 
-    package init(changes: [Change] = [], sequenceSeen: UInt64, sequenceLast: UInt64) {
+    package init(
+        changes: [Change] = [], sequenceSeen: UInt64, sequenceLast: UInt64, timeSeen: UInt64? = nil
+    ) {
         self.changes = changes
         self.sequenceSeen = sequenceSeen
         self.sequenceLast = sequenceLast
+        self.timeSeen = timeSeen
     }
 
     package static let layout = unsafe Layout(cairn__changes_answer__init)
@@ -1084,6 +1166,7 @@ package struct ChangesAnswer: Message {
         ) { item throws(SchemaError) in unsafe try Change(Native(item)) }
         sequenceSeen = unsafe c.pointee.sequence_seen
         sequenceLast = unsafe c.pointee.sequence_last
+        timeSeen = unsafe c.pointee.has_time_seen != 0 ? c.pointee.time_seen : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1093,6 +1176,10 @@ package struct ChangesAnswer: Message {
         ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__Change.self) }
         unsafe c.pointee.sequence_seen = sequenceSeen
         unsafe c.pointee.sequence_last = sequenceLast
+        if let timeSeen {
+            unsafe c.pointee.has_time_seen = 1
+            unsafe c.pointee.time_seen = timeSeen
+        }
         return unsafe Native(c)
     }
 }
@@ -1314,10 +1401,13 @@ package struct ManifestAnswer: Message {
     package var item: Item?
     /// The version's checksum, if it is known. Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
+    /// When the version was saved.
+    package var saved: UInt64?
 
     package init(
         version: UInt64, byteCount: UInt64, chunks: [UInt8], pageCount: UInt32, page: UInt32,
-        start: UInt64, data: [UInt8]? = nil, item: Item? = nil, checksum: FixedBytes<32>? = nil
+        start: UInt64, data: [UInt8]? = nil, item: Item? = nil, checksum: FixedBytes<32>? = nil,
+        saved: UInt64? = nil
     ) {
         self.version = version
         self.byteCount = byteCount
@@ -1328,6 +1418,7 @@ package struct ManifestAnswer: Message {
         self.data = data
         self.item = item
         self.checksum = checksum
+        self.saved = saved
     }
 
     package static let layout = unsafe Layout(cairn__manifest_answer__init)
@@ -1347,6 +1438,7 @@ package struct ManifestAnswer: Message {
         checksum =
             unsafe try c.pointee.has_checksum != 0
             ? readFixedBytes(c.pointee.checksum, "ManifestAnswer.checksum") : nil
+        saved = unsafe c.pointee.has_saved != 0 ? c.pointee.saved : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1367,6 +1459,10 @@ package struct ManifestAnswer: Message {
         if let checksum {
             unsafe c.pointee.has_checksum = 1
             unsafe c.pointee.checksum = try arena.bytes(checksum, "ManifestAnswer.checksum")
+        }
+        if let saved {
+            unsafe c.pointee.has_saved = 1
+            unsafe c.pointee.saved = saved
         }
         return unsafe Native(c)
     }

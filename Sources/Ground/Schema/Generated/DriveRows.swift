@@ -89,7 +89,7 @@ package struct DriveRow: Message {
     /// The account.
     package var owner: UInt64
     package var created: UInt64
-    /// The number of the next node, upload or comment. They share one counter.
+    /// Above the numbers of all nodes, uploads and comments. They share one counter.
     package var numberNext: UInt64
     /// The sequence of the next change, and of the oldest that is kept.
     package var changeNext: UInt64
@@ -381,13 +381,15 @@ package struct EntryRow: Message {
     package var blurHash: String?
     /// The checksum of a file's current version, repeated here for listings. Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
+    /// When a file's current version was saved, repeated here for its `FileTag`.
+    package var saved: UInt64?
 
     package init(
         node: UInt64, kind: NodeKind, created: UInt64, modified: UInt64, user: UInt64,
         revision: UInt64, byteCount: UInt64? = nil, version: UInt64? = nil, type: String? = nil,
         folder: FolderShape? = nil, aging: UInt64? = nil, hasDetails: Bool? = nil,
         hasStars: Bool? = nil, commentCount: UInt32? = nil, hasAccess: Bool? = nil,
-        blurHash: String? = nil, checksum: FixedBytes<32>? = nil
+        blurHash: String? = nil, checksum: FixedBytes<32>? = nil, saved: UInt64? = nil
     ) {
         self.node = node
         self.kind = kind
@@ -406,6 +408,7 @@ package struct EntryRow: Message {
         self.hasAccess = hasAccess
         self.blurHash = blurHash
         self.checksum = checksum
+        self.saved = saved
     }
 
     package static let layout = unsafe Layout(cairn__entry_row__init)
@@ -435,6 +438,7 @@ package struct EntryRow: Message {
         checksum =
             unsafe try c.pointee.has_checksum != 0
             ? readFixedBytes(c.pointee.checksum, "EntryRow.checksum") : nil
+        saved = unsafe c.pointee.has_saved != 0 ? c.pointee.saved : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -485,6 +489,10 @@ package struct EntryRow: Message {
         if let checksum {
             unsafe c.pointee.has_checksum = 1
             unsafe c.pointee.checksum = try arena.bytes(checksum, "EntryRow.checksum")
+        }
+        if let saved {
+            unsafe c.pointee.has_saved = 1
+            unsafe c.pointee.saved = saved
         }
         return unsafe Native(c)
     }
@@ -995,10 +1003,13 @@ package struct FileCondition: Message {
 package struct FileTag: Message {
     package var node: UInt64
     package var version: UInt64
+    /// When the version was saved. After a restore or a rollback, its number is given out again.
+    package var saved: UInt64
 
-    package init(node: UInt64, version: UInt64) {
+    package init(node: UInt64, version: UInt64, saved: UInt64) {
         self.node = node
         self.version = version
+        self.saved = saved
     }
 
     package static let layout = unsafe Layout(cairn__file_tag__init)
@@ -1007,12 +1018,14 @@ package struct FileTag: Message {
         let c = unsafe native.bound(to: Cairn__FileTag.self)
         node = unsafe c.pointee.node
         version = unsafe c.pointee.version
+        saved = unsafe c.pointee.saved
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__file_tag__init, for: "FileTag")
         unsafe c.pointee.node = node
         unsafe c.pointee.version = version
+        unsafe c.pointee.saved = saved
         return unsafe Native(c)
     }
 }
@@ -1059,10 +1072,13 @@ package struct RequestRow: Message {
     package var time: UInt64
     /// A `DriveAnswer`. At most 131072 bytes.
     package var answer: [UInt8]
+    /// Exactly 32 bytes.
+    package var digest: FixedBytes<32>?
 
-    package init(time: UInt64, answer: [UInt8]) {
+    package init(time: UInt64, answer: [UInt8], digest: FixedBytes<32>? = nil) {
         self.time = time
         self.answer = answer
+        self.digest = digest
     }
 
     package static let layout = unsafe Layout(cairn__request_row__init)
@@ -1071,12 +1087,19 @@ package struct RequestRow: Message {
         let c = unsafe native.bound(to: Cairn__RequestRow.self)
         time = unsafe c.pointee.time
         answer = unsafe try readBytes(c.pointee.answer, max: 131072, "RequestRow.answer")
+        digest =
+            unsafe try c.pointee.has_digest != 0
+            ? readFixedBytes(c.pointee.digest, "RequestRow.digest") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__request_row__init, for: "RequestRow")
         unsafe c.pointee.time = time
         unsafe c.pointee.answer = try arena.bytes(answer, max: 131072, "RequestRow.answer")
+        if let digest {
+            unsafe c.pointee.has_digest = 1
+            unsafe c.pointee.digest = try arena.bytes(digest, "RequestRow.digest")
+        }
         return unsafe Native(c)
     }
 }

@@ -36,7 +36,7 @@ extension Transaction {
         credentials.secondFactor = set.secondFactor
         try put(credentials, of: set.account)
         var login = try login(of: set.account)
-        login.secondFactorStep = nil
+        login.secondFactorStep = set.secondFactor == nil ? nil : set.step
         try put(login, of: set.account)
         var account = before
         account.hasSecondFactor = set.secondFactor != nil

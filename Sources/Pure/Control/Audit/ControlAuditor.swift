@@ -10,7 +10,7 @@ package final class ControlAuditor {
     private static let indexes: [ControlKeys.Table] = [
         .nodeName, .nodeKey, .certificate, .tokenHash, .tokenExpiry, .moving, .accountName,
         .accountEmail, .accountDomain, .groupName, .membership, .accountTokenHash,
-        .accountTokenExpiry,
+        .accountTokenExpiry, .answered,
     ]
 
     package private(set) var problems: [String] = []
@@ -43,6 +43,9 @@ package final class ControlAuditor {
         try auditAccounts()
         try auditGroups()
         try auditTrail()
+        try forEach(.request) { (key, row: ControlRequestRow) throws(Failure) in
+            try expect([Pair(key: ControlKeys.answered(row.time, key), value: [])])
+        }
         try auditTables()
     }
 
@@ -128,6 +131,7 @@ package final class ControlAuditor {
         expect("accounts", rows.cluster.accountCount, counts[.account] ?? 0)
         expect("groups", rows.cluster.groupCount, counts[.group] ?? 0)
         expect("domains", rows.cluster.domainCount, counts[.domain] ?? 0)
+        expect("requests", rows.cluster.requestCount ?? 0, counts[.request] ?? 0)
         let changes = rows.cluster.slotEpoch + 1 - rows.cluster.slotEpochFirst
         expect("changes of slots", changes, counts[.slotChange] ?? 0)
     }

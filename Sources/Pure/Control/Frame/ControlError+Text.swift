@@ -89,6 +89,7 @@ extension ControlErrorCode {
         case .tooManyDomains: "too_many_domains"
         case .noAccountToken: "no_account_token"
         case .tooManyAccountTokens: "too_many_account_tokens"
+        case .requestReused: "idempotency_key_reused"
         }
     }
 }
@@ -244,6 +245,9 @@ extension ControlError: CustomStringConvertible {
         case .noAccountToken: "this token has expired or was revoked; log in again"
         case .tooManyAccountTokens:
             "\(account) has \(limit) tokens, the most allowed; revoke some"
+        case .requestReused:
+            "this idempotency key was used for another request, or with another token; "
+                + "use a new key for each request"
         }
     }
 

@@ -17,6 +17,7 @@ extension Transaction {
             .confirmPartitions,
             .finishPlacement, .useSecondFactor, .useRecoveryCode, .recordLogin:
             throw refusal(.forbidden, actor)
+        case .changeAccount(let change): for part in change.parts { try authorise(part) }
         case .setPassword(let set) where set.account == actor: return
         case .setSecondFactor(let set) where set.account == actor: return
         case .revokeSessions(let revoke) where revoke.account == actor: return
@@ -40,6 +41,7 @@ extension Transaction {
         guard actor != 0 else { return }
         let account = try actingAccount()
         switch question {
+        case .request: return
         case .credentials: throw refusal(.forbidden, actor)
         case .account(let query) where query.token != nil: throw refusal(.forbidden, actor)
         case .account(let query) where query == AccountQuery(account: actor): return

@@ -22,6 +22,7 @@ final class Transaction: TypedRows {
     let origin: String?
     private var clusterBefore: ClusterRow?
     private var isRecorded = false
+    private var revisionOfPart: UInt64?
     let state: any StoreReader
     let changes = ChangedRows()
     let coder = RowCoder()
@@ -72,7 +73,13 @@ final class Transaction: TypedRows {
     // MARK: Changes
 
     /// The revision of every row that the command writes.
-    var revision: UInt64 { clusterBefore?.changeNext ?? 1 }
+    var revision: UInt64 { revisionOfPart ?? clusterBefore?.changeNext ?? 1 }
+
+    /// Begins the next part of a command. Each part has a record and a revision of its own.
+    func beginPart() {
+        isRecorded = false
+        revisionOfPart = cluster.changeNext
+    }
 
     /// Records the command in the audit trail (3). Returns the answer that most commands give.
     func record(

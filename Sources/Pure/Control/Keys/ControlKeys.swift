@@ -36,6 +36,8 @@ internal import Schema
 ///    29  account token    | account | token   → AccountTokenRow
 ///    30  account token hash | SHA-256         → account | token
 ///    31  account token expiry | time | account | token → nothing
+///    40  request          | actor | id (16)   → ControlRequestRow
+///    41  answered         | time | actor | id (16) → nothing
 enum ControlKeys {
     enum Table: UInt8, CaseIterable {
         case cluster = 0
@@ -70,6 +72,8 @@ enum ControlKeys {
         case accountToken = 29
         case accountTokenHash = 30
         case accountTokenExpiry = 31
+        case request = 40
+        case answered = 41
     }
 
     static let cluster = table(.cluster)
@@ -156,6 +160,15 @@ enum ControlKeys {
         _ time: UInt64, ofAccountToken token: UInt64, of account: UInt64
     ) -> [UInt8] {
         key(.accountTokenExpiry, time) + [UInt8](fixed: account) + [UInt8](fixed: token)
+    }
+
+    static func request(_ id: FixedBytes<16>, by actor: UInt64) -> [UInt8] {
+        key(.request, actor) + [UInt8](id)
+    }
+
+    /// `request` is the part of the request's own key after the table.
+    static func answered(_ time: UInt64, _ request: ArraySlice<UInt8>) -> [UInt8] {
+        key(.answered, time) + request
     }
 
     static func table(_ table: Table) -> [UInt8] { [table.rawValue] }

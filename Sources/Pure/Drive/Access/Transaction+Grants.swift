@@ -163,6 +163,7 @@ extension Transaction {
         _ principal: Principal, _ role: AccessRole, until expires: UInt64?, on walk: Walk
     ) throws(Failure) -> Bool {
         let own = try requireMayGive(role, on: walk)
+        guard !isOver(expires) else { throw refusal(.expiryInPast, node: walk.number) }
         if let limit = own.expires, expires ?? .max > limit {
             throw refusal(.expiryTooLate, node: walk.number, value: expires, limit: limit)
         }
@@ -354,13 +355,7 @@ extension Transaction {
                 let grant = try decode(GrantRow.self, value, at: prefix + rest)
                 guard !isOver(grant.expires) else { return true }
                 let key = Array(rest)
-                if roles[key] == nil {
-                    // The role that results from this principal's own grants alone.
-                    roles[key] = .some(
-                        try asked(as: Actor(only: grant.principal)) { () throws(Failure) in
-                            try grantedRight(on: walk)?.role
-                        })
-                }
+                if roles[key] == nil { roles[key] = .some(try role(of: grant.principal, on: walk)) }
                 answer.grants.append(
                     AccessItem(node: place.number, grant: grant, role: roles[key] ?? nil))
                 return true
@@ -376,6 +371,13 @@ extension Transaction {
             }
         }
         return answer
+    }
+
+    /// The role that results from a principal's own grants alone.
+    func role(of principal: Principal, on walk: Walk) throws(Failure) -> AccessRole? {
+        try asked(as: Actor(only: principal)) { () throws(Failure) in
+            try grantedRight(on: walk)?.role
+        }
     }
 
     /// Describes a link, without its password.

@@ -53,6 +53,9 @@ extension DriveErrorCode {
         case .noDevice: "no_device"
         case .searchEmpty: "search_empty"
         case .expiryTooLate: "expiry_too_late"
+        case .expiryInPast: "expiry_in_past"
+        case .requestReused: "idempotency_key_reused"
+        case .answerTooLarge: "answer_too_large"
         case .accessKept: "access_kept"
         case .outboxFull: "outbox_full"
         case .deliveryGap: "delivery_gap"
@@ -136,6 +139,12 @@ extension DriveError: CustomStringConvertible {
         case .noDevice: "the drive knows no device \(value); list its devices"
         case .searchEmpty: "no word, no tag and no filter to look by; name one"
         case .expiryTooLate: "you may edit \(node) until \(limit) yourself; give access until then"
+        case .expiryInPast: "the expiry date is in the past; choose a later one, or none"
+        case .requestReused:
+            "this idempotency key was used for another request, or with another token; "
+                + "use a new key for each request"
+        case .answerTooLarge:
+            "the answer is too large to keep for a retry, over \(limit) bytes; change less at once"
         case .outboxFull: "\(limit) shares wait to be told to others; try again in a while"
         case .deliveryGap:
             "delivery \(limit) of series \(value) was the last; go on behind that one"

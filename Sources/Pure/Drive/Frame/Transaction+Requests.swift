@@ -8,23 +8,32 @@ internal import Schema
 // 2. The lookup comes before every check. So a retry is never refused because its first attempt
 //    took the name, changed the revision or filled the quota.
 // 3. An answer is kept for `requestTime`, and as long as it is one of the last `requestCountMax`.
+// 4. An id belongs to one request, which its digest identifies. Another request under it is refused.
+// 5. A command whose answer is too large to keep is refused, because a retry would repeat it.
 extension Transaction {
-    func answer(to request: FixedBytes<16>) throws(Failure) -> DriveAnswer? {
+    func answer(
+        to request: FixedBytes<16>, digest: FixedBytes<32>?
+    ) throws(Failure) -> DriveAnswer? {
         let key = keys.request(request, by: actor.user)
         guard let known = try row(RequestRow.self, at: key), time <= known.time + limits.requestTime
         else { return nil }
+        guard known.digest == digest else { throw refusal(.requestReused) }
         guard let answer = decoded(DriveAnswer.self, known.answer) else {
             throw damaged("a request", key)
         }
         return answer
     }
 
-    func keep(_ answer: DriveAnswer, to request: FixedBytes<16>) throws(Failure) {
-        let bytes = encoded(answer)
-        guard bytes.count <= Self.answerByteCountMax else { return }
+    func keep(
+        _ answer: DriveAnswer, to request: FixedBytes<16>, digest: FixedBytes<32>?
+    ) throws(Failure) {
+        let bytes = try encode(answer)
+        guard bytes.count <= Self.answerByteCountMax else {
+            throw refusal(.answerTooLarge, limit: UInt64(Self.answerByteCountMax))
+        }
         let key = keys.request(request, by: actor.user)
         if let old = try row(RequestRow.self, at: key) { try forget(key, old.time) }
-        try put(RequestRow(time: time, answer: bytes), at: key)
+        try put(RequestRow(time: time, answer: bytes, digest: digest), at: key)
         try put(bytes: [], at: keys.answered(time, key[DriveKeys.prefixByteCount...]))
         drive.requestCount = (drive.requestCount ?? 0) + 1
         try forgetOldRequests()

@@ -1,0 +1,40 @@
+import Drive
+import DriveModel
+import Schema
+import Testing
+
+@Suite struct RetryTests {
+    private static func transaction(
+        _ actions: [DriveOperationAction], digest: UInt8 = 1, memo: UInt8 = 1
+    ) -> DriveTransaction {
+        DriveTransaction(
+            drive: Shard.drive, actor: Actor(user: Shard.owner),
+            operations: actions.map { DriveOperation(wantsOutcome: true, action: $0) },
+            request: FixedBytes { _ in 1 }, requestDigest: FixedBytes { _ in digest }, memo: [memo])
+    }
+
+    @Test func `a retry gets the first outcome and memo, and another request is refused`() throws {
+        var shard = try Shard()
+        let first = try shard.apply(Self.transaction([.make("a")]))
+        let node = try #require(first.results.first?.node)
+        let outcome = try DriveQueryAnswer(decoding: first.results[0].outcome ?? [])
+        #expect(try outcome.answer == shard.ask(.stat(StatQuery(node: node))))
+        _ = try shard.done(.rename(node, "b"))
+        #expect(try shard.apply(Self.transaction([.make("a")], memo: 2)) == first)
+        let query = RequestQuery(request: FixedBytes { _ in 1 }, digest: FixedBytes { _ in 1 })
+        #expect(try shard.ask(.request(query)) == .request(RequestAnswer(answer: first)))
+        let other = try shard.apply(Self.transaction([.make("c")], digest: 2))
+        #expect(other.refused?.code == .requestReused)
+        #expect(try shard.problems() == [])
+    }
+
+    @Test func `a request whose answer can't be kept is refused`() throws {
+        var shard = try Shard()
+        let node = try #require(try shard.done(.make("a")).node)
+        let text = String(repeating: "x", count: 4_000)
+        let set = DriveOperationAction.setDetails(SetDetails(node: .node(node), description: text))
+        let answer = try shard.apply(Self.transaction(Array(repeating: set, count: 40)))
+        #expect(answer.refused?.code == .answerTooLarge)
+        #expect(try shard.stat(node)?.details.description == nil)
+    }
+}
