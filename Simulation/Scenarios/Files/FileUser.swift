@@ -200,7 +200,7 @@ final class FileUser: Caller, @unchecked Sendable {
                 return .done
             case .save(let name, let content, let id, let isNamed):
                 var order = UploadOrder(drive: person.drive, target: .name(name, in: 1))
-                order.request = id
+                order.request = IdempotencyKey(id: id)
                 guard isNamed, content.byteCount > 0 else {
                     // Some clients don't know the size.
                     order.byteCount = content.seed % 3 == 0 ? nil : content.byteCount

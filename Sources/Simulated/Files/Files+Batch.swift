@@ -1,4 +1,3 @@
-internal import Crypto
 package import Schema
 
 /// A whole file, for saving many at once.
@@ -18,6 +17,7 @@ package struct BatchFile: Sendable {
 // 2. Neighbouring small files of one drive share a command. Every other file has its own.
 // 3. The commands follow from the batch alone, never from the answers. Each has an id that follows
 //    from the batch's id. So a repeated batch sends the same commands, and none is applied twice.
+// 4. A batch ends at a command whose id belongs to another request.
 extension Files {
     /// Of one command, and what its entry in the log may take.
     private static let fileCountOfCommand = 128
@@ -25,12 +25,18 @@ extension Files {
 
     /// Returns a result for each file, in the same order.
     package func save(
-        _ files: [BatchFile], _ person: Person, request: FixedBytes<16>?
+        _ files: [BatchFile], _ person: Person, request: IdempotencyKey?
     ) async -> [Result<DriveResult, any Error>] {
         var results: [Result<DriveResult, any Error>] = []
         var commandCount = 0
         while results.count < files.count {
-            let id = request.map { Self.id(ofCommand: commandCount, in: $0) }
+            if results.suffix(Self.fileCountOfCommand).contains(where: \.isKeyReused) {
+                // (4).
+                let refusal: Result<DriveResult, any Error> = .failure(
+                    DriveError(code: .requestReused))
+                return results + Array(repeating: refusal, count: files.count - results.count)
+            }
+            let id = request?.part(commandCount)
             commandCount += 1
             let group = smallFiles(from: files[results.count...])
             guard group.isEmpty else {
@@ -49,14 +55,6 @@ extension Files {
         return results
     }
 
-    /// (3). The first command has the batch's own id, so that reusing it elsewhere is noticed.
-    private static func id(ofCommand number: Int, in batch: FixedBytes<16>) -> FixedBytes<16> {
-        guard number > 0 else { return batch }
-        let bytes = (0..<16).map { batch[$0] } + Array("\(number)".utf8)
-        let digest = unsafe SHA256.digest(of: bytes.span.bytes)
-        return FixedBytes { digest.bytes[$0] }
-    }
-
     /// The first files, as far as they can share a command (2).
     private func smallFiles(from files: ArraySlice<BatchFile>) -> [BatchFile] {
         var group: [BatchFile] = []
@@ -72,7 +70,7 @@ extension Files {
     }
 
     private func saveTogether(
-        _ files: [BatchFile], _ person: Person, request: FixedBytes<16>?
+        _ files: [BatchFile], _ person: Person, request: IdempotencyKey?
     ) async -> [Result<DriveResult, any Error>] {
         let writes = files.map { file in
             Result { try file.order.write(smallContent(file.data, file.order)) }
@@ -100,5 +98,13 @@ extension Files {
                 return result
             }
         }
+    }
+}
+
+extension Result where Success == DriveResult, Failure == any Error {
+    /// Whether the file's command was refused because its key belongs to another request.
+    package var isKeyReused: Bool {
+        guard case .failure(let error) = self else { return false }
+        return (error as? DriveError)?.code == .requestReused
     }
 }

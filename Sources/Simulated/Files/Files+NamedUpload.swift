@@ -183,7 +183,7 @@ extension Files {
     /// The file is there when this returns.
     package func complete(
         _ upload: UInt64, _ completion: UploadCompletion, in drive: UInt64, _ person: Person,
-        request: FixedBytes<16>?
+        request: IdempotencyKey?
     ) async throws -> DriveResult {
         let mark: UploadMark
         let chunks: [(id: Digest, byteCount: Int)]
@@ -193,7 +193,7 @@ extension Files {
             guard let known = try await firstAnswer(to: request, in: drive, person) else {
                 throw error
             }
-            return known
+            return known.saved
         }
         guard completion.chunks == nil || completion.chunks == chunks.map(\.id) else {
             throw FilesError(

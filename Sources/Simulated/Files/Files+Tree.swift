@@ -29,7 +29,7 @@ extension Files {
 
     package func makeFolder(
         _ name: String, in folder: UInt64, _ drive: UInt64, _ person: Person,
-        request: FixedBytes<16>? = nil
+        request: IdempotencyKey? = nil
     ) async throws -> DriveResult {
         let create = CreateNode(
             parent: NodeReference(number: folder), name: name, kind: .folder, onClash: .refuse)

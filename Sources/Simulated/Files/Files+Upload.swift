@@ -58,13 +58,17 @@ extension Files {
         if first.byteCount <= settings.smallByteCountMax, first.byteCountFree > 0 {
             let data = first.withBytes { [UInt8](copying: $0) }
             try await amend(&order)
-            return try await save(smallContent(data, order), order, person, checked: nil)
+            let content = try smallContent(data, order)
+            order.completeRequest(with: content.checksum)
+            return try await save(content, order, person, checked: nil)
         }
         var chunks = ChunkedUpload(self, order, person)
         do {
             try await chunks.receive(first, from: source)
             try await amend(&order)
-            let content = try await chunks.finish(as: order)
+            let checksum = chunks.checksum()
+            order.completeRequest(with: checksum.fixed)
+            let content = try await chunks.finish(as: order, checksum)
             let result = try await save(content, order, person, checked: begun)
             // A repeated request leaves its own upload unused.
             if result.upload != chunks.upload { await chunks.cancel() }
@@ -77,7 +81,7 @@ extension Files {
             guard error is DriveError,
                 let known = try await firstAnswer(to: order.request, in: order.drive, person)
             else { throw error }
-            return known
+            return known.saved
         }
     }
 
@@ -138,26 +142,24 @@ extension Files {
                 node: NodeReference(operation: 0), description: order.description, tags: order.tags)
             operations.append(DriveOperation(action: .setDetails(set)))
         }
+        operations[operations.count - 1].wantsOutcome = true
         let answer = try await change(
             operations, in: order.drive, person, request: order.request, checked: checked)
-        return answer.results.first ?? DriveResult()
-    }
-
-    /// The result of an earlier save with this id; nil if the shard knows none.
-    func firstAnswer(
-        to request: FixedBytes<16>?, in drive: UInt64, _ person: Person
-    ) async throws -> DriveResult? {
-        guard let request else { return nil }
-        do {
-            // No upload has this number, so the shard refuses unless it knows the request.
-            return try await change(
-                .cancelUpload(CancelUpload(upload: 0)), in: drive, person, request: request)
-        } catch let error as DriveError where error.code == .noUpload { return nil }
+        return answer.saved
     }
 
     /// Frees an upload's reserved space. If this fails, the upload expires later.
     func cancel(_ upload: UInt64, in drive: UInt64, _ person: Person) async {
         _ = try? await change(.cancelUpload(CancelUpload(upload: upload)), in: drive, person)
+    }
+}
+
+extension DriveAnswer {
+    /// The result of a save, with the outcome after its details were set.
+    var saved: DriveResult {
+        var result = results.first ?? DriveResult()
+        result.outcome = results.last?.outcome
+        return result
     }
 }
 
@@ -174,6 +176,9 @@ private struct ChunkedUpload {
     private(set) var upload: UInt64?
     private var pageNext: UInt32 = 0
     private var namedCount = 0
+    /// The shard has refused a page of what may be a retry. The remaining bytes are only hashed,
+    /// because the checksum tells a retry from another request.
+    private var refusal: DriveError?
 
     init(_ files: Files, _ order: UploadOrder, _ person: Person) {
         self.files = files
@@ -204,15 +209,25 @@ private struct ChunkedUpload {
         // The id of an only chunk is the file's checksum, so its bytes are hashed once.
         await files.hashing.giveName(
             chunk, chunks.count, of: isLast && chunks.isEmpty ? nil : whole)
+        guard refusal == nil else { return }
         chunks.append((chunk.id, chunk.byteCount))
         let deadline = files.clock.now() + files.settings.chunkTime
         tasks.append(await files.storage.storing(chunk, until: deadline))
         if tasks.count >= files.settings.chunkCountAtOnce { try await tasks.removeFirst().value }
-        if chunks.count - namedCount >= Files.pageCount { try await namePage() }
+        guard chunks.count - namedCount >= Files.pageCount else { return }
+        do { try await namePage() } catch let error as DriveError {
+            guard try await files.isUsed(order.request, in: order.drive, person) else {
+                throw error
+            }
+            refusal = error
+        }
     }
 
-    mutating func finish(as amended: UploadOrder) async throws -> Content {
-        let checksum = chunks.count == 1 ? chunks[0].id : whole.finish()
+    /// Call this once, after the last byte.
+    func checksum() -> Digest { chunks.count == 1 ? chunks[0].id : whole.finish() }
+
+    mutating func finish(as amended: UploadOrder, _ checksum: Digest) async throws -> Content {
+        if let refusal { throw refusal }
         try files.check(checksum, amended.checksum)
         // An upload belongs to one drive. In another one, all chunks are named again.
         if amended.drive != order.drive { await cancel() }

@@ -69,12 +69,13 @@ package struct Files: Sendable {
     /// whatever gateways it comes.
     package func change(
         _ operations: [DriveOperation], in drive: UInt64, _ person: Person,
-        request: FixedBytes<16>? = nil, checked: UInt64? = nil, isIndependent: Bool = false
+        request: IdempotencyKey? = nil, checked: UInt64? = nil, isIndependent: Bool = false
     ) async throws -> DriveAnswer {
         if person.isReadOnly { throw FilesError.readOnly }
         let transaction = DriveTransaction(
-            drive: drive, actor: person.actor, operations: operations, request: request,
-            checked: checked, isIndependent: isIndependent ? true : nil)
+            drive: drive, actor: person.actor, operations: operations, request: request?.id,
+            checked: checked, isIndependent: isIndependent ? true : nil,
+            requestDigest: request?.digest, memo: request?.memo)
         do { return try await changeOnce(transaction) } catch let error as DriveError {
             guard try await makeDrive(drive, of: person, after: error) else { throw error }
             return try await changeOnce(transaction)
@@ -91,9 +92,10 @@ package struct Files: Sendable {
     /// One operation, and what it has made or changed.
     package func change(
         _ action: DriveOperationAction, expecting expectations: [Expectation] = [],
-        in drive: UInt64, _ person: Person, request: FixedBytes<16>? = nil, checked: UInt64? = nil
+        in drive: UInt64, _ person: Person, request: IdempotencyKey? = nil, checked: UInt64? = nil
     ) async throws -> DriveResult {
-        let operation = DriveOperation(expectations: expectations, action: action)
+        let operation = DriveOperation(
+            expectations: expectations, wantsOutcome: action.showsNode ? true : nil, action: action)
         let answer = try await change(
             [operation], in: drive, person, request: request, checked: checked)
         return answer.results.first ?? DriveResult()

@@ -36,11 +36,22 @@ package struct UploadOrder: Sendable {
     package var conditions: [FileCondition] = []
     /// If a condition fails for an existing file, the bytes become a conflicted copy of it.
     package var copiesOnConflict = false
-    package var request: FixedBytes<16>?
+    package var request: IdempotencyKey?
 
     package init(drive: UInt64, target: Target) {
         self.drive = drive
         self.target = target
+    }
+
+    /// Adds to the request's digest what only its streamed body tells: the content, and a form's
+    /// fields.
+    mutating func completeRequest(with checksum: FixedBytes<32>?) {
+        guard let key = request else { return }
+        let content = Content(checksum: checksum, source: .small(SmallContent(data: [])))
+        let details = SetDetails(node: NodeReference(), description: description, tags: tags)
+        // Fields beyond their limits can't be encoded, and their command is refused later.
+        request = key.including(
+            ((try? write(content).encoded()) ?? []) + ((try? details.encoded()) ?? []))
     }
 
     func write(_ content: Content) -> DriveOperation {

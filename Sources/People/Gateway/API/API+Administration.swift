@@ -67,12 +67,13 @@ extension API {
             email: try fields.text("email"),
             isAdministrator: try fields.flag("is_administrator") ?? false, password: verifier,
             byteCountMax: try fields.integer("quota").map { UInt64(max(0, $0)) })
-        let made = try await logins.command(.createAccount(create), by: call.session)
+        let made = try await command(.createAccount(create), call, keeping: password)
         let account = made.number ?? 0
         return .json(
             object(
                 [("user_id", .string("\(account)")), ("name", .string(name))]
-                    + firstLogin(of: account, password, call)), status: 201)
+                    + firstLogin(of: account, try call.secret(in: made.memo) ?? password, call)),
+            status: 201)
     }
 
     private func firstLogin(
@@ -90,34 +91,42 @@ extension API {
 
     func changeAccount(_ call: Call) async throws -> Response {
         let fields = try await call.body()
-        guard let account = UInt64(call.names[2]),
-            let found = try await logins.account(AccountQuery(account: account))
-        else {
-            throw HTTPError(status: 404, code: "no_account", message: "there is no such account")
-        }
-        var members: [(String, JSONValue.Content)] = [("user_id", .string("\(account)"))]
+        let account = UInt64(call.names[2]) ?? 0
+        var change = ChangeAccount()
         if let status = try fields.text("status") {
             guard let status = ["active": AccountStatus.active, "disabled": .disabled][status]
             else {
                 throw HTTPError(
                     status: 400, code: "bad_field", message: "`status` is active or disabled")
             }
-            let set = SetAccountStatus(
-                account: account, revision: found.account.row.revision, status: status)
-            _ = try await logins.command(.setAccountStatus(set), by: call.session)
+            change.status = SetAccountStatus(account: account, status: status)
         }
         if fields.has("quota") || fields.has("email") {
             let quota = try fields.integer("quota").map { UInt64(max(0, $0)) }
-            let update = UpdateAccount(
+            change.update = UpdateAccount(
                 account: account, email: try fields.text("email"), byteCountMax: quota,
                 hasDefaultQuota: fields.has("quota") && quota == nil ? true : nil)
-            _ = try await logins.command(.updateAccount(update), by: call.session)
         }
+        var password: String?
+        var request = call.requestID
         if try fields.flag("reset_password") == true {
-            let (password, verifier) = try await logins.drawPassword()
-            let set = SetPassword(account: account, password: verifier)
-            _ = try await logins.command(.setPassword(set), by: call.session)
-            members += firstLogin(of: account, password, call)
+            let (drawn, verifier) = try await logins.drawPassword()
+            change.password = SetPassword(account: account, password: verifier)
+            password = drawn
+            request = try call.requestID(keeping: drawn)
+        }
+        let answer = try await logins.command(
+            by: call.person.account, from: call.request.remote.host, request: request
+        ) {
+            guard try await logins.account(AccountQuery(account: account)) != nil else {
+                throw HTTPError(
+                    status: 404, code: "no_account", message: "there is no such account")
+            }
+            return .changeAccount(change)
+        }
+        var members: [(String, JSONValue.Content)] = [("user_id", .string("\(account)"))]
+        if let password {
+            members += firstLogin(of: account, try call.secret(in: answer.memo) ?? password, call)
         }
         return .json(object(members))
     }
@@ -136,7 +145,7 @@ extension API {
 
     func addGroup(_ call: Call) async throws -> Response {
         let create = CreateGroup(name: try await call.body().required("name"), notes: "")
-        let made = try await logins.command(.createGroup(create), by: call.session)
+        let made = try await command(.createGroup(create), call)
         return .json(object([("group_id", .string("\(made.number ?? 0)"))]), status: 201)
     }
 
@@ -166,9 +175,18 @@ extension API {
         try await carryOut(.removeDomain(RemoveDomain(name: call.names[2])), call)
     }
 
-    private func carryOut(_ command: ControlCommandBody, _ call: Call) async throws -> Response {
-        _ = try await logins.command(command, by: call.session)
+    private func carryOut(_ body: ControlCommandBody, _ call: Call) async throws -> Response {
+        _ = try await command(body, call)
         return .noContent
+    }
+
+    /// The control group checks the administrator's rights.
+    private func command(
+        _ body: ControlCommandBody, _ call: Call, keeping secret: String? = nil
+    ) async throws -> ControlAnswer {
+        let request = try secret.flatMap { try call.requestID(keeping: $0) } ?? call.requestID
+        return try await logins.command(
+            body, by: call.person.account, call.request.remote.host, request: request)
     }
 
     // MARK: Links
@@ -206,7 +224,9 @@ extension API {
         var owner = Person(ownerOf: id.node.drive)
         // For the drive's audit trail.
         owner.actor.address = "administrator \(call.person.account)"
-        _ = try await files.change(.removeLink(RemoveLink(token: token)), in: id.node.drive, owner)
+        _ = try await files.change(
+            .removeLink(RemoveLink(token: token)), in: id.node.drive, owner, request: call.requestID
+        )
         return .noContent
     }
 }

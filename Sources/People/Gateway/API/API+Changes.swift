@@ -136,9 +136,12 @@ extension API {
         let put = PutDevice(
             device: device, name: try fields.required("device_name"),
             kind: try fields.text("device_type") ?? "unknown", system: try fields.text("os"))
-        _ = try await files.change(
-            .putDevice(put), in: call.person.drive, call.person, request: call.requestID)
-        return .json(object([("device_id", .string(String(device, radix: 16)))]), status: 201)
+        let drawn = String(device, radix: 16)
+        let answer = try await files.change(
+            [DriveOperation(action: .putDevice(put))], in: call.person.drive, call.person,
+            request: call.requestID(keeping: drawn))
+        let id = try call.secret(in: answer.memo) ?? drawn
+        return .json(object([("device_id", .string(id))]), status: 201)
     }
 
     func listDevices(_ call: Call) async throws -> Response {

@@ -13,7 +13,8 @@ extension API {
             return HTTPError(
                 status: error.code.status, code: error.code.name, message: "\(error)")
         case let error as ControlError:
-            return HTTPError(status: 400, code: error.code.name, message: "\(error)")
+            let status = error.code == .requestReused ? 422 : 400
+            return HTTPError(status: status, code: error.code.name, message: "\(error)")
         case let error as Schema.Failure where error.reason == .skipped:
             // Not 503, which invites a retry.
             return HTTPError(status: 500, code: error.code, message: error.message)
@@ -62,6 +63,7 @@ extension DriveErrorCode {
         case .forbidden, .roleTooHigh, .accessKept, .linkExhausted: 403
         case .nameTaken, .driveExists, .cycle, .notInTrash, .versionCurrent: 409
         case .changed: 412
+        case .requestReused: 422
         case .quotaExceeded: 507
         case .slotFrozen, .slotMoved, .slotElsewhere, .checkTooOld, .outboxFull: 503
         case .fileTooLarge: 413

@@ -189,6 +189,21 @@ extension API {
         return JSONValue(.object(members))
     }
 
+    /// The node as a change has left it, even if it has changed or gone since. With a later version's
+    /// ETag, the client's next save would replace bytes that it has never seen.
+    private func described(
+        _ result: DriveResult, _ drive: UInt64, _ call: Call
+    ) async throws -> JSONValue {
+        guard let stat = result.stat,
+            case .object(let members) = try await described(stat, drive, call).content
+        else {
+            // The change has put the node out of the caller's sight.
+            let id = NodeID(drive: drive, number: result.node ?? 0)
+            return object([("file_id", .string(id.text)), ("name", .string(result.name ?? ""))])
+        }
+        return JSONValue(.object(members + Self.conflictMark(result)))
+    }
+
     // MARK: Changing
 
     func makeFolder(_ call: Call) async throws -> Response {
@@ -205,25 +220,11 @@ extension API {
             // Even the name would tell whether a file of that name was there before.
             return .json(object([]), status: 201)
         }
-        if let written = Item(written: made, by: call.person) {
-            let members = await described(written: written, drive, call) + Self.conflictMark(made)
-            let etag = HeaderField("ETag", written.entry.tag.etag)
-            return .json(JSONValue(.object(members)), status: 201, [etag])
+        var headers: [HeaderField] = []
+        if let entry = made.stat?.item.entry, entry.kind == .file {
+            headers.append(HeaderField("ETag", entry.tag.etag))
         }
-        let stat = try await files.stat(made.node ?? 0, in: drive, call.person)
-        let entry = stat.item.entry
-        let headers = entry.kind == .file ? [HeaderField("ETag", entry.tag.etag)] : []
-        return .json(try await described(stat, drive, call), status: 201, headers)
-    }
-
-    /// Describes the version that a request has saved, even if the file has changed or gone since.
-    /// With a later version's ETag, the client's next save would replace bytes it has never seen.
-    private func described(written: Item, _ drive: UInt64, _ call: Call) async -> [JSONMember] {
-        let members = item(written, drive)
-        guard let stat = try? await files.stat(written.entry.node, in: drive, call.person),
-            case .object(let current)? = try? await described(stat, drive, call).content
-        else { return members }
-        return members + current.filter { other in !members.contains { $0.name == other.name } }
+        return .json(try await described(made, drive, call), status: 201, headers)
     }
 
     static func conflictMark(_ made: DriveResult) -> [JSONMember] {
@@ -234,6 +235,16 @@ extension API {
     func change(_ call: Call) async throws -> Response {
         let id = try call.node(call.names[1])
         let fields = try await call.body()
+        let answer = try await files.change(in: id.drive, call.person, request: call.requestID) {
+            try await operations(changing: id, fields, call)
+        }
+        guard let result = answer.results.last else { return try await show(call) }
+        return .json(try await described(result, id.drive, call))
+    }
+
+    private func operations(
+        changing id: NodeID, _ fields: Fields, _ call: Call
+    ) async throws -> [DriveOperation] {
         let node = NodeReference(number: id.number)
         var operations: [DriveOperation] = []
         let parent = try fields.text("parent_folder_id").map(call.node)
@@ -267,12 +278,14 @@ extension API {
             let set = SetStar(node: node, isStarred: isStarred)
             operations.append(DriveOperation(action: .setStar(set)))
         }
-        if !operations.isEmpty {
-            operations[0].expectations = try expectations(call, id)
-            _ = try await files.change(
-                operations, in: id.drive, call.person, request: call.requestID)
+        guard !operations.isEmpty else {
+            // Only callers who see the node get as far as a command.
+            _ = try await files.stat(id.number, in: id.drive, call.person)
+            return []
         }
-        return try await show(call)
+        operations[0].expectations = try expectations(call, id)
+        operations[operations.count - 1].wantsOutcome = true
+        return operations
     }
 
     /// From `If-Match` and `If-None-Match`.
@@ -286,19 +299,19 @@ extension API {
     func delete(_ call: Call) async throws -> Response {
         let id = try call.node(call.names[1])
         let node = NodeReference(number: id.number)
-        let stat = try await files.stat(id.number, in: id.drive, call.person)
         let isForGood = try call.query("for_good") == "true"
-        guard stat.item.trashed == nil || isForGood else { return .noContent }
-        if stat.item.trashed == nil, isForGood {
-            _ = try await files.change(
-                .trash(TrashNode(node: node)), expecting: expectations(call, id), in: id.drive,
-                call.person)
+        _ = try await files.change(in: id.drive, call.person, request: call.requestID) {
+            // A command without operations still records the key, so a retry can't undo a restore.
+            var operations: [DriveOperation] = []
+            if try await files.stat(id.number, in: id.drive, call.person).item.trashed == nil {
+                operations.append(DriveOperation(action: .trash(TrashNode(node: node))))
+            }
+            if isForGood {
+                operations.append(DriveOperation(action: .deleteNode(DeleteNode(node: node))))
+            }
+            if !operations.isEmpty { operations[0].expectations = try expectations(call, id) }
+            return operations
         }
-        let action: DriveOperationAction =
-            isForGood ? .deleteNode(DeleteNode(node: node)) : .trash(TrashNode(node: node))
-        _ = try await files.change(
-            action, expecting: isForGood ? [] : expectations(call, id), in: id.drive, call.person,
-            request: call.requestID)
         return .noContent
     }
 
@@ -308,17 +321,20 @@ extension API {
         let restore = RestoreNode(
             node: NodeReference(number: id.number),
             parent: parent.map { NodeReference(number: $0.number) })
-        _ = try await files.change(
+        let result = try await files.change(
             .restore(restore), in: id.drive, call.person, request: call.requestID)
-        return try await show(call)
+        return .json(try await described(result, id.drive, call))
     }
 
     func emptyTrash(_ call: Call) async throws -> Response {
-        while true {
+        // Each command deletes a batch. A retry gets the same counts, and so ends at the same batch.
+        for batch in 0... {
             let result = try await files.change(
-                .emptyTrash(EmptyTrash()), in: call.person.drive, call.person)
-            if result.count ?? 0 == 0 { return .noContent }
+                .emptyTrash(EmptyTrash()), in: call.person.drive, call.person,
+                request: call.requestID?.part(batch))
+            if result.count ?? 0 == 0 { break }
         }
+        return .noContent
     }
 
     func copy(_ call: Call) async throws -> Response {
@@ -370,10 +386,10 @@ extension API {
         let id = try call.node(call.names[1])
         guard let version = UInt64(call.names[3]) else { throw DriveError(code: .noVersion) }
         let restore = RestoreVersion(node: NodeReference(number: id.number), version: version)
-        _ = try await files.change(
+        let result = try await files.change(
             .restoreVersion(restore), expecting: expectations(call, id), in: id.drive, call.person,
             request: call.requestID)
-        return try await show(call)
+        return .json(try await described(result, id.drive, call))
     }
 }
 

@@ -75,7 +75,7 @@ extension API {
         let last = try FeedCursor(await call.body().required("notification_id"), epoch: epoch)
         _ = try await files.change(
             .seeNotices(SeeNotices(last: last.sequence, time: last.time)), in: call.person.drive,
-            call.person)
+            call.person, request: call.requestID)
         return .noContent
     }
 
@@ -83,7 +83,8 @@ extension API {
         let id = try call.node(await call.body().required("resource_id"))
         do {
             _ = try await files.change(
-                .requestAccess(RequestAccess(node: id.number)), in: id.drive, call.person)
+                .requestAccess(RequestAccess(node: id.number)), in: id.drive, call.person,
+                request: call.requestID)
         } catch let error as DriveError where error.code == .noDrive {}
         return .noContent
     }

@@ -79,7 +79,7 @@ extension API {
         let fields = try await call.body()
         try await logins.changePassword(
             of: call.session, fields.required("password"), to: fields.required("new_password"),
-            from: call.request.remote.host)
+            from: call.request.remote.host, request: call.requestID)
         return .noContent
     }
 
@@ -90,18 +90,21 @@ extension API {
 
     func setSecondFactor(_ call: Call) async throws -> Response {
         let fields = try await call.body()
-        let codes = try await logins.setSecondFactor(
+        let codes = try logins.drawRecoveryCodes()
+        let drawn = codes.joined(separator: " ")
+        let answer = try await logins.setSecondFactor(
             fields.required("secret"), code: fields.required("code"),
-            password: fields.required("password"), for: call.session, from: call.request.remote.host
-        )
-        let items = array(codes.map { JSONValue(.string($0)) })
+            password: fields.required("password"), recoveryCodes: codes, for: call.session,
+            from: call.request.remote.host, request: call.requestID(keeping: drawn))
+        let first = try call.secret(in: answer.memo) ?? drawn
+        let items = array(first.split(separator: " ").map { JSONValue(.string(String($0))) })
         return .json(object([("recovery_codes", items)]))
     }
 
     func removeSecondFactor(_ call: Call) async throws -> Response {
         try await logins.removeSecondFactor(
             password: call.body().required("password"), for: call.session,
-            from: call.request.remote.host)
+            from: call.request.remote.host, request: call.requestID)
         return .noContent
     }
 
@@ -120,17 +123,21 @@ extension API {
 
     func makeToken(_ call: Call) async throws -> Response {
         let fields = try await call.body()
-        let token = try await logins.makeToken(
-            fields.required("name"), isReadOnly: fields.flag("is_read_only") ?? false,
-            for: call.session, call.request.remote.host)
-        return .json(object([("token", .string(token.text))]), status: 201)
+        let token = try PersonalToken.draw()
+        let answer = try await logins.add(
+            token, fields.required("name"), isReadOnly: fields.flag("is_read_only") ?? false,
+            for: call.session, call.request.remote.host,
+            request: call.requestID(keeping: token.text))
+        let text = try call.secret(in: answer.memo) ?? token.text
+        return .json(object([("token", .string(text))]), status: 201)
     }
 
     func revokeToken(_ call: Call) async throws -> Response {
         guard let token = UInt64(call.names[2]) else {
             throw HTTPError(status: 404, code: "no_account_token", message: "no such token")
         }
-        try await logins.revoke(token, of: call.person.account, call.request.remote.host)
+        try await logins.revoke(
+            token, of: call.person.account, call.request.remote.host, request: call.requestID)
         return .noContent
     }
 }

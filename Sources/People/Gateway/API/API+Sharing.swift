@@ -123,6 +123,17 @@ extension API {
         return share
     }
 
+    /// The shares as a command has left them, one for each operation. The list is never empty.
+    private func shares(madeBy answer: DriveAnswer, _ drive: UInt64) async throws -> [JSONValue] {
+        var items: [JSONValue] = []
+        for result in answer.results {
+            guard let access = result.access, let node = result.node else { continue }
+            items += await shares(in: access, drive, [node: result.name ?? ""])
+        }
+        guard !items.isEmpty else { throw DriveError(code: .malformed) }
+        return items
+    }
+
     // MARK: With people
 
     func makeShare(_ call: Call) async throws -> Response {
@@ -135,21 +146,18 @@ extension API {
                 status: 400, code: "bad_field",
                 message: "the field `share_with` has to name 1 to 100 people or groups")
         }
-        var principals: [Principal] = []
-        var operations: [DriveOperation] = []
-        for name in names {
-            let (principal, drive) = try await directory.principal(name)
-            principals.append(principal)
-            let grant = GrantAccess(
-                node: NodeReference(number: id.number), principal: principal, role: role,
-                expires: expires, tell: drive == id.drive ? nil : drive)
-            operations.append(DriveOperation(action: .grantAccess(grant)))
+        let answer = try await files.change(in: id.drive, call.person, request: call.requestID) {
+            var operations: [DriveOperation] = []
+            for name in names {
+                let (principal, drive) = try await directory.principal(name)
+                let grant = GrantAccess(
+                    node: NodeReference(number: id.number), principal: principal, role: role,
+                    expires: expires, tell: drive == id.drive ? nil : drive)
+                operations.append(DriveOperation(wantsOutcome: true, action: .grantAccess(grant)))
+            }
+            return operations
         }
-        _ = try await files.change(operations, in: id.drive, call.person, request: call.requestID)
-        var items: [JSONValue] = []
-        for principal in principals {
-            items.append(try await share(ShareID(node: id, .person(principal)), call))
-        }
+        let items = try await shares(madeBy: answer, id.drive)
         guard case .object(let first) = items[0].content else { preconditionFailure("an object") }
         let members = first + [JSONMember("items", JSONValue(array(items)))]
         return .json(JSONValue(.object(members)), status: 201)
@@ -176,8 +184,20 @@ extension API {
     func changeShare(_ call: Call) async throws -> Response {
         let id = try ShareID(call.names[1], call)
         let fields = try await call.body()
+        let drive = id.node.drive
+        let answer = try await files.change(in: drive, call.person, request: call.requestID) {
+            [
+                DriveOperation(
+                    wantsOutcome: true, action: try await action(changing: id, fields, call))
+            ]
+        }
+        return .json(try await shares(madeBy: answer, drive)[0])
+    }
+
+    private func action(
+        changing id: ShareID, _ fields: Fields, _ call: Call
+    ) async throws -> DriveOperationAction {
         let access = try await access(to: id.node, call)
-        let action: DriveOperationAction
         switch id.target {
         case .person(let principal):
             let known = access.grants.first {
@@ -186,7 +206,7 @@ extension API {
             guard let grant = known?.grant else { throw DriveError(code: .noGrant) }
             let role = try fields.text("permission").map { try AccessRole(permission: $0) }
             let expires = fields.has("expiry") ? try fields.time("expiry") : grant.expires
-            action = .grantAccess(
+            return .grantAccess(
                 GrantAccess(
                     node: NodeReference(number: id.node.number), principal: principal,
                     role: role ?? grant.role, expires: expires, tell: grant.told))
@@ -196,11 +216,9 @@ extension API {
             }
             // The stored form of its password isn't shown to anybody, so the link is looked up.
             let stored = try await logins.row(ofLink: token, in: id.node.drive).password
-            action = .putLink(
+            return .putLink(
                 try await putLink(link, token, password: stored, changedBy: fields))
         }
-        _ = try await files.change(action, in: id.node.drive, call.person, request: call.requestID)
-        return .json(try await share(id, call))
     }
 
     // MARK: With anyone
@@ -208,23 +226,27 @@ extension API {
     func makeLink(_ call: Call) async throws -> Response {
         let fields = try await call.body()
         let id = try call.node(fields.required("resource_id"))
-        guard try await logins.allowsLinks else {
-            throw HTTPError(
-                status: 403, code: "links_disabled",
-                message: "the administrators of this cluster don't allow links; share with people")
-        }
         let code = try LinkCode(for: id.drive)
-        let empty = LinkRow(
-            node: id.number, role: .viewer, downloadCount: 0, isDisabled: false, grantedBy: 0,
-            granted: 0)
-        let put = try await putLink(empty, code.token, password: nil, changedBy: fields)
-        _ = try await files.change(
-            .putLink(put), in: id.drive, call.person, request: call.requestID)
-        let share = try await share(ShareID(node: id, .link(code.token)), call)
+        let request = try call.requestID(keeping: code.text)
+        let answer = try await files.change(in: id.drive, call.person, request: request) {
+            guard try await logins.allowsLinks else {
+                throw HTTPError(
+                    status: 403, code: "links_disabled",
+                    message:
+                        "the administrators of this cluster don't allow links; share with people")
+            }
+            let empty = LinkRow(
+                node: id.number, role: .viewer, downloadCount: 0, isDisabled: false, grantedBy: 0,
+                granted: 0)
+            let put = try await putLink(empty, code.token, password: nil, changedBy: fields)
+            return [DriveOperation(wantsOutcome: true, action: .putLink(put))]
+        }
+        let text = try call.secret(in: answer.memo) ?? code.text
+        let share = try await shares(madeBy: answer, id.drive)[0]
         guard case .object(let members) = share.content else { preconditionFailure("an object") }
         let link = [
-            JSONMember("share_link", JSONValue(.string("\(call.page)/s/\(code.text)"))),
-            JSONMember("short_code", JSONValue(.string(code.text))),
+            JSONMember("share_link", JSONValue(.string("\(call.page)/s/\(text)"))),
+            JSONMember("short_code", JSONValue(.string(text))),
         ]
         return .json(JSONValue(.object(members + link)), status: 201)
     }

@@ -210,8 +210,12 @@ extension API {
             }
         }
         let entries = try entries(in: body, call)
+        let request = call.requestID?.including(body)
         var saved = await files.save(
-            entries.compactMap { try? $0.file.get() }, call.person, request: call.requestID)[...]
+            entries.compactMap { try? $0.file.get() }, call.person, request: request)[...]
+        if saved.contains(where: \.isKeyReused), saved.allSatisfy({ (try? $0.get()) == nil }) {
+            throw DriveError(code: .requestReused)
+        }
         let results = entries.map { entry -> JSONValue in
             let name = entry.name.map { JSONValue.Content.string($0) } ?? .null
             do {

@@ -2,7 +2,6 @@ package import Cluster
 package import Files
 package import HTTP
 internal import Coding
-internal import Crypto
 internal import Drive
 package import JSON
 internal import Schema
@@ -102,7 +101,9 @@ package struct API: Sendable {
                 status: 403, code: "forbidden",
                 message: "only administrators of the cluster may do that")
         }
-        return try await route.run(self)(Call(request, session, names))
+        var call = Call(request, session, names)
+        try await call.readIdempotencyKey(for: route)
+        return try await route.run(self)(call)
     }
 
     /// No route decodes a body or takes a part of one. Such a body would be mistaken for the content.
@@ -159,6 +160,7 @@ package struct API: Sendable {
         var session =
             (try? await logins.session(of: request))
             ?? Logins.Session(visitorFrom: request.remote.host)
+        if session.person.account == 0 { session.credential = link.code.text }
         session.person.actor.link = link.actor
         session.isUploadOnly = link.row.isUploadOnly == true
         session.hasDownloadLimit = link.row.downloadCountMax != nil
@@ -188,6 +190,9 @@ struct Call {
     private let known: Logins.Session?
     /// Of the path, behind the prefix.
     let names: [String]
+    private(set) var idempotency: Idempotency?
+    /// The JSON body, if it was read for the digest.
+    private var bodyRead: [UInt8]?
 
     var session: Logins.Session {
         guard let known else { preconditionFailure("a route without log-in has no session") }
@@ -221,12 +226,12 @@ struct Call {
         return NodeID(drive: drive, number: number)
     }
 
-    /// From `Idempotency-Key`.
-    var requestID: FixedBytes<16>? {
-        request.header("Idempotency-Key").map { key in
-            let digest = unsafe SHA256.digest(of: Array(key.utf8).span.bytes)
-            return FixedBytes { digest.bytes[$0] }
-        }
+    nonisolated(nonsending) mutating func readIdempotencyKey(for route: Route) async throws {
+        guard route.method != "GET", let known, let text = request.header("Idempotency-Key"),
+            !text.isEmpty, route.retryWithoutKey == nil
+        else { return }
+        if case .json = route.body { bodyRead = try await bodyBytes() }
+        idempotency = Idempotency(text, request, body: bodyRead ?? [], known)
     }
 
     /// Where the caller finds the web page.
@@ -240,8 +245,12 @@ struct Call {
 
     /// The JSON object in the body.
     nonisolated(nonsending) func body() async throws -> Fields {
-        let bytes = try await request.readAll(byteCountMax: 1 << 20)
-        return try Fields(bytes)
+        try Fields(await bodyBytes())
+    }
+
+    nonisolated(nonsending) private func bodyBytes() async throws -> [UInt8] {
+        if let bodyRead { return bodyRead }
+        return try await request.readAll(byteCountMax: 1 << 20)
     }
 }
 

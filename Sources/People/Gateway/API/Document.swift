@@ -2,6 +2,18 @@ internal import JSON
 
 // The OpenAPI document, made from the routes.
 extension API {
+    private static let retries = """
+        A request that changes something may carry an `Idempotency-Key`. If it is sent again with \
+        the same key and token within a day, through any gateway, it changes nothing and gets the \
+        first answer, with the same ids and secrets. Only the names of people and groups are \
+        looked up again. A refused request may be tried again with its key. \
+        The key of an accepted request is refused with 422 `idempotency_key_reused` if the \
+        method, address, conditions, body or token differ. Keys are remembered separately for each \
+        drive and for the cluster's accounts, and for each caller or link. A retry needs a valid \
+        token, so a request that has revoked its own token gets 401. Operations that ignore the \
+        key say so.
+        """
+
     static let document: String = {
         var paths: [(String, [(String, JSONValue.Content)])] = []
         for route in routes {
@@ -15,13 +27,7 @@ extension API {
                 "info",
                 object([
                     ("title", .string("Cairn")), ("version", .string("1")),
-                    (
-                        "description",
-                        .string(
-                            "Files and folders. A request that changes something may carry an "
-                                + "`Idempotency-Key`; sent again with the same key, also to another "
-                                + "gateway, it is done once.")
-                    ),
+                    ("description", .string("Files and folders. " + retries)),
                 ]).content
             ),
             ("paths", object(paths.map { ($0.0, object($0.1).content) }).content),
@@ -54,7 +60,7 @@ extension Route {
         }
         var parameters = places + query.map { $0.parameter("query") }
         parameters += headers.map { $0.parameter("header") }
-        if method != "GET" {
+        if method != "GET", retryWithoutKey == nil {
             parameters.append(Field("Idempotency-Key", .text).parameter("header"))
         }
         var responses = statuses.map { status in
@@ -73,6 +79,9 @@ extension Route {
             ("summary", .string(summary)), ("parameters", array(parameters)),
             ("responses", object(responses).content),
         ]
+        if let retry = retryWithoutKey {
+            members.append(("description", .string("Ignores `Idempotency-Key`. " + retry)))
+        }
         if let content = body.content {
             members.append(("requestBody", object([("content", content)]).content))
         }

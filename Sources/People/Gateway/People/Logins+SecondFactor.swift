@@ -18,41 +18,45 @@ extension Logins {
         return (text, "otpauth://totp/\(session.person.name)?secret=\(text)&issuer=Cairn")
     }
 
-    /// Returns the recovery codes, each of which replaces the app once.
+    /// Each recovery code replaces the app once.
+    func drawRecoveryCodes() throws -> [String] {
+        try (0..<Self.recoveryCodeCount).map { _ in try PasswordHash.draw(groupCount: 3) }
+    }
+
     func setSecondFactor(
-        _ text: String, code: String, password: String, for session: Session, from address: String
-    ) async throws -> [String] {
-        guard let secret = OneTimeCode.secret(text),
-            let step = OneTimeCode.step(of: Self.plain(code), secret: secret, at: seconds)
-        else {
-            throw HTTPError(
-                status: 400, code: "wrong_code",
-                message:
-                    "this isn't the code that the app shows now; if it never is, compare the phone's "
-                    + "clock with this machine's")
+        _ text: String, code: String, password: String, recoveryCodes: [String],
+        for session: Session, from address: String, request: IdempotencyKey?
+    ) async throws -> ControlAnswer {
+        try await command(from: address, request: request) {
+            guard let secret = OneTimeCode.secret(text),
+                let step = OneTimeCode.step(of: Self.plain(code), secret: secret, at: seconds)
+            else {
+                throw HTTPError(
+                    status: 400, code: "wrong_code",
+                    message:
+                        "this isn't the code that the app shows now; if it never is, compare the "
+                        + "phone's clock with this machine's")
+            }
+            let account = try await check(
+                session.person.name, password, asksForCode: false, isReplaced: true, from: address
+            ).account
+            let factor = SecondFactor(
+                secret: secret,
+                recoveryCodes: recoveryCodes.flatMap { Secrets.hash(Array(Self.plain($0).utf8)) })
+            return .setSecondFactor(
+                SetSecondFactor(account: account, secondFactor: factor, step: step))
         }
-        let codes = try (0..<Self.recoveryCodeCount).map { _ in try PasswordHash.draw(groupCount: 3)
-        }
-        let account = try await check(
-            session.person.name, password, asksForCode: false, isReplaced: true, from: address
-        ).account
-        let factor = SecondFactor(
-            secret: secret,
-            recoveryCodes: codes.flatMap { Secrets.hash(Array(Self.plain($0).utf8)) })
-        _ = try await command(
-            .setSecondFactor(SetSecondFactor(account: account, secondFactor: factor)), address)
-        _ = try await command(
-            .useSecondFactor(UseSecondFactor(account: account, step: step)), address)
-        return codes
     }
 
     func removeSecondFactor(
-        password: String, for session: Session, from address: String
+        password: String, for session: Session, from address: String, request: IdempotencyKey?
     ) async throws {
-        let account = try await check(
-            session.person.name, password, asksForCode: false, isReplaced: true, from: address
-        ).account
-        _ = try await command(.setSecondFactor(SetSecondFactor(account: account)), address)
+        _ = try await command(from: address, request: request) {
+            let account = try await check(
+                session.person.name, password, asksForCode: false, isReplaced: true, from: address
+            ).account
+            return .setSecondFactor(SetSecondFactor(account: account))
+        }
     }
 
     /// Whether the code is that of the app now, or a recovery code; it is used up then. (1)

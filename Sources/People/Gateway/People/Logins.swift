@@ -54,6 +54,8 @@ package final class Logins: Sendable {
         package let kind: AccountTokenKind
         /// Until there is one, this session is good for nothing but to set it up.
         var needsSecondFactor = false
+        /// The token, or the code of a visitor's link. The cluster stores neither.
+        var credential = ""
         /// By a link.
         var isUploadOnly = false
         var hasDownloadLimit = false
@@ -91,6 +93,7 @@ package final class Logins: Sendable {
         else { throw Self.unauthorized }
         let person = Person(found, isReadOnly: item.row.isReadOnly, address: address)
         var session = Session(person: person, token: item.token, kind: item.row.kind)
+        session.credential = token.text
         session.needsSecondFactor = found.needsSecondFactor == true && session.kind == .session
         return session
     }
@@ -151,35 +154,49 @@ package final class Logins: Sendable {
         shownName: String?, as program: String, from address: String
     ) async throws -> Login {
         if let newPassword { try await checkLength(of: newPassword) }
-        var account = try await check(
+        let account = try await check(
             name, password, code: code, isReplaced: newPassword != nil, from: address)
-        guard let newPassword else {
-            return try await makeSession(for: account.account, program, address)
-        }
-        do {
+        let token = try PersonalToken.draw()
+        var change = ChangeAccount(
+            token: CreateAccountToken(
+                account: account.account, kind: .session, hash: token.hash, name: program,
+                isReadOnly: false))
+        if let newPassword {
+            change.password = try await replacement(newPassword, of: account, keeping: nil)
             if let shownName, shownName != account.row.shownName {
-                let update = UpdateAccount(
-                    account: account.account, revision: account.row.revision,
-                    displayName: shownName)
-                let answer = try await command(.updateAccount(update), address)
-                account.row.revision = answer.revision ?? 0
+                // The update comes first, so it checks the revision.
+                change.update = UpdateAccount(
+                    account: account.account, revision: account.row.revision, displayName: shownName
+                )
+                change.password?.revision = nil
             }
-            try await setPassword(newPassword, of: account, keeping: nil, address)
-        } catch let error as ControlError where error.code == .changed {
+        }
+        do { _ = try await command(.changeAccount(change), address) } catch let error
+            as ControlError where error.code == .changed
+        {
             // Somebody else was faster with the same temporary password.
             throw failed(from: address)
         }
-        return try await makeSession(for: account.account, program, address)
+        guard let found = try await self.account(AccountQuery(token: token.hash)) else {
+            throw Self.unauthorized
+        }
+        return Login(
+            token: token, expires: found.token?.row.expires,
+            person: Person(found, isReadOnly: false, address: address))
     }
 
     /// Other sessions of the account end.
     package func changePassword(
-        of session: Session, _ password: String, to newPassword: String, from address: String
+        of session: Session, _ password: String, to newPassword: String, from address: String,
+        request: IdempotencyKey?
     ) async throws {
-        try await checkLength(of: newPassword)
-        let account = try await check(
-            session.person.name, password, asksForCode: false, isReplaced: true, from: address)
-        try await setPassword(newPassword, of: account, keeping: session.token, address)
+        _ = try await command(by: session.person.account, from: address, request: request) {
+            try await checkLength(of: newPassword)
+            let account = try await check(
+                session.person.name, password, asksForCode: false, isReplaced: true, from: address)
+            return .setPassword(
+                try await replacement(newPassword, of: account, keeping: session.token))
+        }
     }
 
     /// `isReplaced` if the password is about to be, as a temporary one has to. Returns the account.
@@ -249,21 +266,6 @@ package final class Logins: Sendable {
         return found.account
     }
 
-    private func makeSession(
-        for account: UInt64, _ program: String, _ address: String
-    ) async throws -> Login {
-        let token = try PersonalToken.draw()
-        let create = CreateAccountToken(
-            account: account, kind: .session, hash: token.hash, name: program, isReadOnly: false)
-        _ = try await command(.createAccountToken(create), address)
-        guard let found = try await self.account(AccountQuery(token: token.hash)) else {
-            throw Self.unauthorized
-        }
-        return Login(
-            token: token, expires: found.token?.row.expires,
-            person: Person(found, isReadOnly: false, address: address))
-    }
-
     private func checkLength(of password: String) async throws {
         let least = try await settings()[.passwordLength].number ?? 0
         guard password.count >= least, password.utf8.count <= 1_000 else {
@@ -275,28 +277,23 @@ package final class Logins: Sendable {
 
     /// Refused if the account has changed since its password was checked. So a temporary password counts
     /// once, even if two people use it at the same time.
-    private func setPassword(
-        _ password: String, of account: AccountItem, keeping session: UInt64?, _ address: String
-    ) async throws {
-        let set = SetPassword(
+    private func replacement(
+        _ password: String, of account: AccountItem, keeping session: UInt64?
+    ) async throws -> SetPassword {
+        SetPassword(
             account: account.account, revision: account.row.revision,
             password: try await checker.make(password), session: session)
-        let answer = try await groups.command(
-            control: .setPassword(set), by: account.account, from: String(address.prefix(64)),
-            until: deadline)
-        if let refused = answer.refused { throw refused }
     }
 
-    /// A token for a program, which doesn't expire.
-    package func makeToken(
-        _ name: String, isReadOnly: Bool, for session: Session, _ address: String
-    ) async throws -> PersonalToken {
-        let token = try PersonalToken.draw()
+    /// Adds a token for a program, which doesn't expire.
+    func add(
+        _ token: PersonalToken, _ name: String, isReadOnly: Bool, for session: Session,
+        _ address: String, request: IdempotencyKey?
+    ) async throws -> ControlAnswer {
         let create = CreateAccountToken(
             account: session.person.account, kind: .program, hash: token.hash, name: name,
             isReadOnly: isReadOnly)
-        _ = try await command(.createAccountToken(create), address)
-        return token
+        return try await command(.createAccountToken(create), address, request: request)
     }
 
     package func tokens(of account: UInt64) async throws -> [AccountTokenItem] {
@@ -306,20 +303,11 @@ package final class Logins: Sendable {
         return found.tokens
     }
 
-    package func revoke(_ token: UInt64, of account: UInt64, _ address: String) async throws {
+    package func revoke(
+        _ token: UInt64, of account: UInt64, _ address: String, request: IdempotencyKey? = nil
+    ) async throws {
         let revoke = RevokeAccountToken(account: account, token: token)
-        _ = try await command(.revokeAccountToken(revoke), address)
-    }
-
-    /// In the name of an administrator, whose rights the control group checks.
-    func command(
-        _ body: ControlCommandBody, by session: Session
-    ) async throws -> ControlAnswer {
-        let answer = try await groups.command(
-            control: body, by: session.person.account,
-            from: session.person.actor.address.map { String($0.prefix(64)) }, until: deadline)
-        if let refused = answer.refused { throw refused }
-        return answer
+        _ = try await command(.revokeAccountToken(revoke), address, request: request)
     }
 
     /// For a first log-in.
@@ -330,13 +318,47 @@ package final class Logins: Sendable {
         return (password, verifier)
     }
 
+    // MARK: Commands
+
+    /// The control group checks the rights of `actor`, which is 0 for the cluster itself.
     func command(
-        _ body: ControlCommandBody, _ address: String
+        _ body: ControlCommandBody, by actor: UInt64 = 0, _ address: String,
+        request: IdempotencyKey? = nil
     ) async throws -> ControlAnswer {
         let answer = try await groups.command(
-            control: body, by: 0, from: String(address.prefix(64)), until: deadline)
+            control: body, by: actor, from: String(address.prefix(64)),
+            request: request.map { ControlRequest($0) }, until: deadline)
         if let refused = answer.refused { throw refused }
         return answer
+    }
+
+    /// Runs a command that has to check something first. A retry gets the first answer without
+    /// these checks, so a password that the first attempt replaced counts as no failed log-in.
+    func command(
+        by actor: UInt64 = 0, from address: String, request: IdempotencyKey?,
+        preparing prepare: () async throws -> ControlCommandBody
+    ) async throws -> ControlAnswer {
+        if let first = try await firstAnswer(to: request, by: actor) { return first }
+        let body: ControlCommandBody
+        do { body = try await prepare() } catch {
+            // The first attempt may have been applied in the meantime.
+            guard let first = try await firstAnswer(to: request, by: actor) else { throw error }
+            return first
+        }
+        return try await command(body, by: actor, address, request: request)
+    }
+
+    private func firstAnswer(
+        to request: IdempotencyKey?, by actor: UInt64
+    ) async throws -> ControlAnswer? {
+        guard let request else { return nil }
+        let query = ControlRequestQuery(
+            request: ControlRequest(request), time: await groups.timeAgreed())
+        switch try await groups.query(control: .request(query), by: actor, until: deadline) {
+        case .request(let found): return found.answer
+        case .refused(let refused): throw refused
+        default: throw ControlError(code: .malformed)
+        }
     }
 
     // MARK: Failures
@@ -368,6 +390,12 @@ package final class Logins: Sendable {
                 status: 429, code: "too_many_attempts",
                 message: "too many failed log-ins from \(address); try again in a few seconds")
         }
+    }
+}
+
+extension ControlRequest {
+    fileprivate init(_ key: IdempotencyKey) {
+        self.init(id: key.id, digest: key.digest, memo: key.memo)
     }
 }
 

@@ -43,9 +43,10 @@ extension LocalClient {
     /// `account` is 0 for the cluster itself. `origin` says where the request came from.
     package func command(
         control body: ControlCommandBody, by account: UInt64, from origin: String? = nil,
-        until deadline: Instant, id: UInt128? = nil, trace: RequestTrace? = nil
+        request: ControlRequest? = nil, until deadline: Instant, id: UInt128? = nil,
+        trace: RequestTrace? = nil
     ) async throws(Failure) -> ControlAnswer {
-        let command = ControlCommand(actor: account, origin: origin, body: body)
+        let command = ControlCommand(actor: account, origin: origin, request: request, body: body)
         return try message(
             await self.command(
                 group: GroupMachines.control, bytes(of: command), until: deadline, id: id,

@@ -1,0 +1,367 @@
+import Accounts
+import Client
+import Crypto
+import Foundation  // The time, and files.
+import JSON
+import TestSupport
+import Testing
+
+/// Every changing route of the OpenAPI document, sent twice with one key through two nodes.
+@Suite(.ownThread) struct RetryTests {
+    /// A request is a method, a path and a body. Names in braces stand for fields of earlier answers.
+    /// Each case begins with a new `{name}`, and with a new file `{file_id}` of that name.
+    private struct Case {
+        let request: String
+        let before: [String]
+        /// What happens between the two attempts. The retry must not undo it.
+        let between: [String]
+
+        init(before: String..., send request: String, between: String...) {
+            self.before = before
+            self.request = request
+            self.between = between
+        }
+    }
+
+    private static let save = "PUT files/{file_id}/content newer"
+    private static let trash = "DELETE files/{file_id}"
+    private static let purge = "DELETE files/{file_id}?for_good=true"
+    private static let restore = "POST files/{file_id}/restore"
+    private static let comment = #"POST files/{file_id}/comments {"text":"hello"}"#
+    private static let share = #"POST shares {"resource_id":"{file_id}","share_with":["zoe"]}"#
+    private static let link = #"POST shares/public {"resource_id":"{file_id}"}"#
+    private static let revoke = "DELETE shares/{share_id}"
+    private static let device = #"POST devices/register {"device_name":"phone"}"#
+    private static let token = #"POST me/tokens {"name":"program"}"#
+    private static let account = #"POST admin/users {"name":"{name}"}"#
+    private static let group = #"POST admin/groups {"name":"{name}"}"#
+    private static let member = "admin/groups/{group_id}/members/{user_id}"
+    private static let begin =
+        #"POST files/upload/init {"name":"{name}","size":4,"chunk_hashes":["{hash}"]}"#
+    private static let chunk = "PUT files/upload/{upload_id}/chunks/{hash} text"
+    private static let draw = "POST me/second-factor"
+    private static let setFactor =
+        #"PUT me/second-factor {"secret":"{secret}","code":"{otp}","password":"{own}"}"#
+    private static let removeFactor = #"POST me/second-factor/remove {"password":"{own}"}"#
+    private static let form =
+        "--cut\r\nContent-Disposition: form-data; name=\"file\"; filename=\"{name}\"\r\n\r\n"
+        + "text\r\n--cut--\r\n"
+
+    private static let cases = [
+        Case(send: #"POST folders {"name":"d{name}"}"#, between: purge),
+        Case(send: "PUT folders/{folder_id}/files/{name} text", between: save),
+        Case(send: "PUT files/{file_id}/content text", between: save),
+        Case(send: "PUT files/{file_id}/content text", between: purge),
+        Case(send: "POST files/upload " + form, between: save),
+        Case(send: "POST files/batch {\"name\":\"{name}\",\"size\":4}\ntext", between: save),
+        Case(
+            before: begin, chunk, send: #"POST files/upload/complete {"upload_id":"{upload_id}"}"#,
+            between: save),
+        Case(
+            send: #"PATCH files/{file_id} {"name":"a{name}"}"#,
+            between: #"PATCH files/{file_id} {"name":"b{name}"}"#),
+        Case(send: #"PATCH files/{file_id} {"tags":["red"]}"#, between: purge),
+        Case(send: trash, between: restore),
+        Case(before: trash, send: trash, between: restore),
+        Case(send: purge),
+        Case(before: trash, send: restore, between: trash),
+        Case(send: "DELETE trash", between: trash),
+        Case(send: "POST files/{file_id}/copy {}", between: purge),
+        Case(
+            before: save, send: "POST files/{file_id}/versions/{version_id}/restore", between: save),
+        Case(send: comment),
+        Case(
+            before: comment, send: #"PATCH files/{file_id}/comments/{comment_id} {"text":"a"}"#,
+            between: #"PATCH files/{file_id}/comments/{comment_id} {"text":"b"}"#),
+        Case(before: comment, send: "DELETE files/{file_id}/comments/{comment_id}"),
+        Case(send: share, between: revoke),
+        Case(
+            before: "PUT admin/domains/{name}",
+            send: #"POST shares {"resource_id":"{file_id}","share_with":["domain:{name}"]}"#,
+            between: "DELETE admin/domains/{name}"),
+        Case(send: link, between: "GET links/{short_code}", revoke),
+        Case(
+            before: share, send: #"PATCH shares/{share_id} {"permission":"write"}"#, between: revoke
+        ),
+        Case(before: link, send: #"PATCH shares/{share_id} {"download_limit":3}"#, between: revoke),
+        Case(before: share, send: revoke, between: share),
+        Case(before: link, send: "DELETE admin/links/{share_id}"),
+        Case(send: device, between: "DELETE devices/{device_id}"),
+        Case(before: device, send: "DELETE devices/{device_id}"),
+        Case(send: #"POST notifications/seen {"notification_id":"0"}"#),
+        Case(send: #"POST access-requests {"resource_id":"{file_id}"}"#),
+        Case(send: token),
+        Case(before: token, "GET me/tokens", send: "DELETE me/tokens/{token_id}"),
+        Case(send: account),
+        Case(
+            before: account,
+            send: #"PATCH admin/users/{user_id} {"status":"disabled","reset_password":true}"#,
+            between: #"PATCH admin/users/{user_id} {"status":"active"}"#),
+        Case(send: group, between: "DELETE admin/groups/{group_id}"),
+        Case(before: group, send: "DELETE admin/groups/{group_id}"),
+        Case(before: group, send: "PUT " + member, between: "DELETE " + member),
+        Case(before: group, "PUT " + member, send: "DELETE " + member, between: "PUT " + member),
+        Case(send: "PUT admin/domains/{name}", between: "DELETE admin/domains/{name}"),
+        Case(
+            before: "PUT admin/domains/{name}", send: "DELETE admin/domains/{name}",
+            between: "PUT admin/domains/{name}"),
+        Case(before: draw, send: setFactor, between: removeFactor),
+        Case(before: draw, setFactor, send: removeFactor, between: setFactor),
+        Case(send: #"PUT me/password {"password":"{own}","new_password":"another horse"}"#),
+    ]
+
+    /// Routes that ignore the key, and the status of their retry. The log-out has to come last.
+    private static let casesWithoutKey = [
+        (Case(send: #"POST login {"name":"zoe","password":"correct horse zoe"}"#), 200),
+        (Case(before: account, send: #"POST login/link {"code":"{user_id}-{password}"}"#), 200),
+        (Case(before: link, send: #"POST links/{code}/open {"password":""}"#), 200),
+        (Case(send: #"POST files/check-hash {"checksum":"{hash}"}"#), 200),
+        (Case(send: draw), 200), (Case(send: begin), 200), (Case(before: begin, send: chunk), 204),
+        (Case(send: "POST logout"), 401),
+    ]
+
+    @Test func `a retry through another node gets the first answer, and changes nothing`() throws {
+        try withFolder { folder in
+            let fixture = try Fixture(try RunningCluster(2, in: folder))
+            try checkSecrets(fixture)
+            try checkOtherContent(fixture)
+            try checkRefusals(fixture)
+            for item in Self.cases { try check(item, fixture) }
+            for (item, status) in Self.casesWithoutKey {
+                let request = try fixture.prepare(item)
+                #expect(try fixture.send(request, key: "same").status < 300, "\(request)")
+                #expect(
+                    try fixture.send(request, key: "same", node: 1).status == status, "\(request)")
+            }
+            #expect(try fixture.routes(withKey: true) == Set(Self.cases.map(Self.route)))
+            #expect(
+                try fixture.routes(withKey: false)
+                    == Set(Self.casesWithoutKey.map { Self.route(of: $0.0) }))
+        }
+    }
+
+    private static func route(of item: Case) -> String {
+        item.request.split { $0 == " " || $0 == "?" }[...1].joined(separator: " ")
+    }
+
+    private func check(_ item: Case, _ fixture: Fixture) throws {
+        let request = try fixture.prepare(item)
+        let key = fixture.filled("{name}")
+        let headers = request.contains("/content") ? [fixture.filled("If-Match: {etag}")] : []
+        let first = try fixture.send(request, key: key, headers: headers)
+        #expect(first.status < 300, "\(request): \(first)")
+        try fixture.learn(first)
+        for request in item.between { try fixture.run(request) }
+        let state = try fixture.state()
+        #expect(
+            try fixture.send(request, key: key, node: 1, headers: headers) == first, "\(request)")
+        var words = request.split(separator: " ", maxSplits: 2)
+        words[1] += words[1].contains("?") ? "&other" : "?other"
+        let other = try fixture.send(words.joined(separator: " "), key: key, headers: headers)
+        #expect(other.isKeyReused, "\(request): \(other)")
+        #expect(try fixture.state() == state, "\(request)")
+    }
+
+    /// The secret of a retry works, and is in no file of a node.
+    private func checkSecrets(_ fixture: Fixture) throws {
+        _ = try fixture.send(Self.token, key: "1")
+        try fixture.learn(fixture.send(Self.token, key: "1", node: 1))
+        let token = fixture.filled("{token}")
+        #expect(try fixture.send("GET me", token: token).status == 200)
+        #expect(try fixture.send(Self.token, key: "1", token: token).isKeyReused)
+        #expect(try !fixture.send(Self.token, key: "1", token: fixture.zoe).body.contains(token))
+        let search = try Child(
+            "/bin/grep", ["-rqF", token, fixture.cluster.folder], variables: [:], reading: .errors)
+        #expect(search.exitCode() == 1)
+    }
+
+    /// Bodies are part of a request, and visitors of different links don't share keys.
+    private func checkOtherContent(_ fixture: Fixture) throws {
+        let long = String(repeating: "x", count: 20_000)
+        for (index, request) in [
+            #"POST folders {"name":"folder?"}"#, "PUT folders/root/files/short ?",
+            "PUT folders/root/files/long \(long)?",
+            "POST files/batch {\"name\":\"b\",\"size\":1}\n?",
+            "POST files/upload " + Self.form.replacing("text", with: "?"),
+            "POST files/upload " + Self.form.replacing("{name}", with: "name?"),
+        ].enumerated() {
+            let key = "content \(index)"
+            #expect(try fixture.send(request.replacing("?", with: "1"), key: key).status < 300)
+            let other = try fixture.send(request.replacing("?", with: "2"), key: key, node: 1)
+            #expect(other.isKeyReused, "\(request.prefix(40)): \(other)")
+        }
+        try fixture.run(#"POST folders {"name":"inbox"}"#)
+        for name in ["one", "two"] {
+            try fixture.run(
+                #"POST shares/public {"resource_id":"{file_id}","permission":"upload"}"#)
+            let upload = fixture.filled(
+                "PUT folders/{file_id}/files/\(name)?link={short_code} text")
+            for node in 0..<2 {
+                #expect(try fixture.send(upload, key: "1", node: node, token: "").status == 201)
+            }
+        }
+        let listed = try fixture.send(fixture.filled("GET folders/{file_id}/contents"))
+        #expect(try listed.json["total"]?.integer == 2)
+    }
+
+    /// A refused request changes nothing, even if its first part was allowed.
+    private func checkRefusals(_ fixture: Fixture) throws {
+        let past = #""expiry":"2020-01-01T00:00:00Z""#
+        let edit =
+            #"POST shares {"resource_id":"{file_id}","share_with":["zoe"],"permission":"write""#
+        let login = #"POST login {"name":"{name}","password":"{password}""#
+        for (item, status) in [
+            (Case(before: Self.share, send: "\(edit),\(past)}"), 400),
+            (Case(send: #"POST shares/public {"resource_id":"{file_id}",\#(past)}"#), 400),
+            (Case(before: Self.share, send: "PATCH shares/{share_id} {\(past)}"), 400),
+            (Case(before: Self.link, send: "PATCH shares/{share_id} {\(past)}"), 400),
+            (Case(before: edit + "}", send: Self.purge), 403),
+            (
+                Case(
+                    before: Self.account,
+                    send: #"PATCH admin/users/{user_id} {"status":"disabled","email":"none"}"#), 400
+            ),
+            (
+                Case(
+                    before: Self.account,
+                    send: login
+                        + #","new_password":"a long password","display_name":"A","program":""}"#),
+                400
+            ),
+        ] {
+            let request = try fixture.prepare(item)
+            let state = try fixture.state()
+            let answer = try fixture.send(request, token: status == 403 ? fixture.zoe : nil)
+            #expect(answer.status == status, "\(request): \(answer)")
+            #expect(try fixture.state() == state, "\(request)")
+        }
+    }
+
+    private struct Answer: Equatable {
+        let status: Int
+        let etag: String?
+        let body: String
+
+        var isKeyReused: Bool { status == 422 && body.contains("idempotency_key_reused") }
+
+        var json: JSONValue {
+            get throws {
+                try JSONValue(
+                    parsing: Array((body.isEmpty ? "{}" : body).utf8),
+                    limits: JSONLimits(byteCountMax: 1 << 20, depthMax: 32))
+            }
+        }
+    }
+
+    /// Anna is an administrator, and sends the requests. Zoe has an ordinary account.
+    private final class Fixture {
+        let cluster: RunningCluster
+        let zoe: String
+        private let anna: String
+        private let ports: [String]
+        private let connection: HTTPConnection
+        private var values = ["own": "correct horse anna", "name": "first", "folder_id": "root"]
+        private var caseCount = 0
+
+        init(_ cluster: RunningCluster) throws {
+            self.cluster = cluster
+            anna = try Person("anna", of: cluster.servers[0]).token
+            zoe = try Person("zoe", of: cluster.servers[0]).token
+            ports = try cluster.servers.map { "\(try $0.port(of: "clients"))" }
+            connection = try HTTPConnection(authority: nil, progress: .init())
+            _ = try cluster.cairn("admin", "user", "set", "anna", "--administrator")
+        }
+
+        /// Runs what has to come before, and returns the request with its names filled in.
+        func prepare(_ item: Case) throws -> String {
+            caseCount += 1
+            values["name"] = "n\(caseCount).example"
+            values["hash"] = unsafe SHA256.digest(of: Array("text".utf8).span.bytes).hex
+            let file = try send(filled("PUT folders/root/files/{name} first"))
+            try learn(file)
+            values["version_id"] = try file.json["version"]?.integer.map { "\($0)" }
+            for request in item.before { try run(request) }
+            return filled(item.request)
+        }
+
+        func run(_ request: String) throws {
+            let answer = try send(filled(request))
+            try #require(answer.status < 300, "\(request): \(answer)")
+            try learn(answer)
+        }
+
+        /// Remembers the texts in an answer, or those in the last item of a list.
+        func learn(_ answer: Answer) throws {
+            let json = try answer.json
+            guard case .object(let members) = (json["items"]?.items.last ?? json).content else {
+                return
+            }
+            for member in members where member.name != "name" {
+                if let text = member.value.string { values[member.name] = text }
+            }
+            values["code"] = values["short_code"]
+        }
+
+        func filled(_ request: String) -> String {
+            if let secret = values["secret"].flatMap(OneTimeCode.secret) {
+                let step = UInt64(Date().timeIntervalSince1970) / 30
+                values["otp"] = OneTimeCode.code(at: step, secret: secret)
+            }
+            return values.reduce(request) { $0.replacing("{\($1.key)}", with: $1.value) }
+        }
+
+        /// An empty token sends the request without one.
+        func send(
+            _ text: String, key: String? = nil, node: Int = 0, headers: [String] = [],
+            token: String? = nil
+        ) throws -> Answer {
+            let words = text.split(separator: " ", maxSplits: 2).map(String.init)
+            var request = HTTPConnection.Request(
+                words[0], "http://127.0.0.1:\(ports[node])/api/v1/\(words[1])")
+            // Links name the host, which is the same behind a load balancer.
+            request.headers = headers + ["Host: cairn.example"]
+            if token != "" { request.headers.append("Authorization: Bearer \(token ?? anna)") }
+            if let key { request.headers.append("Idempotency-Key: \(key)") }
+            if words.count > 2 {
+                request.body = .bytes(Array(words[2].utf8))
+                let isForm = words[2].hasPrefix("--cut")
+                let type = isForm ? "multipart/form-data; boundary=cut" : "application/json"
+                request.headers.append("Content-Type: \(type)")
+            }
+            let response = try connection.send(request)
+            return Answer(
+                status: response.status, etag: response.headers["etag"],
+                body: String(decoding: response.body, as: UTF8.self))
+        }
+
+        /// Every change of a file, comment or share moves the drive's cursor.
+        func state() throws -> [String] {
+            try [
+                "sync/changes", "me", "me/tokens", "devices", "notifications", "admin/users",
+                "admin/groups", "admin/domains",
+            ].map { path in
+                let answer = try send("GET " + path)
+                #expect(answer.status == 200, "\(path): \(answer)")
+                // These fall in the background, some time after a file is deleted.
+                return answer.body.replacing(/"(used|file_count)":\d+/, with: "")
+            }
+        }
+
+        /// The changing routes that the document lists with or without the header.
+        func routes(withKey: Bool) throws -> Set<String> {
+            guard case .object(let paths) = try send("GET openapi.json").json["paths"]?.content
+            else { return [] }
+            var routes: Set<String> = []
+            for path in paths {
+                guard case .object(let methods) = path.value.content else { continue }
+                for method in methods where method.name != "get" {
+                    let names = method.value["parameters"]?.items.map { $0["name"]?.string } ?? []
+                    guard names.contains("Idempotency-Key") == withKey else { continue }
+                    routes.insert(
+                        "\(method.name.uppercased()) \(path.name.dropFirst("/api/v1/".count))")
+                }
+            }
+            return routes
+        }
+    }
+}
