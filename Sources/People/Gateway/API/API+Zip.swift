@@ -50,6 +50,8 @@ extension API {
     nonisolated(nonsending) private func add(
         _ item: Item, in drive: UInt64, at path: String, _ person: Person, to zip: ZipStream
     ) async throws {
+        // A drive's paths are shorter, but folders may be moved while the archive is sent.
+        guard path.utf8.count < UInt16.max else { throw DriveError(code: .tooDeep) }
         let isFolder = item.entry.kind == .folder
         try await zip.writer.write(
             zip.archive.begin(path, modified: item.entry.modified, isFolder: isFolder))
