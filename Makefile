@@ -99,7 +99,7 @@ fuzz: deps ## Fuzz decoders and state machines (SECONDS=60 for each; FUZZ_TARGET
 	    mkdir -p .build/fuzz-corpus/$$name; \
 	    SWIFT_BACKTRACE=enable=no .build/fuzz/release/$${name}Fuzz \
 	        .build/fuzz-corpus/$$name Tests/Fuzz/Corpus/$$name -max_total_time=$(SECONDS) \
-	        -timeout=10 -rss_limit_mb=2048 -artifact_prefix=.build/fuzz-finding-$$name- || exit 1; \
+	        -len_control=0 -timeout=10 -rss_limit_mb=2048 -artifact_prefix=.build/fuzz-finding-$$name- || exit 1; \
 	done
 
 kill: deps ## Kill real nodes and journals hundreds of times and look at what is left
