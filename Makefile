@@ -86,7 +86,7 @@ sim-check: deps ## Run 200 seeds and all regressions; do 50 seeds the same in tw
 SECONDS = 60
 FUZZ_TARGETS = $(notdir $(wildcard Tests/Fuzz/Corpus/*))
 # lld, because gold refuses libFuzzer. Assertions stay on. No Swift backtrace: under ASan it hangs,
-# and libFuzzer prints one of its own.
+# and libFuzzer prints one of its own. The value profile rewards longer loops.
 # Drive and Control have little unsafe code, and run faster with FUZZ_SANITIZERS=fuzzer.
 FUZZ_SANITIZERS = fuzzer,address
 FUZZ_FLAGS = -c release --scratch-path .build/fuzz -Xswiftc -use-ld=lld \
@@ -99,7 +99,8 @@ fuzz: deps ## Fuzz decoders and state machines (SECONDS=60 for each; FUZZ_TARGET
 	    mkdir -p .build/fuzz-corpus/$$name; \
 	    SWIFT_BACKTRACE=enable=no .build/fuzz/release/$${name}Fuzz \
 	        .build/fuzz-corpus/$$name Tests/Fuzz/Corpus/$$name -max_total_time=$(SECONDS) \
-	        -len_control=0 -timeout=10 -rss_limit_mb=2048 -artifact_prefix=.build/fuzz-finding-$$name- || exit 1; \
+	        -len_control=0 -use_value_profile=1 -timeout=10 -rss_limit_mb=2048 \
+	        -artifact_prefix=.build/fuzz-finding-$$name- || exit 1; \
 	done
 
 kill: deps ## Kill real nodes and journals hundreds of times and look at what is left
