@@ -8,6 +8,7 @@ internal import KeyValue
 ///     04 chunk              place, time u64; of a chunk that was deleted, whose bytes are still kept
 ///     05                    the last chunk that was verified, and when that began: 32 bytes, time u64
 ///     06                    for each volume that was found missing or short: volume u32, its bytes u64
+///     07 place              nothing; of a hole that is still to be punched, or isn't durable yet
 ///
 /// A place is: volume u32, block u32, byte count u32. All numbers are little-endian, and times are
 /// nanoseconds since 1970. Every group of changes says how far it goes, so that after a crash the volumes
@@ -31,6 +32,8 @@ struct ChunkIndex: Sendable {
         private(set) var before: [Digest: ChunkPlace] = [:]
         fileprivate var order: [Digest] = []
         fileprivate var purged: [Digest] = []
+        /// Places whose records are no longer needed.
+        var holes: [ChunkPlace] = []
 
         /// Chunks that come, go or get another place.
         var ids: [Digest] { order }
@@ -87,6 +90,7 @@ struct ChunkIndex: Sendable {
             }
         }
         for id in changes.purged { batch.remove(Self.deletedKey(id)) }
+        for place in changes.holes { batch.put(Self.holeKey(place), []) }
         batch.put(
             Self.position, [position.volume, position.blockCount].flatMap(\.littleEndianBytes))
         try write(batch)
@@ -145,6 +149,32 @@ struct ChunkIndex: Sendable {
                 return true
             }
         }
+    }
+
+    // MARK: Holes
+
+    func pendingHoles() throws(ChunkError) -> [ChunkPlace] {
+        var places: [ChunkPlace] = []
+        try translated { () throws(StoreError) in
+            try store.scan(KeyRange(prefix: [7])) { key, _ in
+                places.append(ChunkPlace(key.extracting(1...)))
+                return true
+            }
+        }
+        return places
+    }
+
+    func addHole(at place: ChunkPlace) throws(ChunkError) {
+        var batch = WriteBatch()
+        batch.put(Self.holeKey(place), [])
+        try write(batch)
+    }
+
+    func removeHoles(at places: [ChunkPlace]) throws(ChunkError) {
+        guard !places.isEmpty else { return }
+        var batch = WriteBatch()
+        for place in places { batch.remove(Self.holeKey(place)) }
+        try write(batch)
     }
 
     // MARK: Progress
@@ -206,6 +236,7 @@ struct ChunkIndex: Sendable {
 
     private static func key(_ id: Digest) -> [UInt8] { key(1, id) }
     private static func deletedKey(_ id: Digest) -> [UInt8] { key(4, id) }
+    private static func holeKey(_ place: ChunkPlace) -> [UInt8] { [7] + place.bytes }
 
     private static func key(_ table: UInt8, _ id: Digest) -> [UInt8] {
         [table] + id.withBytes { [UInt8](copying: $0) }

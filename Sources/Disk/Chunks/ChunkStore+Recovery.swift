@@ -20,8 +20,12 @@ extension ChunkStore {
         if let first = returned.min(), first <= start.volume {
             start = ChunkIndex.Position(volume: first, blockCount: 0)
         }
+        // The scan must not adopt the records of failed writes, which are about to be punched.
+        let unpunched = try index.pendingHoles().filter { (try? punch($0)) == nil }
         for number in byteCounts.keys.sorted() where number >= start.volume {
-            try recover(number, from: number == start.volume ? Int(start.blockCount) : 0)
+            try recover(
+                number, from: number == start.volume ? Int(start.blockCount) : 0,
+                skipping: unpunched.filter { $0.volume == number }.map(\.range))
         }
         try dropUnreadable(missing.filter { !returned.contains($0.key) })
     }
@@ -59,7 +63,9 @@ extension ChunkStore {
 
     /// Each record is read whole and compared with its checksum. A block where none begins is passed
     /// over: of what was being written in a crash any part may be there.
-    private func recover(_ number: UInt32, from blockFirst: Int) throws(ChunkError) {
+    private func recover(
+        _ number: UInt32, from blockFirst: Int, skipping holes: [Range<Int>]
+    ) throws(ChunkError) {
         var changes = ChunkIndex.Changes()
         var end = blockFirst
         let scan: VolumeScan
@@ -70,8 +76,14 @@ extension ChunkStore {
                 switch record {
                 case .chunk(let id, let place):
                     // A deleted record stays deleted: `purge` is going to punch its place.
-                    if try index.deletedChunk(id)?.place != place { changes.put(id, at: place) }
-                case .unfinished(let place): try punch(place)
+                    guard try index.deletedChunk(id)?.place != place,
+                        !holes.contains(where: place.range.overlaps)
+                    else { continue }
+                    let known = try changes.place(of: id) ?? index.place(of: id)
+                    // A scan that starts early meets a later record again, and keeps that one.
+                    if let known, known.precedes(place) { changes.holes.append(known) }
+                    changes.put(id, at: place)
+                case .unfinished(let place): changes.holes.append(place)
                 case .removals(let removals):
                     for removal in removals {
                         let place = try changes.place(of: removal.id) ?? index.place(of: removal.id)
@@ -79,7 +91,7 @@ extension ChunkStore {
                         if try index.deletedChunk(removal.id)?.place == removal.place {
                             changes.purge(removal.id)
                         }
-                        try punch(removal.place)
+                        changes.holes.append(removal.place)
                     }
                 }
             }

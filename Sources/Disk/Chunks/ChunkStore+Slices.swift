@@ -60,7 +60,7 @@ extension ChunkStore {
     package func writeSlice() throws(ChunkError) -> SliceOutcome {
         guard var write = sliced.take() else { return .givenUp }
         guard let volume = current, volume.number == write.place.volume, !write.isOvertaken else {
-            try punch(write.place)  // (2)
+            try discard(write.place)  // (2)
             return .givenUp
         }
         let isLast = write.offset == write.record.byteCount
@@ -73,7 +73,7 @@ extension ChunkStore {
                 try volume.write([slice], at: write.place.range.lowerBound + offset)
             }
         } catch {
-            try? punch(write.place)
+            try? discard(write.place)
             throw error
         }
         guard isLast else {

@@ -14,8 +14,8 @@ package import World
 /// gives the room of deleted chunks back.
 ///
 /// **Errors.** `full` means that nothing was written and that reads and removals go on. After `disk`
-/// nothing of the group counts; the store goes on in a new volume, and the caller decides how many
-/// such failures it takes before it gives up the disk.
+/// nothing of the group counts; the store goes on in a new volume. `probe`, called every second,
+/// tells transient errors from a disk that has failed. A failed disk takes no more writes.
 ///
 /// **What holds**
 /// 1. What `write` returned for is found after every crash, byte for byte, or reported as damaged.
@@ -26,6 +26,8 @@ package import World
 ///    written to that volume.
 /// 5. No chunk lies at a place where some of its bytes pass for a record. Recovery looks for records
 ///    inside torn and damaged chunks, and would obey a removal that somebody has forged in a file.
+/// 6. A record that is no longer needed is freed, whatever crashes. The index lists its place until
+///    the hole is durable.
 ///
 /// **On disk.** `RecordHeader` draws what a volume holds. Direct writes past the page cache are
 /// several times as fast as buffered ones, so all lengths and offsets are whole blocks of 4 KiB.
@@ -40,6 +42,8 @@ package final class ChunkStore {
         package var byteCountSpared = 256 << 20
         /// Repair and verification read and write this much at a time while people are at work.
         package var sliceByteCount = 256 << 10
+        /// The disk has failed when this many more probes have failed than succeeded.
+        package var probeFailureCountMax = 30
 
         package init() {}
     }
@@ -51,9 +55,12 @@ package final class ChunkStore {
     var current: Volume?
     var sliced: SlicedWrite?
     var volumeNext: UInt32 = 1
-    /// Volumes with holes that aren't durable yet.
-    var punched: Set<UInt32> = []
-    package private(set) var failureCount = 0
+    /// Holes that were punched since the last checkpoint.
+    private var punched: Set<ChunkPlace> = []
+    /// Failed probes less successful ones, since a write failed. Nil while the disk is trusted.
+    private var probeFailureCount: Int?
+    /// Why the disk is out of service. It stays so until the store is opened again.
+    package private(set) var failure: ChunkError?
     /// Of all chunks that are stored, condemned ones included.
     package internal(set) var digests = PartitionDigests()
     package let inventory = ChunkInventory()
@@ -153,6 +160,7 @@ package final class ChunkStore {
                 volume: volume.number, block: volume.position.blockCount, byteCount: 0)
             var changes = ChunkIndex.Changes()
             for removal in part { note(&changes, removal) }
+            changes.holes = part.map(\.place)  // (6)
             // Durable then: (3) lets a restart punch the same holes again.
             try finish([RemovalRecord.make(of: part, at: place)], changes)
             for removal in part { try punch(removal.place) }
@@ -253,11 +261,44 @@ package final class ChunkStore {
 
     /// What is before this needs not be read again by the next `init`.
     package func checkpoint() throws(ChunkError) {
-        for number in punched.sorted() {
-            do { try open(number).syncData() } catch { throw .disk(error) }
+        let holes = Dictionary(grouping: try index.pendingHoles(), by: \.volume)
+        for (volume, places) in holes.sorted(by: { $0.key < $1.key }) {
+            // (6). After an error, the next checkpoint punches these holes again.
+            if (try? syncHoles(at: places, in: volume)) != nil { try index.removeHoles(at: places) }
         }
         punched = []
         try index.flush()
+    }
+
+    private func syncHoles(at places: [ChunkPlace], in volume: UInt32) throws(ChunkError) {
+        for place in places where !punched.contains(place) { try punch(place) }
+        do throws(FileError) { try open(volume).syncData() } catch {
+            guard error.kind == .notFound else { throw .disk(error) }
+        }
+    }
+
+    /// Tests the disk with a small write, if a write has failed lately. Only probes count against
+    /// the disk, so that a short outage under heavy load doesn't take it out of service.
+    package func probe() {
+        guard failure == nil, let count = probeFailureCount else { return }
+        do throws(ChunkError) {
+            let volume = try currentVolume(for: RecordHeader.blockByteCount, sparing: 0)
+            let place = ChunkPlace(
+                volume: volume.number, block: volume.position.blockCount, byteCount: 0)
+            let none: [RemovalRecord.Removal] = []
+            try finish([RemovalRecord.make(of: none, at: place)], ChunkIndex.Changes())
+            probeFailureCount = count > 1 ? count - 1 : nil
+        } catch {
+            guard error.isDiskFault else { return }
+            probeFailureCount = count + 1
+            if count + 1 >= settings.probeFailureCountMax { failure = error }
+        }
+    }
+
+    /// Starts probing if the disk may be to blame. Returns the error, for the caller to throw.
+    private func noting(_ error: ChunkError) -> ChunkError {
+        if error.isDiskFault { probeFailureCount = probeFailureCount ?? 0 }
+        return error
     }
 
     /// For one lane that reads.
@@ -280,16 +321,20 @@ package final class ChunkStore {
         do { try body() } catch {
             // (4). After a lack of room the volume is as good as before.
             guard error.kind != .full else { throw .full(byteCountFree: 0) }
-            current = nil
-            failureCount += 1
-            throw .disk(error)
+            if let volume = current.take() {
+                if volume.byteCount == 0 { try? files.remove(Volume.name(volume.number)) }
+                if let tail = volume.tail { try? discard(tail) }
+            }
+            throw noting(.disk(error))
         }
     }
 
     /// Updates the index for records that are durable.
     func enter(_ changes: ChunkIndex.Changes) throws(ChunkError) {
         guard let volume = current else { preconditionFailure("records have a volume") }
-        try index.write(changes, through: sliced?.start ?? volume.position)
+        do throws(ChunkError) {
+            try index.write(changes, through: sliced?.start ?? volume.position)
+        } catch { throw noting(error) }
         if let id = sliced?.id, changes.ids.contains(id) { sliced?.isOvertaken = true }
         for id in changes.ids {
             if let place = changes.before[id] {
@@ -309,6 +354,7 @@ package final class ChunkStore {
     func currentVolume(
         for byteCount: Int, sparing byteCountSpared: Int
     ) throws(ChunkError) -> Volume {
+        if let failure { throw failure }
         do {
             let free = try files.byteCountFree()
             guard free - byteCount > byteCountSpared else {
@@ -317,26 +363,51 @@ package final class ChunkStore {
             if let current, current.byteCount + byteCount <= settings.volumeByteCountMax {
                 return current
             }
-            let volume = try Volume(
-                new: volumeNext, in: files, byteCountAhead: settings.byteCountAhead)
-            volumeNext += 1
+            let volume = try makeVolume()
             current = volume
             return volume
         } catch let error as ChunkError {
             throw error
         } catch let error as FileError {
-            throw error.kind == .full ? .full(byteCountFree: 0) : .disk(error)
+            throw error.kind == .full ? .full(byteCountFree: 0) : noting(.disk(error))
         } catch { preconditionFailure("\(error)") }
+    }
+
+    /// A number is used up as soon as its file exists, so that the next attempt takes another.
+    private func makeVolume() throws(FileError) -> Volume {
+        let (number, name) = (volumeNext, Volume.name(volumeNext))
+        let file: any File
+        do throws(FileError) {
+            file = try files.open(name, OpenMode(.mustBeNew, isDirect: true))
+        } catch {
+            if error.kind == .exists { volumeNext += 1 }
+            throw error
+        }
+        volumeNext += 1
+        do throws(FileError) { try files.syncFolder(".") } catch {
+            try? files.remove(name)
+            throw error
+        }
+        return Volume(number, file, byteCountAhead: settings.byteCountAhead)
     }
 
     func open(_ volume: UInt32) throws(FileError) -> any File {
         try files.open(Volume.name(volume), OpenMode(.mustExist, isDirect: true))
     }
 
+    /// Frees a place that the index has never named: (6).
+    func discard(_ place: ChunkPlace) throws(ChunkError) {
+        try index.addHole(at: place)
+        try punch(place)
+    }
+
     func punch(_ place: ChunkPlace) throws(ChunkError) {
         do throws(FileError) {
-            try open(place.volume).punchHole(place.range)
-            punched.insert(place.volume)
+            let file = try open(place.volume)
+            // Recovery cuts holes off the end of a volume.
+            guard try place.range.lowerBound < file.byteCount() else { return }
+            try file.punchHole(place.range)
+            punched.insert(place)
         } catch {
             // A volume that is gone has no bytes of it either.
             guard error.kind != .notFound else { return }
@@ -353,6 +424,15 @@ package enum ChunkError: Error, Equatable, Sendable, CustomStringConvertible {
     case index(StoreError)
     /// Its checksum is wrong. Another copy has to replace it.
     case damaged(Digest)
+
+    /// A lack of space or of file descriptors is not the fault of the disk.
+    var isDiskFault: Bool {
+        switch self {
+        case .disk(let error): error.kind != .full && error.kind != .tooManyOpenFiles
+        case .index(let error): error.kind != .full
+        case .full, .damaged: false
+        }
+    }
 
     package var description: String {
         switch self {

@@ -89,6 +89,8 @@ struct ChunkPlace: Hashable {
         return start..<start + Self.recordByteCount(Int(byteCount))
     }
 
+    func precedes(_ other: ChunkPlace) -> Bool { (volume, block) < (other.volume, other.block) }
+
     static func recordByteCount(_ byteCount: Int) -> Int {
         let block = RecordHeader.blockByteCount
         return (RecordHeader.byteCount + byteCount + block - 1) / block * block

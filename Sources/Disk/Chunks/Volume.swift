@@ -28,13 +28,19 @@ final class Volume {
 
     private static let suffix = ".volume"
 
-    init(
-        new number: UInt32, in files: any FileSystem, byteCountAhead: Int
-    ) throws(FileError) {
+    /// `file` is empty, and its name is durable.
+    init(_ number: UInt32, _ file: any File, byteCountAhead: Int) {
         self.number = number
+        self.file = file
         self.byteCountAhead = byteCountAhead
-        file = try files.open(Self.name(number), OpenMode(.mustBeNew, isDirect: true))
-        try files.syncFolder(".")
+    }
+
+    /// The reserved space after the last durable record, where a failed write may have left bytes.
+    var tail: ChunkPlace? {
+        guard byteCountReserved > byteCount else { return nil }
+        return ChunkPlace(
+            volume: number, block: position.blockCount,
+            byteCount: UInt32(clamping: byteCountReserved - byteCount - RecordHeader.byteCount))
     }
 
     /// All of the records are durable when this returns.
