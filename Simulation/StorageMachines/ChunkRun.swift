@@ -17,6 +17,7 @@ internal import World
 ///    back may find theirs deleted.
 /// 4. Unless disks are damaged, a chunk has two copies when it is acknowledged.
 /// 5. Unless disks are damaged, a new owner that confirms a partition has its chunks of all older files.
+/// 6. In the end, a disk has no more records than stored and deleted chunks.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 package final class ChunkRun: @unchecked Sendable {
@@ -141,6 +142,7 @@ package final class ChunkRun: @unchecked Sendable {
         for number in files.keys.sorted() { read(number, isLast: true) }
         simulator.run(for: .seconds(30))
         flaw = flaw ?? machines.flaw ?? machines.flaw(referenced) ?? damageLeft
+        flaw = flaw ?? machines.leak()  // (6)
         machines.endUpkeep()
         simulator.run(for: .seconds(5))  // the last answers of shards
         simulator.end()

@@ -175,6 +175,36 @@ package final class StorageMachines: @unchecked Sendable {
         return nil
     }
 
+    /// A disk that has more records than stored and deleted chunks never frees the others. Call this
+    /// when nothing is written any more.
+    package func leak() -> String? {
+        for (node, report) in reports().sorted(by: { $0.key < $1.key }) {
+            guard let disk = machines[node]?.disk, let volumes = try? disk.list(".") else {
+                continue
+            }
+            let count = volumes.reduce(0) { $0 + Self.recordCount(in: disk.content(of: $1) ?? []) }
+            if count > Int(report.chunkCount + report.deletedCount) {
+                return
+                    "storage node \(node) has \(count) records of \(report.chunkCount) stored and "
+                    + "\(report.deletedCount) deleted chunks"
+            }
+        }
+        return nil
+    }
+
+    /// Counts the intact records of chunks, without the store's own code. `RecordHeader` has the layout.
+    private static func recordCount(in volume: [UInt8]) -> Int {
+        let head = Array("cairnchk".utf8) + [1, 0, 0, 0]
+        return stride(from: 0, through: volume.count - 72, by: AlignedBuffer.alignment).count {
+            at in
+            guard volume[at...].starts(with: head) else { return false }
+            let byteCount = (0..<4).reduce(0) { $0 | Int(volume[at + 12 + $1]) << (8 * $1) }
+            let content = Array(volume[(at + 72)...].prefix(byteCount))
+            let id = Digest(bytes: .init { volume[at + 32 + $0] })
+            return unsafe SHA256.digest(of: content.span.bytes) == id
+        }
+    }
+
     /// Nil where no files exist.
     fileprivate func ask<Answer: Sendable>(
         _ ask: (any ChunkReferences, @escaping @Sendable (Answer?) -> Void) -> Void
