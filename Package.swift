@@ -98,8 +98,8 @@ let package = Package(
         module(
             "Node", in: "People",
             uses: [
-                "Accounts", "Backup", "Chunks", "Cluster", "Control", "Crypto", "Journal", "JSON",
-                "KeyValue", "NativeClient", "Placement", "Platform", "Raft", "Replication",
+                "Accounts", "Backup", "Chunks", "Cluster", "Control", "Crypto", "Drive", "Journal",
+                "JSON", "KeyValue", "NativeClient", "Placement", "Platform", "Raft", "Replication",
                 "Requests", "RocksDB", "Schema", "Storage", "Telemetry", "World",
             ]),
 

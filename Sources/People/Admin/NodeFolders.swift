@@ -53,14 +53,13 @@ package struct RestoredCluster: Sendable {
     let node: UInt64
     let administrator: String
     let token: AccessToken
-    /// Chunks of files that the backup lacks.
-    let missingChunkCount: Int
+    let lost: LostFiles
 
     package init(
         cluster: String, node: UInt64, administrator: String, token: AccessToken,
-        missingChunkCount: Int
+        lost: LostFiles
     ) {
-        self.missingChunkCount = missingChunkCount
+        self.lost = lost
         self.cluster = cluster
         self.node = node
         self.administrator = administrator

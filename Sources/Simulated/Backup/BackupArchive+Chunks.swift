@@ -14,7 +14,7 @@ extension BackupArchive {
         return chunks.ids
     }
 
-    /// Chunks that uploads had named, but whose bytes hadn't arrived yet.
+    /// Chunks of unfinished uploads and of deleted files, which no node had.
     package func absentChunks(of manifest: BackupManifest) throws(BackupError) -> Set<Digest> {
         guard let absent = manifest.absent else { return [] }
         return Set(Digest.split(try blob(absent.sum.array)))

@@ -13,15 +13,17 @@ package protocol ChunkSource: Sendable {
 
 /// Copies the bytes of files into an archive: the chunks that a backup needs and the archive lacks.
 ///
-/// A chunk is left out silently only if its owners say that they don't have it, and no file refers to
-/// it. It then belongs to an upload whose bytes haven't arrived, or to a deleted file whose bytes were
-/// purged. Every other gap is reported as lost.
+/// A chunk is absent if its owners say that they don't have it, and no file refers to it. It then
+/// belongs to an upload whose bytes haven't arrived, or to a deleted file whose bytes were purged. Only
+/// a restore can tell which, and names such a file as lost. Every other gap is a loss at once.
 package struct ChunkBackup: Sendable {
     package struct Copied: Sendable {
         package fileprivate(set) var count = 0
         package fileprivate(set) var byteCount = 0
         /// Chunks that the backup needs, and that no node could send.
         package fileprivate(set) var lost: [Digest] = []
+        /// Chunks that no node has, and that no file needs any more.
+        package fileprivate(set) var absent: [Digest] = []
     }
 
     /// What has come of one attempt at some chunks.
@@ -55,7 +57,6 @@ package struct ChunkBackup: Sendable {
         var wanted = try archive.chunks(of: manifest).filter { !stored.contains($0.array) }.sorted()
         let count = wanted.count
         var copied = Copied()
-        var ofUploads: [Digest] = []
         for turn in 0..<Self.attemptCountMax where !wanted.isEmpty {
             if turn > 0 { try await source.pause() }
             var (absent, unread): ([Digest], [Digest]) = ([], [])
@@ -71,13 +72,14 @@ package struct ChunkBackup: Sendable {
                 if try await source.isInFile(chunk) {
                     unread.append(chunk)
                 } else {
-                    ofUploads.append(chunk)
+                    copied.absent.append(chunk)
                 }
             }
             wanted = unread.sorted()
         }
         copied.lost = wanted
-        try archive.note(absent: ofUploads.sorted(), in: &manifest)
+        copied.absent.sort()
+        try archive.note(absent: copied.absent, in: &manifest)
         return copied
     }
 

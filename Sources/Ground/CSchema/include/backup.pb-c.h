@@ -157,7 +157,7 @@ struct  Cairn__BackupManifest
   size_t n_groups;
   Cairn__BackupGroup **groups;
   /*
-   * 32 bytes for the id of each chunk that an upload had named, and whose bytes were still to come.
+   * 32 bytes for the id of each chunk that no node had: of an unfinished upload, or of a deleted file.
    */
   Cairn__BackupBlob *absent;
 };

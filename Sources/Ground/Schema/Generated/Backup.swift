@@ -183,7 +183,7 @@ package struct BackupManifest: Message {
     package var made: UInt64
     /// At most 16384 items.
     package var groups: [BackupGroup]
-    /// 32 bytes for the id of each chunk that an upload had named, and whose bytes were still to come.
+    /// 32 bytes for the id of each chunk that no node had: of an unfinished upload, or of a deleted file.
     package var absent: BackupBlob?
 
     package init(

@@ -1,6 +1,7 @@
 internal import Backup
 internal import Cluster
 internal import CommandLine
+internal import Crypto
 internal import JSON
 internal import NativeClient
 internal import Platform
@@ -83,7 +84,8 @@ struct BackupCommands {
                 "restore", summary: "Make a cluster of one node of a backup, in an empty folder.",
                 discussion: "It is another cluster, with its own authority, that has all that the "
                     + "old one had at that moment. The administrator gets a new token, which is "
-                    + "printed once; all other tokens are void. Start it with `cairn server`, and let other nodes join.",
+                    + "printed once; all other tokens are void. Start it with `cairn server`, and let other nodes join. "
+                    + "Exit code 1 if the backup lacks the contents of files: the cluster is made, and these files are listed.",
                 examples: [
                     Example(
                         "cairn admin backup restore --backups /mnt/backups "
@@ -188,12 +190,14 @@ struct BackupCommands {
         say(
             "Backup \(made.name) is made: \(made.manifest.byteCount) bytes in "
                 + "\(made.manifest.groups.count) groups, of which \(made.byteCountNew) are new, and "
-                + "\(shortByteCount(chunks.byteCount)) of new file contents.",
+                + "\(shortByteCount(chunks.byteCount)) of new file contents."
+                + Self.note(absentCount: chunks.absent.count, in: made.manifest),
             object([
                 ("backup", .string(made.name)), ("groups", number(made.manifest.groups.count)),
                 ("bytes", number(made.manifest.byteCount)), ("bytesNew", number(made.byteCountNew)),
                 ("chunksNew", number(chunks.count)), ("chunkBytesNew", number(chunks.byteCount)),
                 ("chunksLost", array(chunks.lost.map { JSONValue(.string("\($0)")) })),
+                ("chunksAbsent", number(chunks.absent.count)),
                 ("blobsSwept", number(sweptCount)),
             ]))
         guard !chunks.lost.isEmpty else { return }
@@ -202,6 +206,16 @@ struct BackupCommands {
                 + "backup; `cairn admin storage status` says more. An earlier backup may have them: "
                 + "\(chunks.lost.prefix(5).map { "\($0)" }.joined(separator: " "))\n")
         Terminal.exit(.failed)
+    }
+
+    /// A line about chunks that a backup couldn't include, although no present file lacks them.
+    private static func note(absentCount: Int, in manifest: BackupManifest) -> String {
+        guard absentCount > 0 else { return "" }
+        return
+            "\n\(absentCount) chunks are not in it, because no node had them. They belong to "
+            + "unfinished uploads, or to files that were deleted after "
+            + "\(BackupTime.text(of: manifest.earliest)). A restore to a time before the deletion "
+            + "lists such files as lost."
     }
 
     private func requireExpected() throws {
@@ -284,9 +298,12 @@ struct BackupCommands {
                 ("reason", .string(finding.reason)),
             ])
         }
+        let manifest = try archive.manifest(name)
+        let absentCount = Int(manifest.absent?.byteCount ?? 0) / Digest.byteCount
+        let note = Self.note(absentCount: absentCount, in: manifest)
         let lines =
             verdict.findings.isEmpty
-            ? ["Backup \(name) is whole: \(verdict.byteCount) bytes were read back."]
+            ? ["Backup \(name) is whole: \(verdict.byteCount) bytes were read back.\(note)"]
             : verdict.findings.map(\.description) + [
                 "Backup \(name) is damaged. Make a new one: `cairn admin backup create`. What is to "
                     + "be restored, verify before: `--backup NAME` names an earlier one."
@@ -296,7 +313,7 @@ struct BackupCommands {
             object([
                 ("backup", .string(name)), ("isWhole", .boolean(findings.isEmpty)),
                 ("bytes", number(verdict.byteCount)), ("blobs", number(verdict.blobCount)),
-                ("findings", array(findings)),
+                ("chunksAbsent", number(absentCount)), ("findings", array(findings)),
             ]))
         if !findings.isEmpty { Terminal.exit(.failed) }
     }
@@ -376,10 +393,17 @@ struct BackupCommands {
         }
         let made = try await nodeFolders.restore(
             archive, backup.manifest, at: moment, to: path, naming: settings[InitKeys.name])
+        let lostFiles = made.lost.versions.map { version in
+            object([
+                ("owner", .string(version.owner)), ("path", .string(version.path)),
+                ("version", number(version.number)), ("isCurrent", .boolean(version.isCurrent)),
+                ("isInTrash", .boolean(version.isInTrash)),
+            ])
+        }
         say(
             """
             Cluster \(made.cluster) is made of backup \(backup.name), as of \
-            \(BackupTime.text(of: moment)), with one node.
+            \(BackupTime.text(of: moment)), with one node\(made.lost.isEmpty ? "" : ", but files are lost").
 
             The token of administrator \(made.administrator), which is shown only this once:
 
@@ -399,12 +423,14 @@ struct BackupCommands {
                 ("cluster", .string(made.cluster)), ("node", number(made.node)),
                 ("backup", .string(backup.name)), ("at", .string(BackupTime.name(of: moment))),
                 ("administrator", .string(made.administrator)), ("token", .string(made.token.text)),
-                ("chunksMissing", number(made.missingChunkCount)),
+                ("chunksMissing", number(made.lost.chunkCount)), ("filesLost", array(lostFiles)),
             ]))
-        if made.missingChunkCount > 0 {
-            Terminal.say(
-                "The backup lacks \(made.missingChunkCount) chunks: files that have them can't be read. An "
-                    + "earlier backup may be whole: `cairn admin backup verify --backup NAME`\n")
-        }
+        guard !made.lost.isEmpty else { return }
+        for version in made.lost.versions { Terminal.say("lost: \(version)\n") }
+        for drive in made.lost.unsearched { Terminal.say("not searched for losses: \(drive)\n") }
+        Terminal.say(
+            "The backup lacks contents of these files, so they can't be read in the new cluster. "
+                + "Another backup may have them: `cairn admin export --at TIME`\n")
+        Terminal.exit(.failed)
     }
 }

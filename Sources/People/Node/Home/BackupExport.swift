@@ -4,7 +4,6 @@ internal import Control
 internal import Glibc
 internal import Platform
 internal import Replication
-internal import Requests
 internal import RocksDB
 package import Schema
 internal import Storage
@@ -21,12 +20,6 @@ package struct BackupExport {
         package var skippedCount = 0
         /// The paths that failed, each with the reason.
         package var failures: [String] = []
-    }
-
-    private struct Drive {
-        let id: UInt64
-        let owner: UInt64
-        let shard: UInt64
     }
 
     private let archive: BackupArchive
@@ -82,67 +75,22 @@ package struct BackupExport {
     private mutating func export(
         account name: String?, path: String, from applier: isolated Applier
     ) throws {
-        var slots = SlotMap { _ in GroupMachines.firstShard }
-        if case .slots(let answer) = try control(.slots(SlotsQuery()), applier) {
-            slots.take(answer)
+        let drives = try RestoredDrive.all(at: time, in: applier).filter {
+            name == nil || $0.ownerName == name
         }
-        var last: UInt64?
-        var isFound = false
-        while let answer = try accounts(after: last ?? 0, applier) {
-            for item in answer.accounts where name == nil || item.row.name == name {
-                isFound = true
-                let id = OwnDrives.drive(ofAccount: item.account)
-                let drive = Drive(id: id, owner: item.account, shard: slots.shard(of: id))
-                try export(drive, path, to: item.row.name, applier)
-            }
-            last = answer.accounts.last?.account
-            guard answer.hasMore else { break }
-        }
-        guard isFound else { throw RestoreError.refused("it has no account \(name ?? "")") }
+        guard !drives.isEmpty else { throw RestoreError.refused("it has no account \(name ?? "")") }
+        for drive in drives { try export(drive, path, to: drive.ownerName, applier) }
         sync()
     }
 
-    private func accounts(
-        after last: UInt64, _ applier: isolated Applier
-    ) throws -> AccountsAnswer? {
-        let question = ControlQueryQuestion.accounts(AccountsQuery(after: last, countMax: 1000))
-        guard case .accounts(let answer) = try control(question, applier) else { return nil }
-        return answer
-    }
-
-    private func control(
-        _ question: ControlQueryQuestion, _ applier: isolated Applier
-    ) throws -> ControlQueryAnswerAnswer {
-        let query = ControlQuery(actor: 0, question: question)
-        return try ControlQueryAnswer(
-            decoding: applier.ask(GroupMachines.control, encoded(query))
-        ).answer
-    }
-
-    private func ask(
-        _ question: DriveQueryQuestion, _ drive: Drive, _ applier: isolated Applier
-    ) throws -> DriveQueryAnswerAnswer {
-        let query = DriveQuery(
-            drive: drive.id, actor: Actor(user: drive.owner), time: time, question: question)
-        let bytes = try applier.ask(
-            drive.shard, encoded(ShardQuery(question: .drive(query))))
-        switch try ShardQueryAnswer(decoding: bytes).answer {
-        case .drive(let answer):
-            if case .refused(let refused) = answer.answer { throw refused }
-            return answer.answer
-        case .refused(let refused): throw refused
-        default: throw DriveError(code: .malformed)
-        }
-    }
-
     private mutating func export(
-        _ drive: Drive, _ path: String, to name: String, _ applier: isolated Applier
+        _ drive: RestoredDrive, _ path: String, to name: String, _ applier: isolated Applier
     ) throws {
         let names = path.split(separator: "/")
         let start: Item
         do {
             let query = StatQuery(path: names.isEmpty ? nil : names.joined(separator: "/"))
-            guard case .stat(let answer) = try ask(.stat(query), drive, applier) else { return }
+            guard case .stat(let answer) = try drive.ask(.stat(query), applier) else { return }
             start = answer.item
         } catch let error as DriveError where error.code == .noDrive {
             return  // The person has never used it.
@@ -159,7 +107,7 @@ package struct BackupExport {
                     continue
                 }
                 try makeFolder(path)
-                items += try children(of: item.entry.node, drive, applier).reversed().map {
+                items += try drive.children(of: item.entry.node, applier).reversed().map {
                     ($0, "\(path)/\($0.name)")
                 }
             } catch let error as FileError where error.kind == .full {
@@ -174,25 +122,10 @@ package struct BackupExport {
         }
     }
 
-    private func children(
-        of folder: UInt64, _ drive: Drive, _ applier: isolated Applier
-    ) throws -> [Item] {
-        var items: [Item] = []
-        var cursor: [UInt8]?
-        repeat {
-            let query = ListQuery(
-                folder: folder, order: .name, isDescending: false, countMax: 1000, cursor: cursor)
-            guard case .list(let answer) = try ask(.list(query), drive, applier) else { break }
-            items += answer.items
-            cursor = answer.cursor
-        } while cursor != nil
-        return items
-    }
-
     // MARK: Files
 
     private mutating func export(
-        _ item: Item, to path: String, _ drive: Drive, _ applier: isolated Applier
+        _ item: Item, to path: String, _ drive: RestoredDrive, _ applier: isolated Applier
     ) throws {
         let byteCount = Int(item.entry.byteCount ?? 0)
         let modified = timespec(tv_sec: Int(item.entry.modified / 1_000_000_000), tv_nsec: 0)
@@ -211,7 +144,7 @@ package struct BackupExport {
         var page: UInt32 = 0
         while item.entry.version != nil {
             let query = ManifestQuery(node: item.entry.node, page: page)
-            guard case .manifest(let answer) = try ask(.manifest(query), drive, applier) else {
+            guard case .manifest(let answer) = try drive.ask(.manifest(query), applier) else {
                 break
             }
             if let data = answer.data { try write(data, to: file, &offset) }

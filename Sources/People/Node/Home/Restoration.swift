@@ -31,8 +31,7 @@ package struct Restoration {
         package let node: UInt64
         package let administrator: String
         package let token: AccessToken
-        /// Chunks of files that the backup lacks.
-        package let missingChunkCount: Int
+        package let lost: LostFiles
     }
 
     private struct Founder {
@@ -58,7 +57,7 @@ package struct Restoration {
             versionMax: FormatVersions.program.max, key: fixed(try request.keyHash))
         let lane = try EventLoop(name: "restore", mayBlock: true)
         let disk = try NodeStorage.place(in: folder)
-        let (founder, missingChunkCount) = try await onLane(lane) {
+        let (founder, lost) = try await onLane(lane) {
             let store = try RocksStore(in: "\(folder.replicas)/\(Node.stateFolder)")
             let applier = Self.applier(on: store, try SystemFiles(root: folder.replicas), lane)
             return try applier.assumeIsolated { applier in
@@ -73,7 +72,8 @@ package struct Restoration {
                 for group in manifest.groups { try applier.found(group.group, membership) }
                 var chunks = try RestoredChunks(archive, to: disk)
                 try chunks.restore(manifest, in: store)
-                return (founder, chunks.missingCount)
+                let drives = try RestoredDrive.all(at: time, in: applier)
+                return (founder, try LostFiles(lacking: chunks.missing, in: drives, applier))
             }
         }
         lane.stop()
@@ -91,7 +91,7 @@ package struct Restoration {
             cluster: cluster, node: founder.number, administrator: founder.administrator.name,
             token: AccessToken(
                 .admin, authority: authority.fingerprint, account: founder.administrator.account,
-                secret: secret), missingChunkCount: missingChunkCount)
+                secret: secret), lost: lost)
     }
 
     /// Restores groups into `store`.

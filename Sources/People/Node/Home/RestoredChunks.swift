@@ -16,7 +16,7 @@ struct RestoredChunks {
     private var waiting: [ChunkBuffer] = []
     private var waitingByteCount = 0
     /// Chunks that the backup lacks.
-    private(set) var missingCount = 0
+    private(set) var missing: Set<Digest> = []
 
     /// This many bytes are made durable in one batch.
     private static let byteCountAtOnce = 16 << 20
@@ -26,7 +26,7 @@ struct RestoredChunks {
         self.archive = archive
     }
 
-    /// Restores all chunks that the states refer to. Counts missing chunks instead of failing,
+    /// Restores all chunks that the states refer to. Notes missing chunks instead of failing,
     /// because the other files are intact.
     mutating func restore(_ manifest: BackupManifest, in state: some StoreReader) throws {
         var chunks: Set<Digest> = []
@@ -40,10 +40,10 @@ struct RestoredChunks {
                 return true
             }
         }
-        for id in try chunks.subtracting(archive.absentChunks(of: manifest)).sorted() {
+        for id in chunks.sorted() {
             do throws(BackupError) { add(try archive.blob(id.array), id) } catch {
                 guard case .damaged = error else { throw error }
-                missingCount += 1
+                missing.insert(id)
             }
             if waitingByteCount >= Self.byteCountAtOnce { try write() }
         }

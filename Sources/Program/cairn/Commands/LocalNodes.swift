@@ -32,7 +32,7 @@ struct LocalNodes: NodeFolders {
             .restore(archive, manifest, at: time, as: DataFolder(folder))
         return RestoredCluster(
             cluster: made.cluster.hex, node: made.node, administrator: made.administrator,
-            token: made.token, missingChunkCount: made.missingChunkCount)
+            token: made.token, lost: made.lost)
     }
 
     func export(

@@ -1,0 +1,83 @@
+internal import Backup
+internal import Crypto
+internal import Drive
+internal import Replication
+internal import Schema
+internal import Storage
+
+extension LostFiles {
+    /// Finds the versions that need one of the chunks, also in the trash. Chunks of unfinished
+    /// uploads belong to no version, and so are no loss.
+    init(
+        lacking missing: Set<Digest>, in drives: [RestoredDrive], _ applier: isolated Applier
+    ) throws {
+        self.init()
+        for drive in drives where !missing.isEmpty {
+            for root in [WellKnown.root, WellKnown.trash] {
+                do {
+                    try search(root, of: drive, for: missing, applier)
+                } catch let error as DriveError where error.code == .noDrive {
+                    break  // The person has never used it.
+                } catch let error as DriveError {
+                    unsearched.append("\(drive.ownerName): \(error)")
+                }
+            }
+        }
+    }
+
+    private mutating func search(
+        _ root: UInt64, of drive: RestoredDrive, for missing: Set<Digest>,
+        _ applier: isolated Applier
+    ) throws {
+        var folders = [(node: root, path: "")]
+        while let folder = folders.popLast() {
+            for item in try drive.children(of: folder.node, applier) {
+                let (node, path) = (item.entry.node, "\(folder.path)/\(item.name)")
+                guard item.entry.kind != .folder else {
+                    folders.append((node, path))
+                    continue
+                }
+                for version in try drive.versions(of: node, applier) {
+                    let lacking = try drive.chunks(of: node, version, applier)
+                        .filter(missing.contains)
+                    guard !lacking.isEmpty else { continue }
+                    add(
+                        Version(
+                            owner: drive.ownerName, path: path, number: version,
+                            isCurrent: version == item.entry.version,
+                            isInTrash: root == WellKnown.trash), lacking: lacking)
+                }
+            }
+        }
+    }
+}
+
+extension RestoredDrive {
+    fileprivate func versions(of file: UInt64, _ applier: isolated Applier) throws -> [UInt64] {
+        var numbers: [UInt64] = []
+        while true {
+            let query = VersionsQuery(node: file, before: numbers.last, countMax: 1000)
+            guard case .versions(let answer) = try ask(.versions(query), applier) else {
+                throw DriveError(code: .malformed)
+            }
+            numbers += answer.versions.map(\.number)
+            guard answer.hasMore else { return numbers }
+        }
+    }
+
+    fileprivate func chunks(
+        of file: UInt64, _ version: UInt64, _ applier: isolated Applier
+    ) throws -> [Digest] {
+        var ids: [Digest] = []
+        var page: UInt32 = 0
+        while true {
+            let query = ManifestQuery(node: file, version: version, page: page)
+            guard case .manifest(let answer) = try ask(.manifest(query), applier) else {
+                throw DriveError(code: .malformed)
+            }
+            ids += ChunkList.decoded(answer.chunks).map(\.id)
+            page += 1
+            guard page < answer.pageCount else { return ids }
+        }
+    }
+}

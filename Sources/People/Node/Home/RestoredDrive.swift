@@ -1,0 +1,73 @@
+internal import Cluster
+internal import Control
+internal import Replication
+internal import Requests
+internal import Schema
+
+/// A drive in a restored state. It answers queries as it would to its owner, without a cluster.
+struct RestoredDrive {
+    let ownerName: String
+    private let owner: UInt64
+    private let shard: UInt64
+    private let time: UInt64
+
+    /// The drives of all accounts. A drive that was never used refuses queries with `noDrive`.
+    static func all(at time: UInt64, in applier: isolated Applier) throws -> [RestoredDrive] {
+        var slots = SlotMap { _ in GroupMachines.firstShard }
+        if case .slots(let answer) = try control(.slots(SlotsQuery()), applier) {
+            slots.take(answer)
+        }
+        var drives: [RestoredDrive] = []
+        while true {
+            let query = AccountsQuery(after: drives.last?.owner ?? 0, countMax: 1000)
+            guard case .accounts(let answer) = try control(.accounts(query), applier) else {
+                throw RestoreError.refused("its accounts can't be read")
+            }
+            for item in answer.accounts {
+                let shard = slots.shard(of: OwnDrives.drive(ofAccount: item.account))
+                drives.append(
+                    RestoredDrive(
+                        ownerName: item.row.name, owner: item.account, shard: shard, time: time))
+            }
+            guard answer.hasMore else { return drives }
+        }
+    }
+
+    private static func control(
+        _ question: ControlQueryQuestion, _ applier: isolated Applier
+    ) throws -> ControlQueryAnswerAnswer {
+        let query = ControlQuery(actor: 0, question: question)
+        return try ControlQueryAnswer(
+            decoding: applier.ask(GroupMachines.control, encoded(query))
+        ).answer
+    }
+
+    func ask(
+        _ question: DriveQueryQuestion, _ applier: isolated Applier
+    ) throws -> DriveQueryAnswerAnswer {
+        let query = DriveQuery(
+            drive: OwnDrives.drive(ofAccount: owner), actor: Actor(user: owner), time: time,
+            question: question)
+        let bytes = try applier.ask(shard, encoded(ShardQuery(question: .drive(query))))
+        switch try ShardQueryAnswer(decoding: bytes).answer {
+        case .drive(let answer):
+            if case .refused(let refused) = answer.answer { throw refused }
+            return answer.answer
+        case .refused(let refused): throw refused
+        default: throw DriveError(code: .malformed)
+        }
+    }
+
+    func children(of folder: UInt64, _ applier: isolated Applier) throws -> [Item] {
+        var items: [Item] = []
+        var cursor: [UInt8]?
+        repeat {
+            let query = ListQuery(
+                folder: folder, order: .name, isDescending: false, countMax: 1000, cursor: cursor)
+            guard case .list(let answer) = try ask(.list(query), applier) else { break }
+            items += answer.items
+            cursor = answer.cursor
+        } while cursor != nil
+        return items
+    }
+}
