@@ -228,6 +228,60 @@ import World
         #expect(cluster.reports().values.flatMap(\.lost) == [])
     }
 
+    @Test func `a read that finds no replica marks the chunk at once, until it is back`() throws {
+        let cluster = Self.machines(1...3)
+        let seen = StorageMachines.Seen()
+        cluster.store([[1, 2, 3]], through: 1, seen)
+        cluster.simulator.run(for: .seconds(1))
+        let id = try #require(seen.stored.keys.first)
+        for node in cluster.numbers { cluster.wipe(node) }
+        cluster.simulator.run(for: .seconds(1))
+        cluster.host(2)?.run { host in
+            let deadline = host.lane.clock.now() + .seconds(1)
+            _ = await host.client?.reading(id, 0..<3, until: deadline).result
+        }
+        cluster.simulator.run(for: .milliseconds(100))
+        // No shard has answered so far, so no search has run.
+        let report = try #require(cluster.reports()[2])
+        #expect(report.lost == ["\(id)"] && report.searched == nil)
+        let files = Files([id], cluster.simulator)
+        cluster.references = files
+        cluster.store([[1, 2, 3]], through: 1, seen)
+        cluster.simulator.run(for: .seconds(4))
+        #expect(cluster.reports().values.allSatisfy { $0.lost.isEmpty && $0.searched != nil })
+        withExtendedLifetime(files) {}
+    }
+
+    @Test func `chunks are below the target until a growing cluster has copied them`() {
+        let cluster = Self.machines(1...1)
+        cluster.store([[1], [2], [3]], through: 1, StorageMachines.Seen())
+        cluster.simulator.run(for: .seconds(1))
+        cluster.place(on: [1, 2, 3])
+        cluster.leaveRoom(0, at: 3)
+        cluster.simulator.run(for: .seconds(4))
+        #expect(!cluster.isPlaced && cluster.reports()[1]?.belowTargetCount == 3)
+    }
+
+    @Test func `the replicas of a failed disk don't count, and are made elsewhere`() {
+        let cluster = Self.machines(1...3)
+        let seen = StorageMachines.Seen()
+        cluster.store([[1], [2], [3]], through: 1, seen)
+        cluster.simulator.run(for: .seconds(1))
+        cluster.machine(3)?.disk.settings.writeErrorProbability = 1
+        cluster.store([[4]], through: 1, seen)
+        cluster.simulator.run(for: .seconds(36))
+        let reports = cluster.reports()
+        #expect(reports.filter { $0.value.diskFailure != nil }.map(\.key) == [3])
+        #expect(reports.values.map(\.belowTargetCount).reduce(0, +) == 4)
+        cluster.host(1)?.run { host in
+            let failures = await host.client?.diskFailures()
+            #expect(failures == [1: false, 2: false, 3: true])
+        }
+        cluster.place(on: [1, 2, 4])
+        cluster.run { _ in cluster.isPlaced }
+        #expect(cluster.inventory()[4] == Set(seen.stored.keys))
+    }
+
     /// The owners have agreed to delete it, and somebody whose client was told that it is missing sends it.
     @Test func `a chunk that is saved again while it is condemned keeps all of its copies`() {
         let cluster = Self.machines(1...3)

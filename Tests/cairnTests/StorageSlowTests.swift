@@ -53,7 +53,14 @@ import Testing
                 try FileManager.default.removeItem(atPath: folder + "/\(node)/data/chunks")
             }
             for node in 0..<3 { try cluster.restart(node, awaiting: #""message":"started""#) }
-            try waitUntilSafe(cluster)  // the owners agree that they have nothing
+            var status = ""
+            for _ in 0..<120 where !status.contains("3 chunks of files have no copy") {
+                usleep(500_000)
+                let run = try cluster.cairn("admin", "storage", "status")
+                #expect(run.code != 0, "\(run.output)")
+                status = run.output
+            }
+            #expect(status.contains("3 chunks of files have no copy"), "\(status)")
             let back = folder + "/back"
             try FileManager.default.createDirectory(
                 atPath: back, withIntermediateDirectories: false)

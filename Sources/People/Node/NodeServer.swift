@@ -143,8 +143,8 @@ package final class NodeServer: Sendable {
             record, replicas, metrics, software: settings.software, admission: admission,
             storage: storage, registry: registry,
             isReady: { readiness.obstacle == nil },
-            look: { [folder, replicas, node] in
-                await Self.look(node, readiness, replicas, folder)
+            look: { [folder, replicas, storage, node] in
+                await Self.look(node, readiness, replicas, storage, folder)
             })
         self.native = native
         nativeEndpoint = try native.listen(at: settings.nativeListen, tls: nativeTLS, on: loop) {
@@ -189,17 +189,18 @@ package final class NodeServer: Sendable {
 
     /// Updates the gauges.
     package func refreshMetrics() async {
-        metrics.levels.show(await Self.look(node, readiness, replicas, folder))
+        metrics.levels.show(await Self.look(node, readiness, replicas, storage, folder))
     }
 
     package func health() async -> Health {
-        Health(await Self.look(node, readiness, replicas, folder))
+        Health(await Self.look(node, readiness, replicas, storage, folder))
     }
 
     /// Runs on the shared thread pool, whichever executor the caller prefers, because it reads
     /// files.
     private static func look(
-        _ node: UInt64, _ readiness: Readiness, _ replicas: Replicas, _ folder: DataFolder
+        _ node: UInt64, _ readiness: Readiness, _ replicas: Replicas, _ storage: NodeStorage,
+        _ folder: DataFolder
     ) async -> NodeLook {
         await withTaskExecutorPreference(globalConcurrentExecutor) { @concurrent in
             var look = NodeLook(node: node, obstacle: readiness.obstacle)
@@ -209,6 +210,7 @@ package final class NodeServer: Sendable {
             look.process = ProcessFigures()
             look.room = FolderRoom(of: folder.path)
             look.chunkRoom = FolderRoom(of: folder.path + "/chunks")
+            look.chunkDiskFailure = await storage.disk.diskFailure
             look.certificateTime = try? folder.readCertificates().timeLeft(
                 at: SystemClock.shared.wallTime())
             return look

@@ -31,6 +31,16 @@ package struct PlacementView: Sendable {
         [current, next].compactMap { $0?.owners(of: partition) }
     }
 
+    /// A change keeps its epoch when it finishes, so the epoch alone doesn't tell.
+    func hasSameTables(as other: PlacementView) -> Bool {
+        epoch == other.epoch && (next == nil) == (other.next == nil)
+    }
+
+    /// The next table, if it has more replicas of each chunk than the current one.
+    var largerTable: PlacementTable? {
+        next.flatMap { $0.copyCount > current.copyCount ? $0 : nil }
+    }
+
     /// Nodes that have no partition in the next table.
     var leavingNodes: Set<UInt64> {
         Set(current.members.map(\.node)).subtracting((next ?? current).members.map(\.node))

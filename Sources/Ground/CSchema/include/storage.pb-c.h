@@ -452,7 +452,7 @@ struct  Cairn__StorageReport
   uint64_t byte_count_free;
   /*
    * Partitions that this node counts, and when it looked at the one that it hasn't looked at for longest;
-   * 0 if it hasn't looked at all of them.
+   * 0 if it hasn't looked at all of them under the placement that it knows now.
    */
   uint32_t partition_count;
   uint64_t checked;
@@ -501,10 +501,28 @@ struct  Cairn__StorageReport
    */
   protobuf_c_boolean has_started;
   uint64_t started;
+  /*
+   * The placement of the count, and how many replicas its latest table asks for. Absent without a count.
+   */
+  protobuf_c_boolean has_epoch;
+  uint64_t epoch;
+  protobuf_c_boolean has_is_placement_changing;
+  protobuf_c_boolean is_placement_changing;
+  protobuf_c_boolean has_replica_count;
+  uint32_t replica_count;
+  /*
+   * When the last search for lost chunks began. Absent until one has covered this node's partitions.
+   */
+  protobuf_c_boolean has_searched;
+  uint64_t searched;
+  /*
+   * Why the disk is out of service. At most 1 KiB.
+   */
+  char *disk_failure;
 };
 #define CAIRN__STORAGE_REPORT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__storage_report__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL }
 
 
 struct  Cairn__ListProblems

@@ -700,7 +700,7 @@ package struct StorageReport: Message {
     package var byteCount: UInt64
     package var byteCountFree: UInt64
     /// Partitions that this node counts, and when it looked at the one that it hasn't looked at for longest;
-    /// 0 if it hasn't looked at all of them.
+    /// 0 if it hasn't looked at all of them under the placement that it knows now.
     package var partitionCount: UInt32
     package var checked: UInt64
     /// Of these partitions, chunks that an owner lacks or can't tell.
@@ -726,6 +726,14 @@ package struct StorageReport: Message {
     package var secondsLeft: UInt64?
     /// When the counters above began at zero.
     package var started: UInt64?
+    /// The placement of the count, and how many replicas its latest table asks for. Absent without a count.
+    package var epoch: UInt64?
+    package var isPlacementChanging: Bool?
+    package var replicaCount: UInt32?
+    /// When the last search for lost chunks began. Absent until one has covered this node's partitions.
+    package var searched: UInt64?
+    /// Why the disk is out of service. At most 1 KiB.
+    package var diskFailure: String?
 
     package init(
         chunkCount: UInt64, byteCount: UInt64, byteCountFree: UInt64, partitionCount: UInt32,
@@ -733,7 +741,8 @@ package struct StorageReport: Message {
         repairedByteCount: UInt64, verified: UInt64, verifiedCount: UInt64, damagedCount: UInt64,
         condemnedCount: UInt64, deletedCount: UInt64, deletedByteCount: UInt64,
         awaitedCount: UInt32, missingCount: UInt64? = nil, secondsLeft: UInt64? = nil,
-        started: UInt64? = nil
+        started: UInt64? = nil, epoch: UInt64? = nil, isPlacementChanging: Bool? = nil,
+        replicaCount: UInt32? = nil, searched: UInt64? = nil, diskFailure: String? = nil
     ) {
         self.chunkCount = chunkCount
         self.byteCount = byteCount
@@ -754,6 +763,11 @@ package struct StorageReport: Message {
         self.missingCount = missingCount
         self.secondsLeft = secondsLeft
         self.started = started
+        self.epoch = epoch
+        self.isPlacementChanging = isPlacementChanging
+        self.replicaCount = replicaCount
+        self.searched = searched
+        self.diskFailure = diskFailure
     }
 
     package static let layout = unsafe Layout(cairn__storage_report__init)
@@ -781,6 +795,15 @@ package struct StorageReport: Message {
         missingCount = unsafe c.pointee.has_missing_count != 0 ? c.pointee.missing_count : nil
         secondsLeft = unsafe c.pointee.has_seconds_left != 0 ? c.pointee.seconds_left : nil
         started = unsafe c.pointee.has_started != 0 ? c.pointee.started : nil
+        epoch = unsafe c.pointee.has_epoch != 0 ? c.pointee.epoch : nil
+        isPlacementChanging =
+            unsafe c.pointee.has_is_placement_changing != 0
+            ? c.pointee.is_placement_changing != 0 : nil
+        replicaCount = unsafe c.pointee.has_replica_count != 0 ? c.pointee.replica_count : nil
+        searched = unsafe c.pointee.has_searched != 0 ? c.pointee.searched : nil
+        diskFailure =
+            unsafe try c.pointee.disk_failure != nil
+            ? readText(c.pointee.disk_failure, max: 1024, "StorageReport.disk_failure") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -814,6 +837,26 @@ package struct StorageReport: Message {
         if let started {
             unsafe c.pointee.has_started = 1
             unsafe c.pointee.started = started
+        }
+        if let epoch {
+            unsafe c.pointee.has_epoch = 1
+            unsafe c.pointee.epoch = epoch
+        }
+        if let isPlacementChanging {
+            unsafe c.pointee.has_is_placement_changing = 1
+            unsafe c.pointee.is_placement_changing = isPlacementChanging ? 1 : 0
+        }
+        if let replicaCount {
+            unsafe c.pointee.has_replica_count = 1
+            unsafe c.pointee.replica_count = replicaCount
+        }
+        if let searched {
+            unsafe c.pointee.has_searched = 1
+            unsafe c.pointee.searched = searched
+        }
+        if let diskFailure {
+            unsafe c.pointee.disk_failure = try arena.text(
+                diskFailure, max: 1024, "StorageReport.disk_failure")
         }
         return unsafe Native(c)
     }

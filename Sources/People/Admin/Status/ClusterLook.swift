@@ -92,6 +92,19 @@ struct ClusterLook: Sendable {
         }
     }
 
+    /// Nodes need a moment to check their chunks after a start, or after the placement has changed.
+    /// Waits up to ten seconds for that, unless the cluster has other problems.
+    static func takeWithEvidence(
+        _ cluster: ClusterConnection, withMetrics: Bool = false
+    ) async throws -> Self {
+        let deadline = ContinuousClock.now + .seconds(10)
+        while true {
+            let look = try await take(cluster, withMetrics: withMetrics)
+            guard look.lacksOnlyEvidence, ContinuousClock.now < deadline else { return look }
+            try await Task.sleep(for: .milliseconds(250))
+        }
+    }
+
     private static func takeOnce(
         _ cluster: ClusterConnection, withMetrics: Bool
     ) async throws -> Self {
@@ -187,12 +200,14 @@ struct ClusterLook: Sendable {
 
     // MARK: What it means
 
-    var storage: StorageSummary {
-        StorageSummary(nodes.filter { $0.node.row.roles.storage && !$0.isResting })
-    }
+    var storage: StorageSummary { StorageSummary(nodes) }
 
-    var isWell: Bool {
-        caveat == nil && storage.lost.isEmpty && storage.fullCount == 0
+    var isWell: Bool { isServing && storage.state == .healthy }
+
+    private var lacksOnlyEvidence: Bool { isServing && storage.state == .unknown }
+
+    private var isServing: Bool {
+        caveat == nil && storage.fullCount == 0
             && nodes.allSatisfy { $0.isResting || $0.isComing || $0.isWell }
             && groups.allSatisfy { $0.leader != nil && $0.lag < 10_000 && !$0.isHalted }
     }
@@ -289,12 +304,11 @@ struct ClusterLook: Sendable {
 
     var text: String {
         let halt = groups.first(where: \.isHalted).map { "Group \($0.name) is halted." }
+        let trouble =
+            lacksOnlyEvidence
+            ? "Not known yet: the nodes are checking files." : "Something is wrong."
         let lines =
-            [
-                isWell ? "All is well." : caveat ?? halt ?? "Something is wrong.", "", nodeTable,
-                "",
-                groupTable,
-            ]
+            [isWell ? "All is well." : caveat ?? halt ?? trouble, "", nodeTable, "", groupTable]
             + (advice.isEmpty ? [] : ["", "Next:"] + advice.map { "  " + $0 })
         return lines.joined(separator: "\n")
     }
@@ -303,7 +317,7 @@ struct ClusterLook: Sendable {
         object([
             ("isWell", .boolean(isWell)), ("caveat", caveat.map { .string($0) } ?? .null),
             ("nodes", array(nodes.map(\.json))),
-            ("groups", array(groups.map(\.json))),
+            ("groups", array(groups.map(\.json))), ("storage", storage.json.content),
             ("next", array(advice.map { JSONValue(.string($0)) })),
         ])
     }

@@ -24,7 +24,7 @@ struct DoctorCommand {
     let admin: AdminCommands
 
     func run() async throws {
-        let look = try await ClusterLook.take(admin.cluster, withMetrics: true)
+        let look = try await ClusterLook.takeWithEvidence(admin.cluster, withMetrics: true)
         let report = try await report(look)
         if let path = admin.settings[Self.to] {
             try SmallFile.write(report.indentedText + "\n", to: path)

@@ -24,7 +24,7 @@ struct StatusCommands {
     let admin: AdminCommands
 
     func status() async throws {
-        let look = try await ClusterLook.take(admin.cluster)
+        let look = try await ClusterLook.takeWithEvidence(admin.cluster)
         admin.say(look.text, look.json)
         if !look.isWell { Terminal.exit(.failed) }
     }
@@ -36,7 +36,10 @@ struct StatusCommands {
         var cluster = admin.cluster
         while true {
             do {
-                let look = try await ClusterLook.take(cluster)
+                let look =
+                    number == 0
+                    ? try await ClusterLook.takeWithEvidence(cluster)
+                    : try await ClusterLook.take(cluster)
                 // Learn other addresses, since the given node may be the next to fail.
                 cluster = try cluster.knowing(look.addressesForClients)
                 let now = SystemClock.shared.now()

@@ -28,7 +28,8 @@ struct StorageCommands {
                     "status", summary: "Say whether all chunks have all of their copies.",
                     discussion:
                         "A chunk counts only if each of its owners has shown that it has it. "
-                        + "Exit code 1 if copies are missing, or not every partition was counted.",
+                        + "Exit code 1 if copies are missing or being made, or if the count or the "
+                        + "search for lost chunks hasn't finished within ten seconds.",
                     sections: [ClusterKeys.section], action: .storageStatus),
                 Command(
                     "list", summary: "What each node holds, and what it does for it.",
@@ -75,7 +76,10 @@ struct StorageCommands {
 
     func run(_ job: AdminJob) async throws {
         if job == .chunkLocate { return try await locate() }
-        let look = try await ClusterLook.take(admin.cluster)
+        let look =
+            job == .storageStatus
+            ? try await ClusterLook.takeWithEvidence(admin.cluster)
+            : try await ClusterLook.take(admin.cluster)
         let nodes = look.nodes.filter { $0.node.row.roles.storage }
         if job == .storageList { return list(nodes) }
         if job == .storageGarbage { return showGarbage(nodes) }
@@ -112,7 +116,7 @@ struct StorageCommands {
         while true {
             let isPlaced = try await isPlaced()
             let summary = try await ClusterLook.take(admin.cluster).storage
-            if summary.needsOperator || isPlaced && summary.isSettled && summary.checked > began {
+            if summary.needsOperator || isPlaced && summary.isWell && summary.checked > began {
                 return summary
             }
             let text = summary.progressText ?? "waiting for the nodes to count their copies"

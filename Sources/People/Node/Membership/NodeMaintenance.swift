@@ -52,6 +52,7 @@ package actor NodeMaintenance {
     private var map: ClusterMap?
     private var seen: LogIndex?
     private var lostNodes: Set<UInt64> = []
+    private var failedDisks: Set<UInt64> = []
     private var areLinksChecked = true
     private var isUpgradedByHand = false
     /// Each group's commit index at the last check.
@@ -198,13 +199,14 @@ package actor NodeMaintenance {
         map = latest
         // New peers come first: one of them may lead the groups that are asked below.
         try await meetPeers(latest.nodes)
-        if applied != seen || leadsControl && lost != lostNodes {
+        let failed = surroundings.storage.failedDisks
+        if applied != seen || leadsControl && (lost != lostNodes || failed != failedDisks) {
             areLinksChecked = false
             isUpgradedByHand = try await control.flag(of: .upgradesByHand)
             try await lookAtVersion()
             try await surroundings.storage.follow(latest.nodes)
             if leadsControl { try await surroundings.storage.plan(latest.nodes, without: lost) }
-            (seen, lostNodes) = (applied, lost)
+            (seen, lostNodes, failedDisks) = (applied, lost, failed)
         }
         if !areLinksChecked { areLinksChecked = await surroundings.recheckLinks() }
         if leadsControl { try await raiseVersion(latest.nodes) }

@@ -1,5 +1,6 @@
 internal import Cluster
 package import JSON
+internal import Placement
 internal import Raft
 internal import Replication
 internal import Schema
@@ -43,6 +44,13 @@ extension NodeServer {
         if report.belowTargetCount > 0 {
             problems.append(
                 "\(report.belowTargetCount) chunks have too few copies, and wait for repair")
+        }
+        let members = await replicas.tasks.reconciler?.map?.nodes.placementMembers ?? []
+        let replicaCount = min(members.count, PlacementTable.copyCountMax)
+        if report.diskFailure == nil, !report.isCounted(forReplicas: replicaCount) {
+            problems.append("not known yet whether all chunks have all of their replicas")
+        } else if report.diskFailure == nil, report.searched == nil {
+            problems.append("not known yet whether chunks are lost: the search hasn't finished")
         }
         if report.isNearlyFull {
             problems.append(

@@ -129,6 +129,12 @@ package struct Health: Sendable {
         case .full: add("disk", .critical, "this node's disk \(look.host.disk)")
         case .slow, .damaged: add("disk", .high, "this node's disk \(look.host.disk)")
         }
+        if let failure = look.chunkDiskFailure {
+            add(
+                "disk", .high,
+                "the disk with the chunks is out of service, and its replicas don't count "
+                    + "(\(failure)); repair or replace it, and restart the node")
+        }
         lookAtRoom(look.room, needed: 0, where: "the data folder lies")
         if look.chunkRoom?.byteCount != look.room?.byteCount {
             // The last part of the disk is reserved for metadata.

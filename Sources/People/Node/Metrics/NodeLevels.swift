@@ -19,6 +19,8 @@ package struct NodeLook: Sendable {
     package var room: FolderRoom?
     /// The space for chunks, which may have their own disk.
     package var chunkRoom: FolderRoom?
+    /// Why the disk with the chunks is out of service.
+    package var chunkDiskFailure: String?
     /// The time until the node's certificate expires. Nil if it can't be read.
     package var certificateTime: Duration?
 

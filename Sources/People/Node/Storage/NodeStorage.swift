@@ -25,6 +25,7 @@ package final class NodeStorage: Sendable {
     private let node: UInt64
     /// Keys of the cluster's nodes. Others may not ask for chunks.
     private let members: Members
+    private let knownFailedDisks = Mutex<Set<UInt64>>([])
 
     /// Where a node keeps its chunks.
     static func place(in folder: DataFolder) throws -> StorageNode.Disk {
@@ -103,6 +104,7 @@ package final class NodeStorage: Sendable {
         Task { [weak storage] in
             while let storage, !Task.isCancelled {
                 await storage.hearControlGroup()
+                await storage.findFailedDisks()
                 try? await Task.sleep(for: .seconds(5))
             }
         }
@@ -125,6 +127,17 @@ package final class NodeStorage: Sendable {
             settings.collectionInterval = collectionInterval
             settings.repairRate = Int(clamping: repairRate)
             settings.repairRateBusy = Int(clamping: repairRateBusy)
+        }
+    }
+
+    /// Nodes whose disks were out of service when they last answered.
+    var failedDisks: Set<UInt64> { knownFailedDisks.withLock { $0 } }
+
+    private func findFailedDisks() async {
+        let answers = await client.diskFailures()
+        knownFailedDisks.withLock { known in
+            known.subtract(answers.keys)
+            known.formUnion(answers.filter(\.value).keys)
         }
     }
 
@@ -205,8 +218,12 @@ package final class NodeStorage: Sendable {
 
     /// Plans a new placement whenever storage nodes join, leave or change. Runs on the leader of
     /// the control group. Chunks of a node that has been lost for long get another copy elsewhere.
+    /// So do the chunks of a failed disk, if enough other nodes are left for all replicas.
     func plan(_ nodes: [ClusterNodeItem], without lost: Set<UInt64>) async throws {
-        let members = nodes.placementMembers.filter { !lost.contains($0.node) }
+        let present = nodes.placementMembers.filter { !lost.contains($0.node) }
+        let failed = failedDisks
+        let working = present.filter { !failed.contains($0.node) }
+        let members = working.count >= PlacementTable.copyCountMax ? working : present
         guard !members.isEmpty,
             case .placement(let placement) = try await control.ask(.placement(PlacementQuery()))
         else { return }

@@ -18,7 +18,7 @@ extension StorageClient {
     private func digests(
         at node: UInt64, since epoch: UInt64
     ) async throws(StorageError) -> [PartitionDigests.Partition] {
-        if node == own, let local { return await local.digests.partitions }
+        if node == own, let local { return try await local.vouchedDigests().partitions }
         let reply = try await ask(node, .digest(DigestChunks()), until: now + Self.answerTime)
         guard case .digests(let answer) = reply.body, answer.epoch >= epoch,
             let digests = PartitionDigests.decoded(answer.digests)
@@ -78,6 +78,19 @@ extension StorageClient {
                 node, .problems(ListProblems()), until: client.now + .seconds(2))
             guard case .problems(let problems) = reply?.body else { return nil }
             return problems.sentences
+        }
+    }
+
+    /// Whether the disk of each node has failed; without the nodes that don't say.
+    package func diskFailures() async -> [UInt64: Bool] {
+        guard let view else { return [:] }
+        return await gather(Set(view.addresses.keys)) { (client, node) -> Bool? in
+            do throws(StorageError) {
+                // The answer comes from memory, so only a disk that is out of service fails it.
+                let deadline = client.now + .seconds(2)
+                _ = try await client.byteCounts(of: [], at: node, view.epoch, deadline)
+                return false
+            } catch { return error.kind == .refused(.disk) ? true : nil }
         }
     }
 

@@ -139,12 +139,33 @@ extension StorageClient {
         return try result.get()
     }
 
-    /// `read` in a task of its own, on this lane.
+    /// Reads a chunk of a file in a task of its own, on this lane. If no owner has a good replica,
+    /// this node reports the chunk as lost from then on.
     package func reading(
         _ id: Digest, _ range: Range<Int>, until deadline: Instant
     ) -> Task<ChunkBytes, any Error> {
         Task(executorPreference: lane) {
-            try await self.read(id, range, until: deadline)
+            try await self.readMarkingLoss(id, range, until: deadline)
+        }
+    }
+
+    private func readMarkingLoss(
+        _ id: Digest, _ range: Range<Int>, until deadline: Instant
+    ) async throws(StorageError) -> ChunkBytes {
+        do throws(StorageError) { return try await read(id, range, until: deadline) } catch {
+            if error.isLoss { await local?.markLost(id) }
+            throw error
+        }
+    }
+
+    /// Throws if one of these chunks of files turns out to be unreadable. Asks the owners once, and
+    /// reads only a few chunks that lack replicas, so success doesn't prove that all can be read.
+    package func checkReadable(_ ids: [Digest], until deadline: Instant) async throws(StorageError)
+    {
+        let soon = min(deadline, now + .seconds(1))
+        guard let byteCounts = try? await storedByteCounts(of: ids, until: soon) else { return }
+        for (id, _) in zip(ids, byteCounts).filter({ $0.1 == nil }).prefix(4) {
+            _ = try await readMarkingLoss(id, 0..<1, until: deadline)
         }
     }
 

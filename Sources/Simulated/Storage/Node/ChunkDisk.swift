@@ -51,6 +51,12 @@ actor ChunkDisk {
 
     func checkpoint() throws(ChunkError) { try store?.checkpoint() }
 
+    /// Returns why the disk is out of service, if it is.
+    func probe() -> ChunkError? {
+        store?.probe()
+        return store?.failure
+    }
+
     var digests: PartitionDigests { store?.digests ?? PartitionDigests() }
 
     /// For chunks.

@@ -123,7 +123,8 @@ extension StorageNode {
             answer(ticket, caller) { (node) throws(StorageError) in
                 // Older writers are refused from this epoch on, so the digests have all that they stored.
                 let epoch = node.epoch
-                return .digests(ChunkDigests(digests: await node.digests.encoded, epoch: epoch))
+                let digests = try await node.vouchedDigests()
+                return .digests(ChunkDigests(digests: digests.encoded, epoch: epoch))
             }
         case .condemn(let condemn):
             guard let ids = [Digest](splitting: condemn.chunks) else { return caller.link.abort() }

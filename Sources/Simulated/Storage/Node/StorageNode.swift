@@ -10,6 +10,8 @@ package import World
 /// 1. `store` returns when the chunk is durable. Chunks that arrive during a write make the next group.
 /// 2. Callers that know only an older placement are refused: they might write to former owners only.
 /// 3. Chunks under way are in buffers of one pool. When it is used up, callers are told to wait.
+/// 4. A node whose disk has failed vouches for no chunk, so its replicas don't count. It still lists
+///    and reads them, because it may have the last one.
 package actor StorageNode {
     package struct Settings: Sendable {
         package var chunks = ChunkStore.Settings()
@@ -53,6 +55,10 @@ package actor StorageNode {
     private(set) var byteCountUnsaved = 0
     /// Copies that could not be read, and are to be replaced.
     private var damaged: Set<Digest> = []
+    /// Chunks of files that a read through this node has found on no owner.
+    private(set) var lostChunks: Set<Digest> = []
+    /// Why the disk is out of service: (4).
+    package private(set) var diskFailure: String?
     var callers: [ObjectIdentifier: StorageCaller] = [:]
     var listener: (any Listener)?
     var frame = StorageFrame()
@@ -114,6 +120,7 @@ package actor StorageNode {
 
     /// (2).
     func check(_ epoch: UInt64) throws(StorageError) {
+        try checkDisk()
         if let servesUntil, lane.clock.now() >= servesUntil {
             throw StorageError(
                 .refused(.behind),
@@ -124,6 +131,17 @@ package actor StorageNode {
             throw StorageError(
                 .refused(.stale), "node \(node) works with placement \(self.epoch), not \(epoch)")
         }
+    }
+
+    /// (4).
+    func checkDisk() throws(StorageError) {
+        guard let diskFailure else { return }
+        throw StorageError(.refused(.disk), "the disk of node \(node) has failed: \(diskFailure)")
+    }
+
+    /// To be called every second.
+    func probeDisk() async {
+        diskFailure = await disk.probe().map { String("\($0)".prefix(250)) }
     }
 
     // MARK: Storing
@@ -257,6 +275,21 @@ package actor StorageNode {
     var digests: PartitionDigests {
         get async { await disk.digests }
     }
+
+    /// The digests as evidence of replicas: (4).
+    func vouchedDigests() async throws(StorageError) -> PartitionDigests {
+        try checkDisk()
+        return await disk.digests
+    }
+
+    /// A report names no more lost chunks than these.
+    static let lostCountMax = 100
+
+    func markLost(_ id: Digest) {
+        if lostChunks.count < Self.lostCountMax { lostChunks.insert(id) }
+    }
+
+    func unmarkLost(_ id: Digest) { lostChunks.remove(id) }
 
     func takeDamaged() -> [Digest] {
         defer { damaged = [] }

@@ -15,16 +15,20 @@ internal import World
 //    partition count as below the target.
 // 4. A chunk that this node has deleted comes back only if two others have it: one alone has missed the
 //    deletion.
+// 5. While a cluster grows to more replicas, the owners of the next table set the target.
 extension StorageUpkeep {
     func keepComparing() async {
         while !isOver {
-            var isQuiet = false
-            if let view = await client.view {
-                isQuiet = await compare(view)
-                await passOn(view)
+            guard let view = await client.view, await node.diskFailure == nil else {
+                await pause(Self.pollInterval)
+                continue
             }
-            await pause(
-                isQuiet ? settings.comparisonInterval : settings.comparisonIntervalShort)
+            let isNew = countedView?.hasSameTables(as: view) != true
+            let isQuiet = await compare(view) && !isNew && view.next == nil
+            // Readers get a moment to hear of a new placement before former owners drop chunks.
+            if !isNew { await passOn(view) }
+            let interval = isQuiet ? settings.comparisonInterval : settings.comparisonIntervalShort
+            await pause(interval) { !$0.hasSameTables(as: view) }
         }
     }
 
@@ -35,7 +39,9 @@ extension StorageUpkeep {
         let partitions = (0..<PlacementTable.partitionCount).filter {
             view.current.owners(of: $0).contains(own)
         }
+        let larger = view.largerTable
         let owners = Set(partitions.flatMap { view.current.owners(of: $0) } + [own])
+            .union(larger?.members.map(\.node) ?? [])
         var digests = await client.digests(of: owners)
         func differ(_ partition: Int) -> Bool {
             let known = view.current.owners(of: partition).compactMap { digests[$0]?[partition] }
@@ -50,7 +56,7 @@ extension StorageUpkeep {
         guard !isOver, digests[own] != nil, await client.view?.epoch == view.epoch else {
             return false
         }
-        var (countedCount, belowTargetCount) = (0, 0)
+        var (countedCount, belowTargetCount, uncopiedCount) = (0, 0, 0)
         for partition in partitions {
             let owners = view.current.owners(of: partition)
             guard owners.first(where: { digests[$0] != nil }) == own else { continue }
@@ -58,6 +64,9 @@ extension StorageUpkeep {
             if owners.contains(where: { digests[$0] == nil }) {
                 belowTargetCount += Int(digests[own]?[partition].count ?? 0)
             }
+            guard let next = larger?.owners(of: partition) else { continue }
+            let counts = (owners + next).map { Int(digests[$0]?[partition].count ?? 0) }
+            uncopiedCount += (counts.max() ?? 0) - (counts.suffix(next.count).min() ?? 0)  // (5)
         }
         backlogs.comparison = differing.isEmpty ? nil : await backlog(in: differing, digests)
         belowTargetCount += await getMissing(
@@ -66,8 +75,9 @@ extension StorageUpkeep {
         if await node.byteCountFree >= ChunkBuffer.byteCountMax { backlogs.comparison = nil }
         guard await isCurrent(view) else { return false }
         figures.partitionCount = UInt32(countedCount)
-        figures.belowTargetCount = UInt64(belowTargetCount)
+        figures.belowTargetCount = UInt64(max(belowTargetCount, uncopiedCount))
         figures.checked = began
+        countedView = view
         return belowTargetCount == 0 && differing.isEmpty
     }
 

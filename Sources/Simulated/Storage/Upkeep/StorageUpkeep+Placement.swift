@@ -97,7 +97,7 @@ extension StorageUpkeep {
                 }
             } catch {
                 // Others of the same node would only wait as long.
-                if error.kind == .noAnswer { return }
+                if error.kind == .noAnswer || error.kind == .refused(.disk) { return }
                 // A chunk that was deleted meanwhile isn't owed any more.
                 guard error.kind == .refused(.missing) else { continue }
             }

@@ -89,6 +89,10 @@ package actor StorageUpkeep {
     /// Chunks of files that no node has, by the last search.
     var missing: Set<Digest> = []
     var isSearchDue = false
+    /// The placement of the last comparison, and the table of the last search for lost chunks. The
+    /// results of each say nothing about another placement.
+    var countedView: PlacementView?
+    var searchedTable: PlacementTable?
     var backlogs: (comparison: Backlog?, placement: Backlog?)
     var garbage = Garbage()
     var verificationPace = VerificationPace.usual
@@ -96,6 +100,8 @@ package actor StorageUpkeep {
     private var budgetsUsedUntil: [Bool: Instant] = [:]
 
     private static let interval = Duration.seconds(1)
+    /// Between two looks while the first count or search can't begin. Status commands wait for both.
+    static let pollInterval = Duration.milliseconds(200)
     private static let checkpointInterval = Duration.seconds(30)
     /// A disk reads that much in a second or two.
     private static let byteCountUnsavedMax = 128 << 20
@@ -142,6 +148,10 @@ package actor StorageUpkeep {
             Task(executorPreference: client.lane) { await self.keepDeleting() },
             Task(executorPreference: client.lane) { await self.keepPurging() },
             Task(executorPreference: client.lane) { await self.keepSearchingLosses() },
+            repeating(every: settings.comparisonIntervalShort) { upkeep, _ in
+                await upkeep.recheckLostChunks()
+            },
+            repeating(every: Self.interval) { upkeep, _ in await upkeep.node.probeDisk() },
         ]
         var checkpointed = await client.now
         while !isOver {
@@ -174,10 +184,11 @@ package actor StorageUpkeep {
         await client.view?.epoch == view.epoch && !isOver
     }
 
-    /// Sleeps in short steps, so that a stop needn't wait.
-    func pause(_ duration: Duration) async {
+    /// Sleeps in short steps, so that a stop needn't wait. Ends early once `isDue` returns true.
+    func pause(_ duration: Duration, until isDue: ((PlacementView) -> Bool)? = nil) async {
         let end = await client.now + duration
         while !isOver {
+            if let isDue, let view = await client.view, isDue(view) { return }
             let rest = await end - client.now
             guard rest > .zero else { return }
             await client.sleep(min(rest, Self.interval))
@@ -185,7 +196,19 @@ package actor StorageUpkeep {
     }
 
     package func report() async -> StorageReport {
+        let (view, diskFailure) = (await client.view, await node.diskFailure)
         var report = figures
+        report.diskFailure = diskFailure
+        if let view, countedView?.hasSameTables(as: view) == true, diskFailure == nil {
+            report.epoch = view.epoch
+            report.isPlacementChanging = view.next != nil
+            report.replicaCount = UInt32((view.next ?? view.current).copyCount)
+        } else {
+            (report.partitionCount, report.checked) = (0, 0)
+        }
+        if searchedTable != view?.current { report.searched = nil }
+        // The other owners count the chunks of a failed disk.
+        if diskFailure != nil { report.belowTargetCount = 0 }
         let digests = await node.digests
         report.chunkCount = UInt64(digests.count)
         report.byteCount = UInt64(digests.byteCount)
@@ -193,7 +216,8 @@ package actor StorageUpkeep {
         report.condemnedCount = UInt64(garbage.waiting.count)
         report.belowTargetCount += UInt64(unrepaired.count)
         let lost = unrepaired.filter { $0.value == .lost }.keys
-        report.lost = missing.union(lost).union(unreadable).sorted().prefix(100).map { "\($0)" }
+        report.lost = await node.lostChunks.union(missing).union(lost).union(unreadable).sorted()
+            .prefix(StorageNode.lostCountMax).map { "\($0)" }
         let now = await client.now
         for backlog in [backlogs.comparison, backlogs.placement].compactMap(\.self) {
             let doneCount = figures.repairedCount - backlog.repairedCountBefore
