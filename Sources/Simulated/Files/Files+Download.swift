@@ -63,12 +63,7 @@ extension Files {
         defer { for task in reading { task.cancel() } }
         while true {
             while reading.count < 2 {
-                if pieces.needsPage {
-                    pieces.page = try await page(
-                        0, of: content.node, content.version, offset: pieces.position,
-                        in: content.drive, person)
-                }
-                guard let piece = pieces.next() else { break }
+                guard let piece = try await next(of: &pieces, content, person) else { break }
                 reading.append(
                     await storage.reading(
                         piece.id, piece.range, until: clock.now() + settings.chunkTime))
@@ -76,6 +71,53 @@ extension Files {
             guard !reading.isEmpty else { return }
             try await show(reading.removeFirst().value)
         }
+    }
+
+    /// Reads the bytes of `range` that lie in its first chunk, and checks that the next chunks are
+    /// stored. So a download can fail before it has sent anything. Nil if the range is empty.
+    package func readStart(
+        of content: FileContent, _ range: Range<UInt64>, _ person: Person
+    ) async throws -> ChunkBytes? {
+        var pieces = Pieces(content, range)
+        guard let first = try await next(of: &pieces, content, person) else { return nil }
+        var following: [Digest] = []
+        while following.count < Self.checkedCountMax, let piece = pieces.next() {
+            following.append(piece.id)
+        }
+        return try await read(first, checking: following)
+    }
+
+    /// Throws if the first chunk of these files can't be read, or one of the next ones is lost.
+    package func checkReadable(_ contents: [FileContent]) async throws {
+        let ids = contents.flatMap { ChunkList.decoded($0.pages[0]?.chunks ?? []) }.map(\.id)
+        guard let first = ids.first else { return }
+        let following = Array(ids.dropFirst().prefix(Self.checkedCountMax))
+        _ = try await read(Pieces.Piece(id: first, range: 0..<1), checking: following)
+    }
+
+    /// A storage node is asked about this many chunks in one message.
+    private static let checkedCountMax = 1_024
+
+    private func read(_ piece: Pieces.Piece, checking others: [Digest]) async throws -> ChunkBytes {
+        let deadline = clock.now() + settings.chunkTime
+        let reading = await storage.reading(piece.id, piece.range, until: deadline)
+        if !others.isEmpty { try await storage.checkReadable(others, until: deadline) }
+        return try await reading.value
+    }
+
+    /// Nil at the end of the range. A manifest that ends earlier is an error, not a shorter file.
+    private func next(
+        of pieces: inout Pieces, _ content: FileContent, _ person: Person
+    ) async throws -> Pieces.Piece? {
+        guard !pieces.isAtEnd else { return nil }
+        if let piece = pieces.next() { return piece }
+        if pieces.needsPage {
+            pieces.page = try await page(
+                0, of: content.node, content.version, offset: pieces.position, in: content.drive,
+                person)
+        }
+        guard let piece = pieces.next() else { throw DriveError(code: .malformed) }
+        return piece
     }
 }
 
@@ -108,6 +150,8 @@ private struct Pieces {
         chunks = ChunkList.decoded(page?.chunks ?? [])[...]
         start = page?.start ?? 0
     }
+
+    var isAtEnd: Bool { position >= end }
 
     /// After the last chunk of a page, unless the range ends there.
     var needsPage: Bool {

@@ -56,14 +56,22 @@ extension API {
                 return response
             }
         }
+        // The status can't be taken back once it is sent, nor can a link's download be.
+        var start: ChunkBytes?
+        if content.data == nil, call.request.method != "HEAD" {
+            start = try await files.readStart(of: content, range, call.person)
+        }
         try await countDownload(call, id.drive, isBegin: range.lowerBound == 0)
         if let data = content.data {
             let part = Array(data[Int(range.lowerBound)..<Int(range.upperBound)])
             return Response(status: status, headers: headers, body: .bytes(part))
         }
-        let (files, person, bytes) = (files, call.person, range)
+        let (files, person) = (files, call.person)
+        let rest = range.lowerBound + UInt64(start?.byteCount ?? 0)..<range.upperBound
         return .stream(status: status, headers: headers, byteCount: range.count) { writer in
-            try await files.read(content, bytes, person) { piece in
+            // Its buffer returns to the pool before the rest is sent.
+            if let piece = start.take() { try await writer.write(piece.buffer, piece.range) }
+            try await files.read(content, rest, person) { piece in
                 try await writer.write(piece.buffer, piece.range)
             }
         }

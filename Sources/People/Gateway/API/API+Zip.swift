@@ -21,6 +21,7 @@ extension API {
             let stat = try await files.stat(node.number, in: node.drive, call.person)
             items.append((node.drive, stat.item))
         }
+        if call.request.method != "HEAD" { try await checkReadable(items, call.person) }
         if let drive = items.first?.drive { try await countDownload(call, drive, isBegin: true) }
         let title = items.count == 1 ? items[0].item.name : "Files"
         let headers = [
@@ -38,6 +39,30 @@ extension API {
             }
             try await writer.write(zip.archive.finish())
         }
+    }
+
+    /// Checks the first files of an archive while the answer can still be an error. A later failure
+    /// ends the connection before the archive's directory.
+    nonisolated(nonsending) private func checkReadable(
+        _ roots: [(drive: UInt64, item: Item)], _ person: Person
+    ) async throws {
+        let itemCountMax = 100
+        var waiting = Array(roots.prefix(itemCountMax).reversed())
+        var contents: [FileContent] = []
+        for _ in 0..<itemCountMax {
+            guard let (drive, item) = waiting.popLast() else { break }
+            if item.entry.kind == .folder {
+                let query = ListQuery(
+                    folder: item.entry.node, order: .name, isDescending: false,
+                    countMax: UInt32(itemCountMax))
+                let page = try await files.list(query, in: drive, person)
+                waiting += page.items.reversed().map { (drive: drive, item: $0) }
+            } else {
+                contents.append(
+                    try await files.content(of: item.entry.node, version: nil, in: drive, person))
+            }
+        }
+        try await files.checkReadable(contents)
     }
 
     private final class ZipStream {

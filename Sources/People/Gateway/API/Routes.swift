@@ -181,7 +181,8 @@ extension API {
             headers: conditions, API.delete),
         Route(
             "GET", "files/{file_id}/download",
-            "The bytes, with their checksum in `Repr-Digest` if it is known.",
+            "The bytes, with their checksum in `Repr-Digest` if it is known. 503 if they can't be "
+                + "read; a later failure ends the connection early.",
             query: [Field("version", .count, "The current one if absent.")],
             headers: [
                 Field("Range", .text), Field("If-None-Match", .text), Field("If-Range", .text),
