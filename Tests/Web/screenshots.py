@@ -91,3 +91,9 @@ def test_photos(open_page, link):
     page = open_page("/drive/photos", **WINDOW)
     expect(page.locator(".count")).to_have_text("40 items")
     save(page, "photos.webp")
+
+
+def test_administration(open_page, link):
+    page = open_page("/drive/admin", viewport={"width": 1200, "height": 720})
+    expect(page.get_by_role("heading", name="Healthy")).to_be_visible(timeout=180_000)
+    save(page, "administration.png")

@@ -22,7 +22,7 @@ def code(secret):
 
 
 def test_administration_is_for_administrators_only(open_page, anna, bob):
-    expect(open_page("/drive/admin", user=anna).get_by_text("All is well")).to_be_visible()
+    expect(open_page("/drive/admin", user=anna).get_by_role("heading", name="Nodes", exact=True)).to_be_visible()
     page = open_page("/drive/admin", user=bob)
     expect(page.locator(".panel")).to_have_text("Only administrators can view this page.")
 

@@ -3,7 +3,7 @@
 import uuid
 
 from axe_playwright_python.sync_playwright import Axe
-from conftest import User, row
+from conftest import User, cluster, row
 from playwright.sync_api import expect
 
 
@@ -67,3 +67,23 @@ def test_an_administrator_sets_groups_and_quotas_and_removes_links(open_page, an
     page.get_by_label("Account enabled").uncheck()
     page.get_by_role("button", name="Save").click()
     expect(account).to_contain_text("disabled")
+
+
+def test_the_status_follows_a_node_that_fails_and_returns(open_page, anna, folder):
+    anna.put(folder, "chunked.bin", b"x" * 1_000_000)
+    page = open_page("/drive/admin")
+    healthy = page.get_by_role("heading", name="Healthy")
+    expect(healthy).to_be_visible(timeout=180_000)
+    expect(page.get_by_text("Fully replicated")).to_be_visible()
+    node = page.get_by_role("row", name="node-3")
+    expect(node).to_contain_text("Online")
+    cluster("kill", "3")
+    try:
+        expect(page.get_by_role("heading", name="Degraded: 1 of 3 nodes is unreachable")).to_be_visible(timeout=30_000)
+        expect(node).to_contain_text("Unreachable")
+        expect(page.get_by_text("Fully replicated")).to_be_hidden()
+        expect(page.get_by_role("region", name="Nodes")).to_contain_text("Control", timeout=30_000)
+        assert Axe().run(page).response["violations"] == []
+    finally:
+        cluster("restart", "3")
+    expect(healthy).to_be_visible(timeout=180_000)

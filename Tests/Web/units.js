@@ -1,5 +1,10 @@
 // Unit tests that need no browser. test_sources.py runs them.
 import { isCacheable } from "../../Sources/People/Web/Page/api/offline-cache.js";
+import {
+    overallHealth,
+    repairProgress,
+    replicaHealth,
+} from "../../Sources/People/Web/Page/admin/health.js";
 import { accessText } from "../../Sources/People/Web/Page/sharing/access.js";
 import { decodeBlurHash } from "../../Sources/People/Web/Page/photos/blurhash.js";
 import { countText, kindOf, sizeText } from "../../Sources/People/Web/Page/base/format.js";
@@ -381,4 +386,47 @@ Deno.test("only first pages are cached, and nothing about sessions or other user
 
 Deno.test("a BlurHash decodes to its original colours", () => {
     assertEqual([...decodeBlurHash("00TI:j", 2)], Array(4).fill([255, 0, 0, 255]).flat());
+});
+
+Deno.test("the cluster is called healthy only on evidence, and the worst problem comes first", () => {
+    const node = { state: "active", is_reached: true, problems: [], chunks: 100 };
+    const titles = (changes, storageChanges, lastNode = node) => {
+        const storage = {
+            state: "healthy",
+            chunks_lost: 0,
+            chunks_below_target: 0,
+            copies_left: 0,
+            seconds_left: null,
+            ...storageChanges,
+        };
+        const status = {
+            is_well: false,
+            may_fail: 1,
+            nodes: [node, node, lastNode],
+            storage,
+            ...changes,
+        };
+        return [overallHealth, replicaHealth, repairProgress].map((part) => part(status).title)
+            .join(" | ");
+    };
+    const down = { ...node, is_reached: false };
+    const stuck = { state: "degraded", needs_operator: true };
+    assertEqual(titles({ is_well: true }), "Healthy | Fully replicated | Idle");
+    assertEqual(
+        titles({ is_well: true }, {}, { ...down, state: "drained" }),
+        "Healthy | Fully replicated | Idle",
+    );
+    assertEqual(titles({}, { state: "unknown" }), "Checking replicas | Not known yet | Idle");
+    assertEqual(
+        titles({ may_fail: 0 }, stuck, down),
+        "Degraded: 1 of 3 nodes is unreachable | Replicas unavailable | Waiting",
+    );
+    assertEqual(
+        titles({}, { state: "degraded", chunks_below_target: 1200, copies_left: 1200 }),
+        "Degraded: replicas are missing | 1,200 chunks under-replicated | 1,200 replicas to copy",
+    );
+    assertEqual(
+        titles({}, { ...stuck, chunks_lost: 1 }, down),
+        "Critical: some file data is unreadable | 1 chunk unreadable | Waiting",
+    );
 });

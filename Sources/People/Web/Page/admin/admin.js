@@ -5,20 +5,8 @@ import { errorMessage } from "../api/request.js";
 import { confirmAction, field, form, openDialog, promptForText } from "../base/dialogs.js";
 import { h, icon, replaceKeepingFocus } from "../base/dom.js";
 import { countText, sizeText, timeText } from "../base/format.js";
-
-// Describes how many nodes may fail. The weakest group determines the number.
-function faultToleranceText({ may_fail: mayFail, nodes }) {
-    if (mayFail < 0) {
-        return "Some files can't be reached now, because too many servers are missing.";
-    }
-    if (mayFail === 0 && nodes.length > 1) {
-        return "Everything works, but no further server may fail. Bring back the missing one.";
-    }
-    if (mayFail === 0) return "There is a single server. Add two more, and one may fail.";
-    return `Any ${
-        mayFail === 1 ? "server" : countText(mayFail, "server")
-    } may fail, and everything goes on.`;
-}
+import { renderClusterStatus } from "./cluster-status.js";
+import { table } from "./table.js";
 
 // Creates a button for a table row. `subject` completes its label for screen readers.
 function rowButton(title, subject, onclick) {
@@ -35,24 +23,6 @@ function addButton(title, onclick) {
 
 function checkbox(label, name, checked) {
     return h("label.check", {}, h("input", { type: "checkbox", name, checked }), label);
-}
-
-function table(titles, rows) {
-    if (rows.length === 0) return h("p.hint", {}, "None.");
-    return h(
-        "div.table",
-        { tabindex: "0", role: "region", "aria-label": titles[0] },
-        h(
-            "table",
-            {},
-            h("thead", {}, h("tr", {}, titles.map((title) => h("th", { scope: "col" }, title)))),
-            h(
-                "tbody",
-                {},
-                rows.map((cells) => h("tr", {}, cells.map((cell) => h("td", {}, cell)))),
-            ),
-        ),
-    );
 }
 
 // The link can be shown only once, because the server stores only its hash.
@@ -103,12 +73,12 @@ customElements.define(
 
         connectedCallback() {
             this.className = "panel wide";
-            this.servers = h("section", {});
+            this.status = h("section", {});
             this.lists = h("div.panel-sections", {});
-            this.replaceChildren(this.servers, this.lists);
+            this.replaceChildren(this.status, this.lists);
             this.#load();
             this.#timer = setInterval(() => {
-                if (!document.hidden) this.#loadServers();
+                if (!document.hidden) this.#loadStatus();
             }, 5000);
         }
 
@@ -116,46 +86,23 @@ customElements.define(
             clearInterval(this.#timer);
         }
 
-        async #loadServers() {
+        async #loadStatus() {
             try {
                 const status = await this.host.api("GET", "admin/status");
-                const isWell = status.is_well;
-                this.servers.replaceChildren(
-                    h(
-                        "div.state-line",
-                        { class: `state-line ${isWell ? "well" : "unwell"}` },
-                        icon(isWell ? "check" : "warning"),
-                        h(
-                            "div",
-                            {},
-                            h("h2", {}, isWell ? "All is well" : "Something needs you"),
-                            h("p", {}, faultToleranceText(status)),
-                        ),
-                    ),
-                    table(
-                        ["Server", "State", "Problems"],
-                        status.nodes.map((node) => [
-                            node.name,
-                            h(
-                                "span",
-                                { class: node.is_reached ? "fine" : "bad" },
-                                node.is_reached ? node.state : "unreachable",
-                            ),
-                            node.problems.join("; ") || "none",
-                        ]),
-                    ),
-                );
+                const hadFocus = this.status.contains(document.activeElement);
+                this.status.replaceChildren(...renderClusterStatus(status));
+                if (hadFocus) this.status.querySelector(".table")?.focus({ preventScroll: true });
             } catch (error) {
-                const isRefused = error.status === 403;
-                const text = isRefused
+                const isForbidden = error.status === 403;
+                const text = isForbidden
                     ? "Only administrators can view this page."
                     : errorMessage(error);
-                this.servers.replaceChildren(h("p", {}, text));
+                this.status.replaceChildren(h("p", {}, text));
             }
         }
 
         async #load() {
-            this.#loadServers();
+            this.#loadStatus();
             const loadCount = ++this.#loadCount;
             try {
                 const [people, groups, domains, links] = await Promise.all(
@@ -211,7 +158,8 @@ customElements.define(
         #usersSection({ items, more }, groups) {
             const rows = items.map((user) => [
                 user.name,
-                user.status + (user.is_administrator ? ", administrator" : ""),
+                user.status[0].toUpperCase() + user.status.slice(1) +
+                (user.is_administrator ? ", administrator" : ""),
                 `${sizeText(user.used)} of ${sizeText(user.quota_in_force)}`,
                 groups.filter(({ group_id }) => user.group_ids.includes(group_id)).map((
                     { name },
@@ -227,7 +175,11 @@ customElements.define(
                 "section",
                 {},
                 h("h2", {}, "Users"),
-                table(["Username", "Status", "Storage", "Groups", "Account", "Password"], rows),
+                table(
+                    "Users",
+                    ["Username", "Status", "Storage", "Groups", "Account", "Password"],
+                    rows,
+                ),
                 h("p.button-row", {}, addButton("Invite user", () => this.#invite()), more),
             );
         }
@@ -254,7 +206,10 @@ customElements.define(
                 "section",
                 {},
                 h("h2", {}, "Groups and domains"),
-                table(["Share as", "Members", "Action"], [...groupRows, ...domainRows]),
+                table("Groups and domains", ["Share as", "Members", "Action"], [
+                    ...groupRows,
+                    ...domainRows,
+                ]),
                 h(
                     "p.button-row",
                     {},
@@ -289,7 +244,7 @@ customElements.define(
                 "section",
                 {},
                 h("h2", {}, "Public links"),
-                table(["Item", "Created by", "Access", "Expires", "Action"], rows),
+                table("Public links", ["Item", "Created by", "Access", "Expires", "Action"], rows),
                 more,
             );
         }

@@ -1,0 +1,99 @@
+// Renders the cluster's status: overall health, replicas, repair, disk usage and the nodes.
+import { h, icon } from "../base/dom.js";
+import { sizeText } from "../base/format.js";
+import { overallHealth, repairProgress, replicaHealth } from "./health.js";
+import { table } from "./table.js";
+
+const levelIcons = { ok: "check", unknown: "clock", warning: "warning", error: "warning" };
+const listedGroupCountMax = 4;
+
+// `status` is the response of `GET admin/status`.
+export function renderClusterStatus(status) {
+    const { level, title, text } = overallHealth(status);
+    return [
+        h(
+            `div.status-banner.level-${level}`,
+            {},
+            icon(levelIcons[level]),
+            h("div", {}, h("h2", {}, title), h("p", {}, text)),
+        ),
+        h(
+            "div.cards",
+            {},
+            card("Replica health", replicaHealth(status)),
+            card("Repair", repairProgress(status)),
+            card("Disk usage", diskUsage(status.nodes)),
+        ),
+        h("h2", {}, "Nodes"),
+        table(
+            "Nodes",
+            ["Node", "Status", "Disk usage", "Leader of", "Problems"],
+            status.nodes.map(nodeRow),
+        ),
+    ];
+}
+
+function card(name, { level, title, text, fraction }) {
+    return h(
+        `div.card.level-${level}`,
+        {},
+        h("h3", {}, name),
+        h("p.card-value", {}, title),
+        fraction !== undefined && h("progress", { max: 1, value: fraction, "aria-label": name }),
+        h("p.hint", {}, text),
+    );
+}
+
+// The capacity is what the chunks use plus what is free, so other data on a disk doesn't count.
+function diskUsage(nodes) {
+    const reporting = nodes.filter((node) => node.bytes !== null);
+    if (reporting.length === 0) return { level: "unknown", title: "Unknown", text: "" };
+    const used = reporting.reduce((sum, node) => sum + node.bytes, 0);
+    const capacity = reporting.reduce((sum, node) => sum + node.bytes_free, used);
+    const fraction = capacity > 0 ? used / capacity : 1;
+    return {
+        level: fraction > 0.9 ? "warning" : "ok",
+        title: `${sizeText(used)} of ${sizeText(capacity)}`,
+        text: reporting.length < nodes.length
+            ? `On ${reporting.length} of ${nodes.length} nodes`
+            : "On all nodes, including replicas",
+        fraction,
+    };
+}
+
+function nodeRow(node) {
+    const { level, title, fraction } = diskUsage([node]);
+    const label = `Disk usage of ${node.name}`;
+    return [
+        node.name,
+        nodeState(node),
+        fraction === undefined ? "–" : h(
+            `div.disk-usage.level-${level}`,
+            {},
+            title,
+            h("progress", { max: 1, value: fraction, "aria-label": label }),
+        ),
+        ledGroupsText(node),
+        node.problems.length > 0
+            ? h("ul", {}, node.problems.map((problem) => h("li", {}, capitalized(problem))))
+            : "–",
+    ];
+}
+
+function nodeState({ state, is_reached: isReached, problems }) {
+    const badge = (level, text) => h(`span.node-state.level-${level}`, {}, text);
+    if (!isReached && state !== "drained") return badge("error", "Unreachable");
+    if (state !== "active") return badge("unknown", capitalized(state));
+    return problems.length > 0 ? badge("warning", "Degraded") : badge("ok", "Online");
+}
+
+function ledGroupsText({ led_groups: groups, led_group_count: count }) {
+    const names = groups.slice(0, listedGroupCountMax)
+        .map(({ group, kind }) => (kind === "shard" ? `shard ${group}` : kind));
+    const rest = count > names.length ? ` and ${count - names.length} more` : "";
+    return capitalized(names.join(", ") || "–") + rest;
+}
+
+function capitalized(text) {
+    return text.charAt(0).toUpperCase() + text.slice(1);
+}

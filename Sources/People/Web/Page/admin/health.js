@@ -1,0 +1,89 @@
+// Puts the response of `GET admin/status` into words. Each function returns { level, title, text },
+// where `level` is "ok", "unknown", "warning" or "error".
+import { countText, durationText, timeText } from "../base/format.js";
+
+// A drained node has no work, so it may be off.
+function nodesInService({ nodes }) {
+    return nodes.filter((node) => node.state !== "drained");
+}
+
+export function overallHealth(status) {
+    const { storage, may_fail: mayFail } = status;
+    const nodes = nodesInService(status);
+    const downCount = nodes.filter((node) => !node.is_reached).length;
+    const result = (level, title) => ({ level, title, text: faultToleranceText(status) });
+    const unreachable = `${downCount} of ${countText(nodes.length, "node")} ${
+        downCount === 1 ? "is" : "are"
+    } unreachable`;
+    if (mayFail < 0) return result("error", `Unavailable: ${unreachable}`);
+    if (storage.chunks_lost > 0) return result("error", "Critical: some file data is unreadable");
+    if (downCount > 0) return result("warning", `Degraded: ${unreachable}`);
+    if (storage.state === "degraded") return result("warning", "Degraded: replicas are missing");
+    const troubledCount = nodes.filter((node) => node.problems.length > 0).length;
+    if (troubledCount > 0) {
+        return result("warning", `Degraded: problems on ${countText(troubledCount, "node")}`);
+    }
+    return status.is_well ? result("ok", "Healthy") : result("unknown", "Checking replicas");
+}
+
+function faultToleranceText(status) {
+    const { may_fail: mayFail } = status;
+    const nodes = nodesInService(status);
+    if (mayFail < 0) return "Some files are unavailable until more nodes are back.";
+    if (mayFail > 0) return `The cluster tolerates the failure of ${countText(mayFail, "node")}.`;
+    return nodes.every((node) => node.is_reached)
+        ? "The cluster can't tolerate a node failure. That takes at least three nodes."
+        : "The cluster can't tolerate another node failure. Bring the unreachable nodes back.";
+}
+
+export function replicaHealth({ storage }) {
+    if (storage.chunks_lost > 0) {
+        return {
+            level: "error",
+            title: `${countText(storage.chunks_lost, "chunk")} unreadable`,
+            text: "Start all nodes and check their disks. See “cairn admin storage status”.",
+        };
+    }
+    if (storage.state === "unknown") {
+        return { level: "unknown", title: "Not known yet", text: "The nodes are still checking." };
+    }
+    const text = storage.checked_at
+        ? `Last checked ${timeText(storage.checked_at)}`
+        : "The check is incomplete.";
+    if (storage.state === "healthy") return { level: "ok", title: "Fully replicated", text };
+    const title = storage.chunks_below_target > 0
+        ? `${countText(storage.chunks_below_target, "chunk")} under-replicated`
+        : "Replicas unavailable";
+    return { level: "warning", title, text };
+}
+
+// While a repair runs, the result also has `fraction`: the share of all replicas that are in place.
+export function repairProgress({ storage, nodes }) {
+    const { copies_left: leftCount, seconds_left: seconds } = storage;
+    if (leftCount > 0) {
+        const storedCount = nodes.reduce((sum, node) => sum + (node.chunks ?? 0), 0);
+        return {
+            level: "warning",
+            title: `${countText(leftCount, "replica")} to copy`,
+            text: seconds === null
+                ? "Estimating time left…"
+                : `Time left: ${durationText(seconds)}`,
+            fraction: storedCount / (storedCount + leftCount),
+        };
+    }
+    if (storage.partitions_awaited > 0) {
+        const text = `${countText(storage.partitions_awaited, "partition")} to move`;
+        return { level: "unknown", title: "Rebalancing", text };
+    }
+    if (storage.needs_operator) {
+        return { level: "warning", title: "Waiting", text: "A node or a disk needs attention." };
+    }
+    if (storage.state === "degraded") {
+        return { level: "warning", title: "Pending", text: "Repair starts automatically." };
+    }
+    return {
+        level: storage.state === "healthy" ? "ok" : "unknown",
+        title: "Idle",
+        text: "No repair is running.",
+    };
+}

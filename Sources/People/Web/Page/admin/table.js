@@ -1,0 +1,21 @@
+// The tables of the administration page.
+import { h } from "../base/dom.js";
+
+// Each row is an array of cells. A wide table scrolls, so it is a focusable region named `label`.
+export function table(label, titles, rows) {
+    if (rows.length === 0) return h("p.hint", {}, "None.");
+    return h(
+        "div.table",
+        { tabindex: "0", role: "region", "aria-label": label },
+        h(
+            "table",
+            {},
+            h("thead", {}, h("tr", {}, titles.map((title) => h("th", { scope: "col" }, title)))),
+            h(
+                "tbody",
+                {},
+                rows.map((cells) => h("tr", {}, cells.map((cell) => h("td", {}, cell)))),
+            ),
+        ),
+    );
+}
