@@ -115,8 +115,8 @@ let package = Package(
         module(
             "Cluster", in: "Simulated",
             uses: [
-                "Control", "Drive", "KeyValue", "Raft", "Replication", "Requests", "Schema",
-                "World",
+                "Control", "Drive", "KeyValue", "Placement", "Raft", "Replication", "Requests",
+                "Schema", "World",
             ]),
         module(
             "Replication", in: "Simulated",

@@ -200,7 +200,10 @@ struct ClusterLook: Sendable {
 
     // MARK: What it means
 
-    var storage: StorageSummary { StorageSummary(nodes) }
+    var storage: StorageSummary {
+        StorageSummary(
+            nodes.map { .init($0.node, isReached: $0.report != nil, storage: $0.report?.storage) })
+    }
 
     var isWell: Bool { isServing && storage.state == .healthy }
 

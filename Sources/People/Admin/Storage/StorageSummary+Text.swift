@@ -1,65 +1,9 @@
 internal import Cluster
 internal import CommandLine
 internal import JSON
-internal import Placement
 internal import Schema
 
-/// The storage reports of all nodes, combined.
-struct StorageSummary {
-    private let reports: [StorageReport]
-    private let silentNodes: [UInt64]
-    private let failedDisks: [UInt64]
-    /// The replicas that each chunk can have on the nodes that answer.
-    private let replicaCount: Int
-    /// Any node may have found these, also one that stores nothing.
-    let lost: [String]
-
-    init(_ all: [ClusterLook.Node]) {
-        let nodes = all.filter { $0.node.row.roles.storage && !$0.isResting }
-        reports = nodes.compactMap { $0.report?.storage }
-        silentNodes = nodes.filter { $0.report?.storage == nil }.map(\.number)
-        failedDisks = nodes.filter { $0.report?.storage?.diskFailure != nil }.map(\.number)
-        let answering = nodes.filter { $0.report != nil }.map(\.node)
-        replicaCount = min(answering.placementMembers.count, PlacementTable.copyCountMax)
-        lost = Set(all.flatMap { $0.report?.storage?.lost ?? [] }).sorted()
-    }
-
-    /// The reports that have counted partitions under the latest placement. Counts under different
-    /// placements may overlap, and so can't be added up.
-    private var counts: [StorageReport] {
-        func stage(_ report: StorageReport) -> (UInt64, Int) {
-            (report.epoch ?? 0, report.isPlacementChanging == false ? 1 : 0)
-        }
-        guard let latest = reports.map(stage).max(by: <) else { return [] }
-        return reports.filter {
-            stage($0) == latest && $0.partitionCount > 0 && $0.isCounted(forReplicas: replicaCount)
-        }
-    }
-
-    private var countedCount: Int { counts.reduce(0) { $0 + Int($1.partitionCount) } }
-    /// Partitions that no node has counted. Their state is unknown.
-    private var uncountedCount: Int { max(0, PlacementTable.partitionCount - countedCount) }
-    /// A node may be counted twice while another doesn't answer, so the sum alone proves nothing.
-    private var isCounted: Bool {
-        uncountedCount == 0 && reports.allSatisfy { $0.checked != 0 || $0.diskFailure != nil }
-    }
-
-    /// When the oldest search for lost chunks began. Nil until all partitions have been searched.
-    private var searched: UInt64? {
-        let times = counts.map(\.searched)
-        return isCounted && !times.contains(nil) ? times.compactMap(\.self).min() : nil
-    }
-
-    private var belowTargetCount: UInt64 { reports.reduce(0) { $0 + $1.belowTargetCount } }
-    private var awaitedCount: Int { reports.reduce(0) { $0 + Int($1.awaitedCount) } }
-    /// The time of the oldest count.
-    var checked: UInt64 { isCounted ? counts.map(\.checked).min() ?? 0 : 0 }
-
-    private var missingCount: UInt64 { reports.compactMap(\.missingCount).reduce(0, +) }
-    var copiedCount: UInt64 { reports.reduce(0) { $0 + $1.repairedCount } }
-    /// Nodes copy in parallel, so the slowest determines the time.
-    private var secondsLeft: UInt64? { reports.compactMap(\.secondsLeft).max() }
-
+extension StorageSummary {
     /// Nil if no copies are being made.
     var progressText: String? {
         guard missingCount > 0 else { return nil }
@@ -71,34 +15,6 @@ struct StorageSummary {
             "about \(missingCount) copies (\(shortByteCount(missingCount * byteCountEach))) are still to "
             + "be made, \(100 * most / missingCount) % of them by one node"
             + (secondsLeft.map { "; at the present pace that takes \(roughTime(Double($0)))" } ?? "")
-    }
-
-    enum State: String {
-        /// The nodes have shown that each chunk of a file has all of its replicas.
-        case healthy
-        case degraded
-        /// No problem is known, but the count or the search for lost chunks hasn't finished.
-        case unknown
-    }
-
-    var state: State {
-        if belowTargetCount > 0 || needsOperator { return .degraded }
-        return searched == nil ? .unknown : .healthy
-    }
-
-    /// All copies are verified, and no chunk is moving.
-    var isWell: Bool { state == .healthy && awaitedCount == 0 && missingCount == 0 }
-
-    /// Repair can't finish without the operator.
-    var needsOperator: Bool {
-        !lost.isEmpty || !silentNodes.isEmpty || !failedDisks.isEmpty || isOutOfRoom
-    }
-
-    /// A node lacks copies, and has no room for a chunk of the largest size.
-    private var isOutOfRoom: Bool {
-        reports.contains {
-            $0.byteCountFree < 16 << 20 && ($0.awaitedCount > 0 || $0.missingCount ?? 0 > 0)
-        }
     }
 
     /// Nil once the count and the search have finished.
@@ -117,12 +33,6 @@ struct StorageSummary {
             "\(count) chunks of files have no copy that can be read. Start all nodes, and look whether "
             + "their disks are mounted. If these are lost, save the files from a backup (`cairn admin "
             + "export`, `cairn put --again`): \(lost.prefix(5).joined(separator: " "))"
-    }
-
-    /// The number of nodes with less than a tenth of their space free. Such nodes collect garbage
-    /// continuously.
-    var fullCount: Int {
-        reports.count(where: \.isNearlyFull)
     }
 
     /// The advice that `cairn admin status` prints.

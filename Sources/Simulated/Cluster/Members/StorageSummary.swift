@@ -1,0 +1,106 @@
+internal import Placement
+package import Schema
+
+/// The storage reports of all nodes, combined. The admin commands and the web page both use it, so
+/// that they agree.
+package struct StorageSummary {
+    package struct Node {
+        let node: ClusterNodeItem
+        let isReached: Bool
+        let storage: StorageReport?
+
+        package init(_ node: ClusterNodeItem, isReached: Bool, storage: StorageReport?) {
+            self.node = node
+            self.isReached = isReached
+            self.storage = storage
+        }
+    }
+
+    package let reports: [StorageReport]
+    package let silentNodes: [UInt64]
+    package let failedDisks: [UInt64]
+    /// The replicas that each chunk can have on the nodes that answer.
+    private let replicaCount: Int
+    /// Any node may have found these, also one that stores nothing.
+    package let lost: [String]
+
+    package init(_ all: [Node]) {
+        let nodes = all.filter { $0.node.row.roles.storage && $0.node.row.state != .drained }
+        reports = nodes.compactMap { $0.storage }
+        silentNodes = nodes.filter { $0.storage == nil }.map(\.node.node)
+        failedDisks = nodes.filter { $0.storage?.diskFailure != nil }.map(\.node.node)
+        let answering = nodes.filter(\.isReached).map(\.node)
+        replicaCount = min(answering.placementMembers.count, PlacementTable.copyCountMax)
+        lost = Set(all.flatMap { $0.storage?.lost ?? [] }).sorted()
+    }
+
+    /// The reports that have counted partitions under the latest placement. Counts under different
+    /// placements may overlap, and so can't be added up.
+    private var counts: [StorageReport] {
+        func stage(_ report: StorageReport) -> (UInt64, Int) {
+            (report.epoch ?? 0, report.isPlacementChanging == false ? 1 : 0)
+        }
+        guard let latest = reports.map(stage).max(by: <) else { return [] }
+        return reports.filter {
+            stage($0) == latest && $0.partitionCount > 0 && $0.isCounted(forReplicas: replicaCount)
+        }
+    }
+
+    private var countedCount: Int { counts.reduce(0) { $0 + Int($1.partitionCount) } }
+    /// Partitions that no node has counted. Their state is unknown.
+    package var uncountedCount: Int { max(0, PlacementTable.partitionCount - countedCount) }
+    /// A node may be counted twice while another doesn't answer, so the sum alone proves nothing.
+    package var isCounted: Bool {
+        uncountedCount == 0 && reports.allSatisfy { $0.checked != 0 || $0.diskFailure != nil }
+    }
+
+    /// When the oldest search for lost chunks began. Nil until all partitions have been searched.
+    package var searched: UInt64? {
+        let times = counts.map(\.searched)
+        return isCounted && !times.contains(nil) ? times.compactMap(\.self).min() : nil
+    }
+
+    package var belowTargetCount: UInt64 { reports.reduce(0) { $0 + $1.belowTargetCount } }
+    package var awaitedCount: Int { reports.reduce(0) { $0 + Int($1.awaitedCount) } }
+    /// The time of the oldest count.
+    package var checked: UInt64 { isCounted ? counts.map(\.checked).min() ?? 0 : 0 }
+
+    package var missingCount: UInt64 { reports.compactMap(\.missingCount).reduce(0, +) }
+    package var copiedCount: UInt64 { reports.reduce(0) { $0 + $1.repairedCount } }
+    /// Nodes copy in parallel, so the slowest determines the time.
+    package var secondsLeft: UInt64? { reports.compactMap(\.secondsLeft).max() }
+
+    package enum State: String {
+        /// The nodes have shown that each chunk of a file has all of its replicas.
+        case healthy
+        case degraded
+        /// No problem is known, but the count or the search for lost chunks hasn't finished.
+        case unknown
+    }
+
+    package var state: State {
+        if belowTargetCount > 0 || needsOperator { return .degraded }
+        return searched == nil ? .unknown : .healthy
+    }
+
+    /// All copies are verified, and no chunk is moving.
+    package var isWell: Bool { state == .healthy && awaitedCount == 0 && missingCount == 0 }
+
+    /// Repair can't finish without the operator.
+    package var needsOperator: Bool {
+        !lost.isEmpty || !silentNodes.isEmpty || !failedDisks.isEmpty || isOutOfRoom
+    }
+
+    /// A node lacks copies, and has no room for a chunk of the largest size.
+    package var isOutOfRoom: Bool {
+        reports.contains {
+            $0.byteCountFree < 16 << 20 && ($0.awaitedCount > 0 || $0.missingCount ?? 0 > 0)
+        }
+    }
+
+    /// The number of nodes with less than a tenth of their space free. Such nodes collect garbage
+    /// continuously.
+    package var fullCount: Int {
+        reports.count(where: \.isNearlyFull)
+    }
+}
