@@ -176,7 +176,9 @@ package final class NodeServer: Sendable {
     /// Starts taking part in the cluster, and announces `endpoint` as the node's address for
     /// people.
     package func begin(servingPeopleAt endpoint: Endpoint) async {
-        await storage.disk.tellProblems { [weak self] in await self?.problems() ?? [] }
+        await storage.disk.tellProblems { [weak self] in
+            await self?.problems() ?? NodeProblems()
+        }
         await maintenance.begin(addresses + [advertised(endpoint)])
     }
 

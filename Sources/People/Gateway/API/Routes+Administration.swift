@@ -2,7 +2,8 @@ extension API {
     /// `API.route` lets only administrators reach paths below `admin/`.
     static let administrationRoutes: [Route] = [
         Route(
-            "GET", "admin/status", "How the cluster is; for administrators.",
+            "GET", "admin/status",
+            "The cluster's health: nodes with disk usage and led groups, replicas, and repair.",
             gives: .json(.fields([.required("is_well", .flag)])), API.showCluster),
         Route(
             "GET", "admin/users", "All accounts.", query: [Field("q", .text)] + paging, gives: page,

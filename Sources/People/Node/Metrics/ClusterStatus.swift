@@ -1,13 +1,13 @@
 internal import Cluster
 package import JSON
-internal import Placement
 internal import Raft
 internal import Replication
 internal import Schema
 internal import Storage
+internal import World
 
 extension NodeServer {
-    /// The cluster for the web page, with the problems that each node reports.
+    /// The cluster's health for the administration page, from the reports of all nodes.
     package var clusterStatus: JSONValue {
         get async {
             let map = await replicas.tasks.reconciler?.map ?? ClusterMap()
@@ -17,45 +17,79 @@ extension NodeServer {
                 let voters = shard.members.filter { $0.role == .voter }
                 return voters.count { problems[$0.node] != nil } - voters.count / 2 - 1
             }
-            let isWell = nodes.allSatisfy { $0.row.state == .drained || problems[$0.node] == [] }
-            let described = nodes.map { item in
-                object([
-                    ("node", number(item.node)), ("name", .string(item.row.name)),
-                    ("state", .string("\(item.row.state)")),
-                    ("is_reached", .boolean(problems[item.node] != nil)),
-                    ("problems", array((problems[item.node] ?? []).map { JSONValue(.string($0)) })),
-                ])
+            let summary = StorageSummary(
+                nodes.map { item in
+                    let report = problems[item.node]
+                    return .init(item, isReached: report != nil, storage: report?.storage)
+                })
+            let areNodesWell = nodes.allSatisfy {
+                $0.row.state == .drained || problems[$0.node]?.sentences == []
             }
             return object([
-                ("is_well", .boolean(isWell && !nodes.isEmpty)),
-                ("may_fail", number(max(-1, spareCounts.min() ?? 0))), ("nodes", array(described)),
+                ("is_well", .boolean(areNodesWell && !nodes.isEmpty && summary.state == .healthy)),
+                ("may_fail", number(max(-1, spareCounts.min() ?? 0))),
+                ("nodes", array(nodes.map { Self.json(of: $0, problems[$0.node]) })),
+                ("storage", Self.json(of: summary).content),
             ])
         }
     }
 
-    /// This node's problems, including those of its chunks.
-    func problems() async -> [String] {
+    /// `report` is nil if the node doesn't answer.
+    private static func json(of item: ClusterNodeItem, _ report: NodeProblems?) -> JSONValue {
+        let groups = (report?.ledGroups ?? []).map { led in
+            let kind =
+                switch led.group {
+                case GroupMachines.control: "control"
+                case GroupMachines.map: "map"
+                default: "shard"
+                }
+            return object([("group", number(led.group)), ("kind", .string(kind))])
+        }
+        let storage = report?.storage
+        return object([
+            ("node", number(item.node)), ("name", .string(item.row.name)),
+            ("state", .string("\(item.row.state)")), ("is_reached", .boolean(report != nil)),
+            ("problems", array((report?.sentences ?? []).map { JSONValue(.string($0)) })),
+            ("led_groups", array(groups)), ("led_group_count", number(report?.ledGroupCount ?? 0)),
+            ("chunks", storage.map { number($0.chunkCount) } ?? .null),
+            ("bytes", storage.map { number($0.byteCount) } ?? .null),
+            ("bytes_free", storage.map { number($0.byteCountFree) } ?? .null),
+        ])
+    }
+
+    private static func json(of summary: StorageSummary) -> JSONValue {
+        let checked = WallTime(nanosecondsSince1970: Int64(clamping: summary.checked))
+        return object([
+            ("state", .string(summary.state.rawValue)),
+            ("needs_operator", .boolean(summary.needsOperator)),
+            ("checked_at", summary.checked == 0 ? .null : .string(checked.text)),
+            ("chunks_below_target", number(summary.belowTargetCount)),
+            ("chunks_lost", number(summary.lost.count)),
+            ("partitions_awaited", number(summary.awaitedCount)),
+            ("copies_left", number(summary.missingCount)),
+            ("seconds_left", summary.secondsLeft.map { number($0) } ?? .null),
+        ])
+    }
+
+    /// This node's part of `clusterStatus`.
+    func problems() async -> NodeProblems {
         var problems = await health().problems.filter { $0.severity != .info }.map(\.message)
         let report = await storage.report()
         if !report.lost.isEmpty {
             problems.append(
-                "parts of files have no readable copy; see `cairn admin storage status`")
+                "some chunks have no readable replica; see `cairn admin storage status`")
         }
         if report.belowTargetCount > 0 {
             problems.append(
-                "\(report.belowTargetCount) chunks have too few copies, and wait for repair")
-        }
-        let members = await replicas.tasks.reconciler?.map?.nodes.placementMembers ?? []
-        let replicaCount = min(members.count, PlacementTable.copyCountMax)
-        if report.diskFailure == nil, !report.isCounted(forReplicas: replicaCount) {
-            problems.append("not known yet whether all chunks have all of their replicas")
-        } else if report.diskFailure == nil, report.searched == nil {
-            problems.append("not known yet whether chunks are lost: the search hasn't finished")
+                "\(report.belowTargetCount) chunks are under-replicated, and wait for repair")
         }
         if report.isNearlyFull {
             problems.append(
-                "less than a tenth of the room for files is left; add a node, or delete files")
+                "less than 10% of the disk space is free; add a node, or delete files")
         }
-        return problems
+        let led = await replicas.look { host in host.groupsHere.filter { host.leads($0) } }
+        return NodeProblems(
+            sentences: problems, storage: report,
+            ledGroups: led.prefix(64).map { LedGroup(group: $0) }, ledGroupCount: UInt32(led.count))
     }
 }

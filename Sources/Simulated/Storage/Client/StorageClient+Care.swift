@@ -70,14 +70,14 @@ extension StorageClient {
         return state
     }
 
-    /// What is wrong at each of the nodes; without those that don't answer.
-    package func problems(of nodes: Set<UInt64>) async -> [UInt64: [String]] {
+    /// The problems, storage report and led groups of each node that answers.
+    package func problems(of nodes: Set<UInt64>) async -> [UInt64: NodeProblems] {
         await gather(nodes) { client, node in
             if node == client.own { return await client.local?.problems() }
             let reply = try? await client.ask(
                 node, .problems(ListProblems()), until: client.now + .seconds(2))
             guard case .problems(let problems) = reply?.body else { return nil }
-            return problems.sentences
+            return problems
         }
     }
 

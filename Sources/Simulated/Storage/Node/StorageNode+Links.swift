@@ -145,10 +145,11 @@ extension StorageNode {
             }
         case .problems:
             answer(ticket, caller) { (node) throws(StorageError) in
-                let sentences = await node.problems().prefix(12).map {
+                var problems = await node.problems()
+                problems.sentences = problems.sentences.prefix(12).map {
                     String(decoding: $0.utf8.prefix(4_000), as: UTF8.self)
                 }
-                return .problems(NodeProblems(sentences: sentences))
+                return .problems(problems)
             }
         case .describe(let describe):
             answer(ticket, caller) { (node) throws(StorageError) in

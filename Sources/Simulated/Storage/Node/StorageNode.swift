@@ -62,7 +62,7 @@ package actor StorageNode {
     var callers: [ObjectIdentifier: StorageCaller] = [:]
     var listener: (any Listener)?
     var frame = StorageFrame()
-    private(set) var problems: @Sendable () async -> [String] = { [] }
+    private(set) var problems: @Sendable () async -> NodeProblems = { NodeProblems() }
 
     private struct Waiting {
         let chunk: ChunkBuffer
@@ -112,7 +112,7 @@ package actor StorageNode {
     }
 
     /// Gateways ask for the problems of the whole process, to show them to administrators.
-    package func tellProblems(_ problems: @escaping @Sendable () async -> [String]) {
+    package func tellProblems(_ problems: @escaping @Sendable () async -> NodeProblems) {
         self.problems = problems
     }
 
