@@ -133,6 +133,12 @@ void   cairn__node_problems__init
   static const Cairn__NodeProblems init_value = CAIRN__NODE_PROBLEMS__INIT;
   *message = init_value;
 }
+void   cairn__led_group__init
+                     (Cairn__LedGroup         *message)
+{
+  static const Cairn__LedGroup init_value = CAIRN__LED_GROUP__INIT;
+  *message = init_value;
+}
 void   cairn__storage_failure__init
                      (Cairn__StorageFailure         *message)
 {
@@ -1508,7 +1514,7 @@ const ProtobufCMessageDescriptor cairn__list_problems__descriptor =
   (ProtobufCMessageInit) cairn__list_problems__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__node_problems__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__node_problems__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1522,22 +1528,90 @@ static const ProtobufCFieldDescriptor cairn__node_problems__field_descriptors[1]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    2,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__NodeProblems, storage),
+    &cairn__storage_report__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Cairn__NodeProblems, n_led_groups),
+    offsetof(Cairn__NodeProblems, led_groups),
+    &cairn__led_group__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    NULL, /* CODE_SIZE */
+    4,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__NodeProblems, has_led_group_count),
+    offsetof(Cairn__NodeProblems, led_group_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__node_problems__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor cairn__node_problems__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__NodeProblems),
-  1,
+  4,
   cairn__node_problems__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__node_problems__number_ranges,
   (ProtobufCMessageInit) cairn__node_problems__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor cairn__led_group__field_descriptors[1] =
+{
+  {
+    NULL, /* CODE_SIZE */
+    1,
+    PROTOBUF_C_LABEL_REQUIRED,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Cairn__LedGroup, group),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const ProtobufCIntRange cairn__led_group__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor cairn__led_group__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  NULL,NULL,NULL,NULL, /* CODE_SIZE */
+  sizeof(Cairn__LedGroup),
+  1,
+  cairn__led_group__field_descriptors,
+  NULL, /* CODE_SIZE */
+  1,  cairn__led_group__number_ranges,
+  (ProtobufCMessageInit) cairn__led_group__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__storage_failure__field_descriptors[2] =

@@ -36,6 +36,7 @@ typedef struct Cairn__ChunkState Cairn__ChunkState;
 typedef struct Cairn__StorageReport Cairn__StorageReport;
 typedef struct Cairn__ListProblems Cairn__ListProblems;
 typedef struct Cairn__NodeProblems Cairn__NodeProblems;
+typedef struct Cairn__LedGroup Cairn__LedGroup;
 typedef struct Cairn__StorageFailure Cairn__StorageFailure;
 
 
@@ -545,10 +546,31 @@ struct  Cairn__NodeProblems
    */
   size_t n_sentences;
   char **sentences;
+  /*
+   * Older releases send none of the following fields.
+   */
+  Cairn__StorageReport *storage;
+  /*
+   * The first of the groups that the node leads. At most 64 items.
+   */
+  size_t n_led_groups;
+  Cairn__LedGroup **led_groups;
+  protobuf_c_boolean has_led_group_count;
+  uint32_t led_group_count;
 };
 #define CAIRN__NODE_PROBLEMS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__node_problems__descriptor) \
-    , 0,NULL }
+    , 0,NULL, NULL, 0,NULL, 0, 0 }
+
+
+struct  Cairn__LedGroup
+{
+  ProtobufCMessage base;
+  uint64_t group;
+};
+#define CAIRN__LED_GROUP__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__led_group__descriptor) \
+    , 0 }
 
 
 struct  Cairn__StorageFailure
@@ -628,6 +650,9 @@ void   cairn__list_problems__init
 /* Cairn__NodeProblems methods */
 void   cairn__node_problems__init
                      (Cairn__NodeProblems         *message);
+/* Cairn__LedGroup methods */
+void   cairn__led_group__init
+                     (Cairn__LedGroup         *message);
 /* Cairn__StorageFailure methods */
 void   cairn__storage_failure__init
                      (Cairn__StorageFailure         *message);
@@ -696,6 +721,9 @@ typedef void (*Cairn__ListProblems_Closure)
 typedef void (*Cairn__NodeProblems_Closure)
                  (const Cairn__NodeProblems *message,
                   void *closure_data);
+typedef void (*Cairn__LedGroup_Closure)
+                 (const Cairn__LedGroup *message,
+                  void *closure_data);
 typedef void (*Cairn__StorageFailure_Closure)
                  (const Cairn__StorageFailure *message,
                   void *closure_data);
@@ -727,6 +755,7 @@ extern const ProtobufCMessageDescriptor cairn__chunk_state__descriptor;
 extern const ProtobufCMessageDescriptor cairn__storage_report__descriptor;
 extern const ProtobufCMessageDescriptor cairn__list_problems__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_problems__descriptor;
+extern const ProtobufCMessageDescriptor cairn__led_group__descriptor;
 extern const ProtobufCMessageDescriptor cairn__storage_failure__descriptor;
 
 PROTOBUF_C__END_DECLS

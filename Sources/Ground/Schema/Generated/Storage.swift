@@ -882,9 +882,20 @@ package struct ListProblems: Message {
 package struct NodeProblems: Message {
     /// At most 12 items of at most 4096 bytes.
     package var sentences: [String]
+    /// Older releases send none of the following fields.
+    package var storage: StorageReport?
+    /// The first of the groups that the node leads. At most 64 items.
+    package var ledGroups: [LedGroup]
+    package var ledGroupCount: UInt32?
 
-    package init(sentences: [String] = []) {
+    package init(
+        sentences: [String] = [], storage: StorageReport? = nil, ledGroups: [LedGroup] = [],
+        ledGroupCount: UInt32? = nil
+    ) {
         self.sentences = sentences
+        self.storage = storage
+        self.ledGroups = ledGroups
+        self.ledGroupCount = ledGroupCount
     }
 
     package static let layout = unsafe Layout(cairn__node_problems__init)
@@ -896,6 +907,12 @@ package struct NodeProblems: Message {
         ) { item throws(SchemaError) in
             unsafe try readText(item, max: 4096, "NodeProblems.sentences")
         }
+        storage =
+            unsafe try c.pointee.storage != nil ? StorageReport(Native(c.pointee.storage)) : nil
+        ledGroups = unsafe try readList(
+            c.pointee.led_groups, count: c.pointee.n_led_groups, max: 64, "NodeProblems.led_groups"
+        ) { item throws(SchemaError) in unsafe try LedGroup(Native(item)) }
+        ledGroupCount = unsafe c.pointee.has_led_group_count != 0 ? c.pointee.led_group_count : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -905,6 +922,38 @@ package struct NodeProblems: Message {
         ) { item throws(SchemaError) in
             unsafe try arena.text(item, max: 4096, "NodeProblems.sentences")
         }
+        if let storage {
+            unsafe c.pointee.storage = try storage.fill(arena).bound(to: Cairn__StorageReport.self)
+        }
+        unsafe (c.pointee.led_groups, c.pointee.n_led_groups) = try arena.list(
+            ledGroups, max: 64, "NodeProblems.led_groups"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__LedGroup.self)
+        }
+        if let ledGroupCount {
+            unsafe c.pointee.has_led_group_count = 1
+            unsafe c.pointee.led_group_count = ledGroupCount
+        }
+        return unsafe Native(c)
+    }
+}
+
+package struct LedGroup: Message {
+    package var group: UInt64
+
+    package init(group: UInt64) {
+        self.group = group
+    }
+
+    package static let layout = unsafe Layout(cairn__led_group__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__LedGroup.self)
+        group = unsafe c.pointee.group
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__led_group__init, for: "LedGroup")
+        unsafe c.pointee.group = group
         return unsafe Native(c)
     }
 }
