@@ -52,6 +52,7 @@ package struct ControlSequence {
         limits.membershipCountMax = 2
         limits.accountTokenCountMax = 2
         limits.pageCountMax = 3
+        limits.requestCountMax = 2
         return limits
     }
 
@@ -62,7 +63,12 @@ package struct ControlSequence {
         // Repetitions send either the same command or a series of different ones.
         let offset = step.oneIn(2) ? UInt64(step.repetition) : 0
         var workload = Workload(seed: UInt64(step.byte()) << 8 + UInt64(step.byte()) + offset)
-        let command = ControlCommand(actor: workload.actor(model), body: workload.command(model))
+        var command = ControlCommand(actor: workload.actor(model), body: workload.command(model))
+        if step.oneIn(8) {
+            let (id, digest) = (step.byte() % 4, step.byte() % 2)
+            command.request = ControlRequest(
+                id: FixedBytes { _ in id }, digest: FixedBytes { _ in digest })
+        }
         switch kind {
         case 0..<21: try apply(command, mutation)
         case 21..<23: try ask(.trial(TrialQuery(command: command, time: step.number())), mutation)
