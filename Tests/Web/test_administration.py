@@ -66,7 +66,7 @@ def test_an_administrator_sets_groups_and_quotas_and_removes_links(open_page, an
     change.click()
     page.get_by_label("Account enabled").uncheck()
     page.get_by_role("button", name="Save").click()
-    expect(account).to_contain_text("disabled")
+    expect(account).to_contain_text("Disabled")
 
 
 def test_the_status_follows_a_node_that_fails_and_returns(open_page, anna, folder):

@@ -157,7 +157,9 @@ def test_script_in_names_never_runs(open_page, anna):
     anna.create_folder(MARKUP, folder)
     for name in (f"{MARKUP}.md", "page.html", "picture.svg"):
         anna.put(folder, name, f"{MARKUP}{SCRIPT}[x](javascript:alert(3))<svg onload=alert(4)>".encode(), "text/html")
-    page = open_page(f"/drive/folder/{folder}")
+    # Without the policy, a script that reached the page would run and fail the test. With it, Chromium would also
+    # report the handlers in the sanitizer's inert copy of the Markdown.
+    page = open_page(f"/drive/folder/{folder}", bypass_csp=True)
     for name, content in (f"{MARKUP}.md", ".markdown"), ("page.html", "pre [data-token]"), ("picture.svg", "pre"):
         row(page, name).dblclick()
         expect(page.get_by_role("dialog").locator(content).first).to_be_visible()

@@ -1,7 +1,7 @@
 """The viewer renders Markdown and highlights code, and hostile documents can do no harm."""
 
 import pytest
-from conftest import row
+from conftest import row, url
 from playwright.sync_api import expect
 
 HOSTILE = """
@@ -79,7 +79,7 @@ def test_hostile_markdown_runs_nothing_loads_nothing_and_imitates_nothing(view):
     assert {name for _, names in elements for name in names} == {"data-token", "href", "rel", "target", "title"}
     links = article.locator("a[href]").evaluate_all("all => all.map((one) => [one.href, one.target, one.rel])")
     assert links == [
-        [url, "_blank", "noopener noreferrer"] for url in ("https://evil.example/pixel.png?stolen", "https://example.org/")]
+        [href, "_blank", "noopener noreferrer"] for href in ("https://evil.example/pixel.png?stolen", "https://example.org/")]
     expect(article.locator("pre").last).to_have_text("<img src=x onerror=alert(12)>")
     assert [url for url in requests if "stolen" in url or "evil" in url or url.endswith("/x")] == []
 
@@ -104,3 +104,17 @@ def test_libraries_are_loaded_only_when_needed(view, name, text, expected):
     assert libraries(requests) == expected
     if name == "main.rs":
         assert page.locator("pre.text").text_content() == text
+
+
+def test_a_file_opened_during_a_slow_startup_gets_one_viewer(open_page, anna, folder):
+    anna.put(folder, "early.txt", b"text")
+    page, held = open_page(service_workers="block"), []
+    page.wait_for_load_state("networkidle")
+    page.route("**/api/v1/me", lambda route: held.append(route))
+    page.goto(f"{url()}/drive/folder/{folder}")
+    row(page, "early.txt").dblclick()
+    expect(page.locator("pre.text")).to_be_visible()
+    with page.expect_response("**/api/v1/gateways"):  # the last request of the startup
+        held[0].continue_()
+    page.wait_for_timeout(500)
+    expect(page.locator("dialog.viewer")).to_have_count(1)

@@ -24,7 +24,7 @@ import { applyTheme, refreshUser, showAccount, showPlaces, sidebar } from "./nav
 import { savePreference, state, update, watch } from "./base/state.js";
 import { drawer, showInterrupted, showUploads } from "./uploads/upload-panel.js";
 import { isFinished, offerInterrupted, startUpload, watchUploads } from "./uploads/uploads.js";
-import { closeViewer, viewFromAddress } from "./viewer/open-viewer.js";
+import { closeViewer, viewFromURL } from "./viewer/open-viewer.js";
 
 const mainView = h(
     "main",
@@ -149,7 +149,7 @@ function registerServiceWorker() {
 // This work can wait until the first listing is shown.
 async function finishStartup() {
     registerServiceWorker();
-    viewFromAddress();
+    viewFromURL();
     if (state.user) offerInterrupted(showInterrupted);
     if (await refreshRoutes().catch(() => false)) {
         showPlaces();

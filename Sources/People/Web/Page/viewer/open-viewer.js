@@ -26,6 +26,8 @@ export async function view(item, onclose = () => {}) {
     } catch {
         return showLoadError("Couldn't open this file.");
     }
+    // During a slow startup, both the user and `viewFromURL` may open the file.
+    if (shownViewer) return;
     const files = state.listing?.items.filter((other) => other?.type === "file") ?? [];
     const start = files.findIndex((other) => other.file_id === item.file_id);
     const viewer = document.createElement("cairn-viewer");
@@ -79,7 +81,7 @@ export function closeViewer() {
 }
 
 // Opens the file that the URL names, if any.
-export async function viewFromAddress() {
+export async function viewFromURL() {
     const id = new URLSearchParams(location.search).get("view");
     try {
         if (id) view(await api("GET", `files/${id}`));
