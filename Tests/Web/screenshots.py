@@ -94,6 +94,7 @@ def test_photos(open_page, link):
 
 
 def test_administration(open_page, link):
-    page = open_page("/drive/admin", viewport={"width": 1200, "height": 720})
+    page = open_page("/drive/admin", viewport={"width": 1200, "height": 760})
     expect(page.get_by_role("heading", name="Healthy")).to_be_visible(timeout=180_000)
+    expect(page.get_by_role("heading", name="Users")).to_be_visible()
     save(page, "administration.png")
