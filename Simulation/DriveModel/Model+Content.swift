@@ -175,7 +175,7 @@ extension Model {
             var copy = Node(
                 parent: node.parent, name: try free(name, in: node.parent, .rename),
                 kind: .file, created: time, modified: save.modified ?? time, user: actor.user,
-                type: node.type)
+                type: node.type, mode: node.mode)
             append(version, to: &copy)
             copy.grants = node.grants.filter { $0.role == .denied && $0.expires ?? .max > time }
             copy.accessOf = node.accessOf ?? number

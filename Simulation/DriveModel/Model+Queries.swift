@@ -148,7 +148,7 @@ extension Model {
             && entry.node == number && entry.kind == node.kind && entry.created == node.created
             && entry.modified == node.modified && entry.user == node.user
             && entry.revision == node.revision && entry.type == node.type
-            && entry.blurHash == node.blurHash
+            && entry.blurHash == node.blurHash && entry.mode == node.mode
             && entry.byteCount ?? 0 == node.byteCount && entry.version ?? 0 == node.versionLast
             && item.trashed == node.trashed
             && entry.hasAccess ?? false

@@ -24,12 +24,13 @@ extension Model {
         }
         guard let number = result.node, var node = nodes[number] else { return result }
         node.type = write.type ?? node.type
+        if let mode = write.mode { node.mode = mode % 512 }
         nodes[number] = node
         if case .upload(let upload) = write.content.source { result.upload = upload.number }
         result.written = WrittenFile(
             parent: node.parent, created: node.created, modified: node.modified,
             byteCount: node.byteCount, type: node.type, checksum: node.versions.last?.checksum,
-            saved: node.versions.last?.created ?? 0)
+            saved: node.versions.last?.created ?? 0, mode: node.mode)
         return result
     }
 

@@ -14,6 +14,7 @@ package struct Model {
         package var user: UInt64
         package var revision: UInt64 = 0
         package var type: String?
+        package var mode: UInt32?
         package var blurHash: String?
         /// The longest way down there ever was since it was empty.
         package var height = 0
@@ -430,7 +431,7 @@ package struct Model {
         var node = Node(
             parent: parent, name: name, kind: create.kind, created: time,
             modified: create.modified ?? time, user: actor.user,
-            type: create.kind == .file ? create.type : nil)
+            type: create.kind == .file ? create.type : nil, mode: create.mode.map { $0 % 512 })
         if let content = create.content {
             if create.kind != .file { throw Refusal(code: .notAFile) }
             append(try take(content, modified: node.modified), to: &node)
@@ -479,7 +480,7 @@ package struct Model {
         func plain(_ node: Node, in parent: UInt64, _ name: String) throws(Refusal) -> Node {
             var copy = Node(
                 parent: parent, name: name, kind: node.kind, created: 0, modified: node.modified,
-                user: 0, type: node.type)
+                user: 0, type: node.type, mode: node.mode)
             if var version = node.versions.last {
                 try requireRoom(version.byteCount)
                 version.isKept = false
@@ -540,6 +541,7 @@ package struct Model {
             throw Refusal(code: .detailsTooLarge)
         }
         if let modified = set.modified { node.modified = modified }
+        if let mode = set.mode { node.mode = mode % 512 }
         if let type = set.type {
             if node.kind != .file { throw Refusal(code: .notAFile) }
             node.type = type.isEmpty ? nil : type

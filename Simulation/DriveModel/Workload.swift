@@ -112,6 +112,7 @@ package struct Workload {
                 parent: folder(model), name: name(), kind: draws.chance(50) ? .folder : .file,
                 onClash: onClash(), modified: draws.chance(50) ? modified() : nil,
                 type: draws.chance(30) ? draws.pick(["t/0", "image/1", "video/2"]) : nil)
+            create.mode = Self.mode(for: create.modified)
             if create.kind == .file, draws.chance(60) { create.content = content(model) }
             return .create(create)
         case 35..<65:
@@ -135,6 +136,12 @@ package struct Workload {
         }
     }
 
+    /// Clients that state a time usually state permissions too. Some of these have the setuid bit.
+    private static func mode(for modified: UInt64?) -> UInt32? {
+        let modes: [UInt32?] = [0o600, 0o4755, nil, 0]
+        return modified.flatMap { modes[Int($0 % 4)] }
+    }
+
     /// By name or by number, and often where a file is already.
     private mutating func write(_ model: Model) -> WriteFile {
         let number = node(model)
@@ -143,6 +150,7 @@ package struct Workload {
             modified: draws.chance(50) ? UInt64(draws.below(9)) : nil,
             type: draws.chance(30) ? "t/0" : nil, defaultType: draws.chance(30) ? "image/1" : nil,
             conditions: conditions(number, model), copiesOnConflict: draws.chance(30) ? true : nil)
+        write.mode = Self.mode(for: write.modified)
         if draws.chance(40) {
             write.node = folder(model)
             write.name = name()
@@ -370,6 +378,7 @@ package struct Workload {
         if draws.chance(40) { set.tags = [draws.pick(["red", "Red", "blue", "x"])] }
         if draws.chance(20) { set.tagsRemoved = [draws.pick(["red", "BLUE", "y"])] }
         if draws.chance(30) { set.modified = modified() }
+        set.mode = Self.mode(for: set.modified)
         if draws.chance(20) { set.type = draws.pick(["", "image/1", "t/2"]) }
         return set
     }

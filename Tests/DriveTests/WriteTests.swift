@@ -25,6 +25,20 @@ import Testing
             WriteFile(node: .node(folder), name: name, content: content, conditions: conditions))
     }
 
+    @Test func `permission bits survive saves and copies, and never include setuid`() throws {
+        var shard = try Shard()
+        let content = ContentTests.content(ContentTests.chunk(1))
+        let write = WriteFile(
+            node: .node(WellKnown.root), name: "a", content: content, mode: 0o6755)
+        let file = NodeReference.node(try shard.done(.write(write)).node ?? 0)
+        #expect(try shard.done(Self.write("a", chunk: 2)).written?.mode == 0o755)
+        _ = try shard.done(
+            .copy(CopyNode(node: file, parent: .node(WellKnown.root), name: "b", onClash: .refuse)))
+        _ = try shard.done(.setDetails(SetDetails(node: file, mode: 0o600)))
+        #expect(try shard.item("a")?.entry.mode == 0o600)
+        #expect(try shard.item("b")?.entry.mode == 0o755)
+    }
+
     @Test func `a write by name replaces only the version that it expects`() throws {
         var shard = try Shard()
         #expect(try shard.refused(Self.write("a", Self.present)) == .changed)

@@ -38,7 +38,8 @@ extension Files {
         let draft = FileDraft(
             name: order.target.name, modified: order.modified, type: order.type,
             checksum: try checksum(of: chunks, stated: order.checksum)?.fixed,
-            conditions: order.conditions, copiesOnConflict: order.copiesOnConflict ? true : nil)
+            conditions: order.conditions, copiesOnConflict: order.copiesOnConflict ? true : nil,
+            mode: order.mode)
         let (number, pageCount) = try await upload(draft, order, chunks, person)
         var missing: [Digest] = []
         var seen: Set<Digest> = []
@@ -216,6 +217,7 @@ extension Files {
             drive: drive, target: draft.name.map { .name($0, in: mark.node) } ?? .file(mark.node))
         order.modified = draft.modified
         order.type = draft.type
+        order.mode = draft.mode
         order.conditions = draft.conditions + completion.conditions
         order.copiesOnConflict = draft.copiesOnConflict == true || completion.copiesOnConflict
         order.request = request

@@ -29,10 +29,11 @@ extension Files {
 
     package func makeFolder(
         _ name: String, in folder: UInt64, _ drive: UInt64, _ person: Person,
-        request: IdempotencyKey? = nil
+        modified: UInt64? = nil, mode: UInt32? = nil, request: IdempotencyKey? = nil
     ) async throws -> DriveResult {
         let create = CreateNode(
-            parent: NodeReference(number: folder), name: name, kind: .folder, onClash: .refuse)
+            parent: NodeReference(number: folder), name: name, kind: .folder, onClash: .refuse,
+            modified: modified, mode: mode)
         return try await change(.create(create), in: drive, person, request: request)
     }
 

@@ -28,6 +28,8 @@ package struct UploadOrder: Sendable {
     package var byteCount: Int?
     package var modified: UInt64?
     package var type: String?
+    /// POSIX permission bits.
+    package var mode: UInt32?
     package var description: String?
     package var tags: [String] = []
     /// SHA-256 of the whole, as the client has announced it.
@@ -59,7 +61,7 @@ package struct UploadOrder: Sendable {
             node: NodeReference(number: target.node), name: target.name, content: content,
             modified: modified, type: MediaType.specific(type),
             defaultType: target.name.flatMap(MediaType.of), conditions: conditions,
-            copiesOnConflict: copiesOnConflict ? true : nil)
+            copiesOnConflict: copiesOnConflict ? true : nil, mode: mode)
         return DriveOperation(action: .write(write))
     }
 }

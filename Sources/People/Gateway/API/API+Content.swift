@@ -113,6 +113,7 @@ extension API {
         let request = call.request
         order.byteCount = request.byteCountDeclared ?? (request.hasBody ? nil : 0)
         order.type = try Self.mediaType(request.header("Content-Type"))
+        order.mode = try Self.mode(call.query("mode"))
         order.checksum = try call.bodyChecksum()
         order.require(try Preconditions(call))
         order.request = call.requestID
@@ -136,6 +137,18 @@ extension API {
                 message: "a media type has at most 127 printable ASCII characters")
         }
         return text
+    }
+
+    /// Parses POSIX permission bits, which are written in octal as for `chmod`.
+    static func mode(_ text: String?) throws(HTTPError) -> UInt32? {
+        guard let text else { return nil }
+        guard (3...4).contains(text.utf8.count), text.utf8.allSatisfy({ (48...55).contains($0) })
+        else {
+            throw HTTPError(
+                status: 400, code: "bad_mode",
+                message: "`mode` must have three or four octal digits, such as 0644")
+        }
+        return UInt32(text, radix: 8)
     }
 
     struct BodySource: ByteSource {

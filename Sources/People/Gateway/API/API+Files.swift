@@ -17,24 +17,27 @@ extension API {
             throw HTTPError(
                 status: 400, code: "bad_query", message: "name a file by `?path=/FOLDER/NAME`")
         }
+        let root = try call.node("root")
+        return .json(try await described(stat(path, below: root, call), root.drive, call))
+    }
+
+    private func stat(_ path: String, below folder: NodeID, _ call: Call) async throws -> StatAnswer
+    {
         let names = path.split(separator: "/").joined(separator: "/")
-        let drive = call.person.drive
-        let query = StatQuery(
-            node: WellKnown.root, path: names.isEmpty ? nil : names)
-        let answer: StatAnswer
-        do { answer = try await files.stat(query, in: drive, call.person) } catch let error
+        let query = StatQuery(node: folder.number, path: names.isEmpty ? nil : names)
+        do { return try await files.stat(query, in: folder.drive, call.person) } catch let error
             as DriveError where error.code == .noNode
         {
             throw HTTPError(
-                status: 404, code: error.code.name,
-                message: "there is no /\(names); the list of its folder shows what there is")
+                status: 404, code: error.code.name, message: "no such file or folder: /\(names)")
         }
-        return .json(try await described(answer, drive, call))
     }
 
     func show(_ call: Call) async throws -> Response {
         let id = try call.node(call.names[1])
-        let answer = try await files.stat(id.number, in: id.drive, call.person)
+        // A path can only start at a folder that the caller sees.
+        var answer = try await files.stat(id.number, in: id.drive, call.person)
+        if let path = try call.query("path") { answer = try await stat(path, below: id, call) }
         let value = try await described(answer, id.drive, call)
         guard try call.query("ancestors") == "true", case .object(let members) = value.content
         else {
@@ -158,6 +161,10 @@ extension API {
         } else {
             members.append(("child_count", number(entry.folder?.childCount ?? 0)))
         }
+        if let mode = entry.mode {
+            let digits = String(mode, radix: 8)
+            members.append(("mode", .string(String(("000" + digits).suffix(4)))))
+        }
         if let blurHash = entry.blurHash { members.append(("blur_hash", .string(blurHash))) }
         if entry.hasAccess == true { members.append(("is_shared", .boolean(true))) }
         if let path = item.path { members.append(("path", .string("/" + path))) }
@@ -211,6 +218,7 @@ extension API {
         let parent = try call.node(fields.text("parent_folder_id") ?? "root")
         let made = try await files.makeFolder(
             fields.required("name"), in: parent.number, parent.drive, call.person,
+            modified: fields.time("modified_at"), mode: Self.mode(fields.text("mode")),
             request: call.requestID)
         return try await created(made, parent.drive, call)
     }
@@ -264,10 +272,11 @@ extension API {
         let description = try fields.text("description")
         let modified = try fields.time("modified_at")
         let type = try Self.mediaType(fields.text("mime_type"))
-        if tags != nil || description != nil || modified != nil || type != nil {
+        let mode = try Self.mode(fields.text("mode"))
+        if tags != nil || description != nil || modified != nil || type != nil || mode != nil {
             var set = SetDetails(
                 node: node, description: description, tags: tags ?? [], modified: modified,
-                type: type)
+                type: type, mode: mode)
             if let tags {
                 let known = try await files.stat(id.number, in: id.drive, call.person).details.tags
                 set.tagsRemoved = known.filter { !tags.contains($0) }
@@ -403,7 +412,7 @@ extension Item {
             node: node, kind: .file, created: file.created, modified: file.modified,
             user: person.account, revision: result.revision ?? 0, byteCount: file.byteCount,
             version: result.version, type: file.type, checksum: file.checksum,
-            saved: file.saved)
+            saved: file.saved, mode: file.mode)
         self.init(parent: file.parent, name: name, entry: entry)
     }
 }

@@ -35,6 +35,7 @@ extension API {
         }
         order.modified = try fields.time("modified_at")
         order.type = try Self.mediaType(fields.text("mime_type"))
+        order.mode = try Self.mode(fields.text("mode"))
         order.checksum = try fields.text("checksum").map { try Digest(stated: $0) }
         order.require(try Preconditions(call, fields))
         return order
@@ -44,7 +45,7 @@ extension API {
 
     private static let formFields = [
         "parent_folder_id", "file_id", "name", "description", "modified_at", "mime_type",
-        "checksum", "if_match", "if_none_match", "on_conflict",
+        "mode", "checksum", "if_match", "if_none_match", "on_conflict",
     ]
 
     /// A form with a file; or JSON that names its chunks. The fields may come in any order, because

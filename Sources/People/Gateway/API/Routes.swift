@@ -12,11 +12,18 @@ extension API {
         Field("if_none_match", .text, "Like the header `If-None-Match`."), onConflict,
     ]
     private static let checksum = Field("checksum", .text, "SHA-256 of the file, in hex digits.")
+    private static let modeField = Field(
+        "mode", .text,
+        "POSIX permission bits in octal, such as `0644`. Setuid, setgid and sticky bits are "
+            + "dropped. They are stored for clients, and don't affect access.")
+    private static let typeField = Field(
+        "mime_type", .text,
+        "A symbolic link is a file of the type `inode/symlink`, whose content is its target.")
     private static let fileFields =
         [
             Field("name", .text), Field("parent_folder_id", .text, "The own root if absent."),
             Field("file_id", .text, "Instead of a name and a folder: a new version of this file."),
-            Field("modified_at", .date), Field("mime_type", .text), checksum,
+            Field("modified_at", .date), typeField, modeField, checksum,
         ] + conditionFields
     private static let list = [
         Field("limit", .integer(1...1_000), "Items of a page; 100 if absent."),
@@ -165,7 +172,10 @@ extension API {
             API.downloadZip),
         Route(
             "GET", "files/{file_id}", "All about a file or folder.",
-            query: [Field("ancestors", .flag, "With the folders above it.")], gives: file, API.show),
+            query: [
+                Field("ancestors", .flag, "With the folders above it."),
+                Field("path", .text, "Returns the item at this path below the folder instead."),
+            ], gives: file, API.show),
         Route(
             "PATCH", "files/{file_id}", "Rename, move or describe. All changes, or none.",
             headers: conditions,
@@ -173,7 +183,7 @@ extension API {
                 .fields([
                     Field("name", .text), Field("parent_folder_id", .text),
                     Field("description", .text), Field("tags", .list(.text)),
-                    Field("starred", .flag), Field("modified_at", .date), Field("mime_type", .text),
+                    Field("starred", .flag), Field("modified_at", .date), typeField, modeField,
                 ])), gives: file, API.change),
         Route(
             "DELETE", "files/{file_id}", "Move to the trash.",
@@ -240,7 +250,11 @@ extension API {
 
         Route(
             "POST", "folders", "Make a folder.",
-            takes: .json(.fields([.required("name", .text), Field("parent_folder_id", .text)])),
+            takes: .json(
+                .fields([
+                    .required("name", .text), Field("parent_folder_id", .text),
+                    Field("modified_at", .date), modeField,
+                ])),
             gives: file, statuses: [201], API.makeFolder),
         Route(
             "GET", "folders/{folder_id}/contents", "What is in a folder.", query: list,
@@ -367,7 +381,7 @@ extension API {
     ]
 
     private static let contentQuery = [
-        Field("modified_at", .date),
+        Field("modified_at", .date), modeField,
         Field("sha256", .text, "Of the content, in hex digits; checked."), onConflict,
     ]
     private static let contentHeaders =
@@ -412,7 +426,7 @@ extension API {
                 .required("name", .text), .required("parent_folder_id", .optional(.text)),
                 .required("created_at", .date), .required("modified_at", .date),
                 .required("modified_by", .text, "An account."), Field("size", .count),
-                Field("version", .count), Field("mime_type", .text), Field("etag", .text),
+                Field("version", .count), typeField, modeField, Field("etag", .text),
                 knownChecksum, Field("child_count", .count), Field("trashed_at", .date),
                 Field("trashed_from", .text, "The folder that it was in."),
                 Field("owner_id", .text),

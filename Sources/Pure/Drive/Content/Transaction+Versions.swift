@@ -168,10 +168,12 @@ extension Transaction {
     }
 
     func setCurrent(
-        _ version: VersionRow, of walk: Walk, _ entry: EntryRow, type: String? = nil
+        _ version: VersionRow, of walk: Walk, _ entry: EntryRow, type: String? = nil,
+        mode: UInt32? = nil
     ) throws(Failure) -> DriveResult {
         var changed = entry
         changed.type = type ?? entry.type
+        changed.setMode(mode)
         try setCurrent(version, in: &changed)
         changed.user = actor.user
         changed.revision = try record(
@@ -190,7 +192,7 @@ extension Transaction {
             Names.checked(Names.marked(walk.node.name, mark)), in: walk.node.parent, .rename)
         var copy = EntryRow(
             node: takeNumber(), kind: .file, created: time, modified: version.modified,
-            user: actor.user, revision: 0, type: original.type)
+            user: actor.user, revision: 0, type: original.type, mode: original.mode)
         try setCurrent(version, in: &copy)
         // Principals that are denied the original stay denied after it is deleted.
         var result = try add(

@@ -28,14 +28,16 @@ extension Transaction {
                 CreateNode(
                     parent: write.node, name: name, kind: .file, onClash: onClash,
                     modified: write.modified, type: write.type ?? write.defaultType,
-                    content: write.content))
+                    content: write.content, mode: write.mode))
         case .file(let walk, var entry):
             let version = try version(of: write.content, modified: write.modified ?? time)
             if isConflict {
                 entry.type = write.type ?? entry.type
+                entry.setMode(write.mode)
                 result = try addConflictedCopy(of: walk, entry, version)
             } else {
-                result = try setCurrent(version, of: walk, entry, type: write.type)
+                result = try setCurrent(
+                    version, of: walk, entry, type: write.type, mode: write.mode)
             }
         }
         if case .upload(let upload) = write.content.source { result.upload = upload.number }
@@ -99,7 +101,7 @@ extension Transaction {
         return WrittenFile(
             parent: node.parent, created: entry.created, modified: entry.modified,
             byteCount: entry.byteCount ?? 0, type: entry.type, checksum: entry.checksum,
-            saved: entry.saved ?? 0)
+            saved: entry.saved ?? 0, mode: entry.mode)
     }
 }
 
@@ -112,4 +114,9 @@ extension FileCondition {
 extension EntryRow {
     /// Identifies a file's current version.
     package var tag: FileTag { FileTag(node: node, version: version ?? 0, saved: saved ?? 0) }
+
+    /// Stores permission bits, if any are stated. The setuid, setgid and sticky bits are dropped.
+    mutating func setMode(_ stated: UInt32?) {
+        if let stated { mode = stated & 0o777 }
+    }
 }

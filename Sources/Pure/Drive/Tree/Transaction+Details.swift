@@ -18,6 +18,7 @@ extension Transaction {
         let after = try changed(before, set)
         var changedEntry = entry
         if let modified = set.modified { changedEntry.modified = modified }
+        changedEntry.setMode(set.mode)
         if let type = set.type {
             guard entry.kind == .file else { throw refusal(.notAFile, node: number) }
             changedEntry.type = type.isEmpty ? nil : type

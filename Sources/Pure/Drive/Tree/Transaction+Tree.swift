@@ -14,6 +14,7 @@ extension Transaction {
             modified: create.modified ?? time, user: actor.user, revision: 0,
             type: create.kind == .file ? create.type : nil,
             folder: create.kind == .folder ? .empty : nil)
+        entry.setMode(create.mode)
         if let content = create.content {
             guard create.kind == .file else { throw refusal(.notAFile, node: entry.node) }
             try setCurrent(version(of: content, modified: entry.modified), in: &entry)
@@ -85,7 +86,7 @@ extension Transaction {
         var entry = EntryRow(
             node: takeNumber(), kind: original.kind, created: time, modified: original.modified,
             user: actor.user, revision: 0, type: original.type,
-            folder: original.folder == nil ? nil : .empty)
+            folder: original.folder == nil ? nil : .empty, mode: original.mode)
         if let version = original.version {
             let content = try shared(storedVersion(version, of: original.node))
             try charge(content.byteCount)
