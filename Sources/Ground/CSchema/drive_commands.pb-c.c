@@ -1868,7 +1868,7 @@ const ProtobufCMessageDescriptor cairn__node_reference__descriptor =
   (ProtobufCMessageInit) cairn__node_reference__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__create_node__field_descriptors[7] =
+static const ProtobufCFieldDescriptor cairn__create_node__field_descriptors[8] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1954,18 +1954,30 @@ static const ProtobufCFieldDescriptor cairn__create_node__field_descriptors[7] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    8,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__CreateNode, has_mode),
+    offsetof(Cairn__CreateNode, mode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__create_node__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor cairn__create_node__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__CreateNode),
-  7,
+  8,
   cairn__create_node__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__create_node__number_ranges,
@@ -2272,7 +2284,7 @@ const ProtobufCMessageDescriptor cairn__copy_node__descriptor =
   (ProtobufCMessageInit) cairn__copy_node__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__set_details__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__set_details__field_descriptors[9] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2370,18 +2382,30 @@ static const ProtobufCFieldDescriptor cairn__set_details__field_descriptors[8] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    9,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__SetDetails, has_mode),
+    offsetof(Cairn__SetDetails, mode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__set_details__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor cairn__set_details__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__SetDetails),
-  8,
+  9,
   cairn__set_details__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__set_details__number_ranges,
@@ -2780,7 +2804,7 @@ const ProtobufCMessageDescriptor cairn__save_file__descriptor =
   (ProtobufCMessageInit) cairn__save_file__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__write_file__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__write_file__field_descriptors[9] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2878,18 +2902,30 @@ static const ProtobufCFieldDescriptor cairn__write_file__field_descriptors[8] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    9,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__WriteFile, has_mode),
+    offsetof(Cairn__WriteFile, mode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__write_file__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor cairn__write_file__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__WriteFile),
-  8,
+  9,
   cairn__write_file__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__write_file__number_ranges,
@@ -3973,7 +4009,7 @@ const ProtobufCMessageDescriptor cairn__drive_result__descriptor =
   (ProtobufCMessageInit) cairn__drive_result__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[7] =
+static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[8] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4059,18 +4095,30 @@ static const ProtobufCFieldDescriptor cairn__written_file__field_descriptors[7] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    8,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__WrittenFile, has_mode),
+    offsetof(Cairn__WrittenFile, mode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__written_file__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor cairn__written_file__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__WrittenFile),
-  7,
+  8,
   cairn__written_file__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__written_file__number_ranges,

@@ -620,7 +620,7 @@ const ProtobufCMessageDescriptor cairn__trash_mark__descriptor =
   (ProtobufCMessageInit) cairn__trash_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[18] =
+static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[19] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -838,18 +838,30 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[18] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    19,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__EntryRow, has_mode),
+    offsetof(Cairn__EntryRow, mode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__entry_row__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 18 }
+  { 0, 19 }
 };
 const ProtobufCMessageDescriptor cairn__entry_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__EntryRow),
-  18,
+  19,
   cairn__entry_row__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__entry_row__number_ranges,
@@ -1476,7 +1488,7 @@ const ProtobufCMessageDescriptor cairn__upload_mark__descriptor =
   (ProtobufCMessageInit) cairn__upload_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__file_draft__field_descriptors[6] =
+static const ProtobufCFieldDescriptor cairn__file_draft__field_descriptors[7] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1550,18 +1562,30 @@ static const ProtobufCFieldDescriptor cairn__file_draft__field_descriptors[6] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    NULL, /* CODE_SIZE */
+    7,
+    PROTOBUF_C_LABEL_OPTIONAL,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Cairn__FileDraft, has_mode),
+    offsetof(Cairn__FileDraft, mode),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const ProtobufCIntRange cairn__file_draft__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor cairn__file_draft__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   sizeof(Cairn__FileDraft),
-  6,
+  7,
   cairn__file_draft__field_descriptors,
   NULL, /* CODE_SIZE */
   1,  cairn__file_draft__number_ranges,

@@ -681,10 +681,15 @@ struct  Cairn__CreateNode
    * Of a file; absent: it has no version yet.
    */
   Cairn__Content *content;
+  /*
+   * POSIX permission bits. Only those of 0777 are stored.
+   */
+  protobuf_c_boolean has_mode;
+  uint32_t mode;
 };
 #define CAIRN__CREATE_NODE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__create_node__descriptor) \
-    , NULL, NULL, CAIRN__NODE_KIND__NODE_KIND_FOLDER, CAIRN__ON_CLASH__ON_CLASH_REFUSE, 0, 0, NULL, NULL }
+    , NULL, NULL, CAIRN__NODE_KIND__NODE_KIND_FOLDER, CAIRN__ON_CLASH__ON_CLASH_REFUSE, 0, 0, NULL, NULL, 0, 0 }
 
 
 typedef enum {
@@ -836,10 +841,15 @@ struct  Cairn__SetDetails
    * A media type. At most 127 bytes.
    */
   char *type;
+  /*
+   * POSIX permission bits. Only those of 0777 are stored.
+   */
+  protobuf_c_boolean has_mode;
+  uint32_t mode;
 };
 #define CAIRN__SET_DETAILS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__set_details__descriptor) \
-    , NULL, NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0, 0, NULL }
+    , NULL, NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0, 0, NULL, 0, 0 }
 
 
 /*
@@ -1023,10 +1033,15 @@ struct  Cairn__WriteFile
    */
   protobuf_c_boolean has_copies_on_conflict;
   protobuf_c_boolean copies_on_conflict;
+  /*
+   * POSIX permission bits. Only those of 0777 are stored. If absent, a file keeps its own.
+   */
+  protobuf_c_boolean has_mode;
+  uint32_t mode;
 };
 #define CAIRN__WRITE_FILE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__write_file__descriptor) \
-    , NULL, NULL, NULL, 0, 0, NULL, NULL, 0,NULL, 0, 0 }
+    , NULL, NULL, NULL, 0, 0, NULL, NULL, 0,NULL, 0, 0, 0, 0 }
 
 
 /*
@@ -1415,10 +1430,15 @@ struct  Cairn__WrittenFile
   protobuf_c_boolean has_checksum;
   ProtobufCBinaryData checksum;
   uint64_t saved;
+  /*
+   * POSIX permission bits.
+   */
+  protobuf_c_boolean has_mode;
+  uint32_t mode;
 };
 #define CAIRN__WRITTEN_FILE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__written_file__descriptor) \
-    , 0, 0, 0, 0, NULL, 0, {0,NULL}, 0 }
+    , 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0 }
 
 
 /*

@@ -396,10 +396,15 @@ struct  Cairn__EntryRow
    */
   protobuf_c_boolean has_saved;
   uint64_t saved;
+  /*
+   * POSIX permission bits, at most 0777. Absent if no client has stated them.
+   */
+  protobuf_c_boolean has_mode;
+  uint32_t mode;
 };
 #define CAIRN__ENTRY_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__entry_row__descriptor) \
-    , 0, CAIRN__NODE_KIND__NODE_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0 }
+    , 0, CAIRN__NODE_KIND__NODE_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0, 0 }
 
 
 struct  Cairn__FolderShape
@@ -638,10 +643,15 @@ struct  Cairn__FileDraft
   Cairn__FileCondition **conditions;
   protobuf_c_boolean has_copies_on_conflict;
   protobuf_c_boolean copies_on_conflict;
+  /*
+   * POSIX permission bits.
+   */
+  protobuf_c_boolean has_mode;
+  uint32_t mode;
 };
 #define CAIRN__FILE_DRAFT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__file_draft__descriptor) \
-    , NULL, 0, 0, NULL, 0, {0,NULL}, 0,NULL, 0, 0 }
+    , NULL, 0, 0, NULL, 0, {0,NULL}, 0,NULL, 0, 0, 0, 0 }
 
 
 /*

@@ -1086,10 +1086,12 @@ package struct CreateNode: Message {
     package var type: String?
     /// Of a file; absent: it has no version yet.
     package var content: Content?
+    /// POSIX permission bits. Only those of 0777 are stored.
+    package var mode: UInt32?
 
     package init(
         parent: NodeReference, name: String, kind: NodeKind, onClash: OnClash,
-        modified: UInt64? = nil, type: String? = nil, content: Content? = nil
+        modified: UInt64? = nil, type: String? = nil, content: Content? = nil, mode: UInt32? = nil
     ) {
         self.parent = parent
         self.name = name
@@ -1098,6 +1100,7 @@ package struct CreateNode: Message {
         self.modified = modified
         self.type = type
         self.content = content
+        self.mode = mode
     }
 
     package static let layout = unsafe Layout(cairn__create_node__init)
@@ -1113,6 +1116,7 @@ package struct CreateNode: Message {
             unsafe try c.pointee.type != nil
             ? readText(c.pointee.type, max: 127, "CreateNode.type") : nil
         content = unsafe try c.pointee.content != nil ? Content(Native(c.pointee.content)) : nil
+        mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1130,6 +1134,10 @@ package struct CreateNode: Message {
         }
         if let content {
             unsafe c.pointee.content = try content.fill(arena).bound(to: Cairn__Content.self)
+        }
+        if let mode {
+            unsafe c.pointee.has_mode = 1
+            unsafe c.pointee.mode = mode
         }
         return unsafe Native(c)
     }
@@ -1359,11 +1367,13 @@ package struct SetDetails: Message {
     package var modified: UInt64?
     /// A media type. At most 127 bytes.
     package var type: String?
+    /// POSIX permission bits. Only those of 0777 are stored.
+    package var mode: UInt32?
 
     package init(
         node: NodeReference, description: String? = nil, properties: [Property] = [],
         propertiesRemoved: [String] = [], tags: [String] = [], tagsRemoved: [String] = [],
-        modified: UInt64? = nil, type: String? = nil
+        modified: UInt64? = nil, type: String? = nil, mode: UInt32? = nil
     ) {
         self.node = node
         self.description = description
@@ -1373,6 +1383,7 @@ package struct SetDetails: Message {
         self.tagsRemoved = tagsRemoved
         self.modified = modified
         self.type = type
+        self.mode = mode
     }
 
     package static let layout = unsafe Layout(cairn__set_details__init)
@@ -1405,6 +1416,7 @@ package struct SetDetails: Message {
         type =
             unsafe try c.pointee.type != nil
             ? readText(c.pointee.type, max: 127, "SetDetails.type") : nil
+        mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1436,6 +1448,10 @@ package struct SetDetails: Message {
         }
         if let type {
             unsafe c.pointee.type = try arena.text(type, max: 127, "SetDetails.type")
+        }
+        if let mode {
+            unsafe c.pointee.has_mode = 1
+            unsafe c.pointee.mode = mode
         }
         return unsafe Native(c)
     }
@@ -1704,11 +1720,13 @@ package struct WriteFile: Message {
     package var conditions: [FileCondition]
     /// If a condition fails for an existing file, the content becomes a conflicted copy instead.
     package var copiesOnConflict: Bool?
+    /// POSIX permission bits. Only those of 0777 are stored. If absent, a file keeps its own.
+    package var mode: UInt32?
 
     package init(
         node: NodeReference, name: String? = nil, content: Content, modified: UInt64? = nil,
         type: String? = nil, defaultType: String? = nil, conditions: [FileCondition] = [],
-        copiesOnConflict: Bool? = nil
+        copiesOnConflict: Bool? = nil, mode: UInt32? = nil
     ) {
         self.node = node
         self.name = name
@@ -1718,6 +1736,7 @@ package struct WriteFile: Message {
         self.defaultType = defaultType
         self.conditions = conditions
         self.copiesOnConflict = copiesOnConflict
+        self.mode = mode
     }
 
     package static let layout = unsafe Layout(cairn__write_file__init)
@@ -1741,6 +1760,7 @@ package struct WriteFile: Message {
         ) { item throws(SchemaError) in unsafe try FileCondition(Native(item)) }
         copiesOnConflict =
             unsafe c.pointee.has_copies_on_conflict != 0 ? c.pointee.copies_on_conflict != 0 : nil
+        mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1769,6 +1789,10 @@ package struct WriteFile: Message {
         if let copiesOnConflict {
             unsafe c.pointee.has_copies_on_conflict = 1
             unsafe c.pointee.copies_on_conflict = copiesOnConflict ? 1 : 0
+        }
+        if let mode {
+            unsafe c.pointee.has_mode = 1
+            unsafe c.pointee.mode = mode
         }
         return unsafe Native(c)
     }
@@ -2495,10 +2519,12 @@ package struct WrittenFile: Message {
     /// Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
     package var saved: UInt64
+    /// POSIX permission bits.
+    package var mode: UInt32?
 
     package init(
         parent: UInt64, created: UInt64, modified: UInt64, byteCount: UInt64, type: String? = nil,
-        checksum: FixedBytes<32>? = nil, saved: UInt64
+        checksum: FixedBytes<32>? = nil, saved: UInt64, mode: UInt32? = nil
     ) {
         self.parent = parent
         self.created = created
@@ -2507,6 +2533,7 @@ package struct WrittenFile: Message {
         self.type = type
         self.checksum = checksum
         self.saved = saved
+        self.mode = mode
     }
 
     package static let layout = unsafe Layout(cairn__written_file__init)
@@ -2524,6 +2551,7 @@ package struct WrittenFile: Message {
             unsafe try c.pointee.has_checksum != 0
             ? readFixedBytes(c.pointee.checksum, "WrittenFile.checksum") : nil
         saved = unsafe c.pointee.saved
+        mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -2540,6 +2568,10 @@ package struct WrittenFile: Message {
             unsafe c.pointee.checksum = try arena.bytes(checksum, "WrittenFile.checksum")
         }
         unsafe c.pointee.saved = saved
+        if let mode {
+            unsafe c.pointee.has_mode = 1
+            unsafe c.pointee.mode = mode
+        }
         return unsafe Native(c)
     }
 }

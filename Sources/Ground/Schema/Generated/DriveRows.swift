@@ -383,13 +383,16 @@ package struct EntryRow: Message {
     package var checksum: FixedBytes<32>?
     /// When a file's current version was saved, repeated here for its `FileTag`.
     package var saved: UInt64?
+    /// POSIX permission bits, at most 0777. Absent if no client has stated them.
+    package var mode: UInt32?
 
     package init(
         node: UInt64, kind: NodeKind, created: UInt64, modified: UInt64, user: UInt64,
         revision: UInt64, byteCount: UInt64? = nil, version: UInt64? = nil, type: String? = nil,
         folder: FolderShape? = nil, aging: UInt64? = nil, hasDetails: Bool? = nil,
         hasStars: Bool? = nil, commentCount: UInt32? = nil, hasAccess: Bool? = nil,
-        blurHash: String? = nil, checksum: FixedBytes<32>? = nil, saved: UInt64? = nil
+        blurHash: String? = nil, checksum: FixedBytes<32>? = nil, saved: UInt64? = nil,
+        mode: UInt32? = nil
     ) {
         self.node = node
         self.kind = kind
@@ -409,6 +412,7 @@ package struct EntryRow: Message {
         self.blurHash = blurHash
         self.checksum = checksum
         self.saved = saved
+        self.mode = mode
     }
 
     package static let layout = unsafe Layout(cairn__entry_row__init)
@@ -439,6 +443,7 @@ package struct EntryRow: Message {
             unsafe try c.pointee.has_checksum != 0
             ? readFixedBytes(c.pointee.checksum, "EntryRow.checksum") : nil
         saved = unsafe c.pointee.has_saved != 0 ? c.pointee.saved : nil
+        mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -493,6 +498,10 @@ package struct EntryRow: Message {
         if let saved {
             unsafe c.pointee.has_saved = 1
             unsafe c.pointee.saved = saved
+        }
+        if let mode {
+            unsafe c.pointee.has_mode = 1
+            unsafe c.pointee.mode = mode
         }
         return unsafe Native(c)
     }
@@ -899,11 +908,13 @@ package struct FileDraft: Message {
     /// Checked when the upload begins, and again when it is completed. At most 2 items.
     package var conditions: [FileCondition]
     package var copiesOnConflict: Bool?
+    /// POSIX permission bits.
+    package var mode: UInt32?
 
     package init(
         name: String? = nil, modified: UInt64? = nil, type: String? = nil,
         checksum: FixedBytes<32>? = nil, conditions: [FileCondition] = [],
-        copiesOnConflict: Bool? = nil
+        copiesOnConflict: Bool? = nil, mode: UInt32? = nil
     ) {
         self.name = name
         self.modified = modified
@@ -911,6 +922,7 @@ package struct FileDraft: Message {
         self.checksum = checksum
         self.conditions = conditions
         self.copiesOnConflict = copiesOnConflict
+        self.mode = mode
     }
 
     package static let layout = unsafe Layout(cairn__file_draft__init)
@@ -932,6 +944,7 @@ package struct FileDraft: Message {
         ) { item throws(SchemaError) in unsafe try FileCondition(Native(item)) }
         copiesOnConflict =
             unsafe c.pointee.has_copies_on_conflict != 0 ? c.pointee.copies_on_conflict != 0 : nil
+        mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -958,6 +971,10 @@ package struct FileDraft: Message {
         if let copiesOnConflict {
             unsafe c.pointee.has_copies_on_conflict = 1
             unsafe c.pointee.copies_on_conflict = copiesOnConflict ? 1 : 0
+        }
+        if let mode {
+            unsafe c.pointee.has_mode = 1
+            unsafe c.pointee.mode = mode
         }
         return unsafe Native(c)
     }
