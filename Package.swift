@@ -67,8 +67,9 @@ let package = Package(
         program(
             "cairn", at: "Sources/Program/cairn",
             uses: [
-                "Admin", "Backup", "Client", "CommandLine", "Files", "Gateway", "HTTP", "JSON",
-                "NativeClient", "Node", "Platform", "Replication", "Schema", "Telemetry", "World",
+                "Accounts", "Admin", "Backup", "Client", "CommandLine", "Files", "Gateway", "HTTP",
+                "JSON", "NativeClient", "Node", "Platform", "Replication", "Schema", "Telemetry",
+                "World",
             ]),
         program("schema-generator", at: "Sources/Program/SchemaGenerator"),
         .plugin(

@@ -25,3 +25,9 @@ static inline long cairn_status(CURL *handle) {
     curl_easy_getinfo(handle, CURLINFO_RESPONSE_CODE, &status);
     return status;
 }
+// The certificates that the server presented, if CURLOPT_CERTINFO is set.
+static inline const struct curl_certinfo *cairn_certificates(CURL *handle) {
+    struct curl_certinfo *certificates = NULL;
+    curl_easy_getinfo(handle, CURLINFO_CERTINFO, &certificates);
+    return certificates;
+}

@@ -2,6 +2,7 @@ internal import Accounts
 internal import Cluster
 internal import NativeClient
 internal import Control
+internal import Crypto
 internal import JSON
 internal import CommandLine
 internal import Schema
@@ -216,8 +217,14 @@ struct UserCommands {
             text += "    \(link)\n\n"
         }
         text += "`cairn login` takes this password instead, and asks for a new one:\n\n"
+        text += "    \(password)"
+        let authority = admin.cluster.authority
+        if let fingerprint = unsafe Digest(copying: authority.span.bytes) {
+            text += "\n\nThe fingerprint of the cluster's certificate authority is:\n\n"
+            text += "    \(fingerprint.hex)"
+        }
         admin.say(
-            text + "    \(password)",
+            text,
             object([
                 ("account", number(account)), ("loginLink", link.map { .string($0) } ?? .null),
                 ("password", .string(password)), ("expires", .string(end)),

@@ -80,6 +80,36 @@ package import Synchronization
         unsafe _ = cairn_set_long(native, option, value)
     }
 
+    /// Connects and verifies the certificate, without sending a request. Don't reuse the connection.
+    package func handshake(with url: String) throws(Failure) {
+        unsafe _ = cairn_set_text(native, CURLOPT_URL, url)
+        set(CURLOPT_CONNECT_ONLY, 1)
+        let code = unsafe curl_easy_perform(native)
+        guard code == CURLE_OK else { throw Self.failure(code, url) }
+    }
+
+    /// The certificates that a server presents, in PEM. The unverified connection stays private to
+    /// this function, so that no request can be sent over it.
+    static func unverifiedChain(of url: String) throws -> [String] {
+        let connection = try HTTPConnection(authority: nil, progress: Progress())
+        defer { withExtendedLifetime(connection) {} }
+        connection.set(CURLOPT_SSL_VERIFYPEER, 0)
+        connection.set(CURLOPT_SSL_VERIFYHOST, 0)
+        connection.set(CURLOPT_CERTINFO, 1)
+        try connection.handshake(with: url)
+        guard let chain = unsafe cairn_certificates(connection.native) else { return [] }
+        var certificates: [String] = []
+        for index in 0..<Int(unsafe chain.pointee.num_of_certs) {
+            var next = unsafe chain.pointee.certinfo[index]
+            while let field = unsafe next {
+                let text = unsafe String(cString: field.pointee.data)
+                if text.hasPrefix("Cert:") { certificates.append(String(text.dropFirst(5))) }
+                unsafe next = field.pointee.next
+            }
+        }
+        return certificates
+    }
+
     /// What one request needs from its callbacks.
     fileprivate final class Transfer {
         let body: Body
@@ -173,7 +203,13 @@ package import Synchronization
             case CURLE_WRITE_ERROR: .sink
             default: .broken
             }
-        return Failure(kind: kind, description: "\(url): \(reason)")
+        guard code == CURLE_PEER_FAILED_VERIFICATION else {
+            return Failure(kind: kind, description: "\(url): \(reason)")
+        }
+        return Failure(
+            kind: kind,
+            description: "\(url): the server's certificate is not trusted, or has changed; "
+                + "`cairn login URL` without --ca shows the details")
     }
 }
 

@@ -68,13 +68,24 @@ package struct PersonalFolder: Sendable {
 
     func path(_ name: String) -> String { root + "/" + name }
 
+    func textIfPresent(of name: String) throws -> String? {
+        do throws(FileError) { return try SmallFile.text(at: path(name)) } catch {
+            guard error.kind == .notFound else { throw error }
+            return nil
+        }
+    }
+
     func write(_ value: JSONValue, to name: String) throws {
+        try write(text: value.indentedText + "\n", to: name)
+    }
+
+    func write(text: String, to name: String) throws {
         var folder = root.hasPrefix("/") ? "" : "."
         for name in root.split(separator: "/") {
             folder += "/" + name
             try SmallFile.makeFolder(folder)
         }
-        try SmallFile.write(value.indentedText + "\n", to: path(name))
+        try SmallFile.write(text, to: path(name))
     }
 
     package func removeLogin() { _ = unsafe unlink(path("login.json")) }

@@ -1,37 +1,23 @@
 internal import Client
 internal import CommandLine
-internal import Glibc
 internal import JSON
 
 /// What people do with their files, over the REST API.
 enum FileCommands {
     // MARK: Keys
 
-    private static let url = Key(
+    static let url = Key(
         optional: "url", .string, help: "A gateway, such as https://cairn.example.org.",
         reach: .outsideFile)
-    private static let authority = Key(
+    static let authority = Key(
         optional: "ca", .path,
         help: "The cluster's own authority, if no public one vouches for it.",
         reach: .outsideFile)
-    private static let user = Key(
-        optional: "user", .string, help: "The name of the account.", reach: .outsideFile)
-    private static let password = Key(
-        optional: "password", .string, help: "Asked for, if absent.", reach: .outsideFile,
-        isSecret: true)
-    private static let newPassword = Key(
-        optional: "new-password", .string, help: "Replaces it.", reach: .outsideFile, isSecret: true
-    )
-    private static let code = Key(
-        optional: "code", .string,
-        help: "Of the authenticator app, or a recovery code. Asked for, if needed.", reach: .flag)
     private static let token = Key(
         optional: "token", .string, help: "Instead of a log-in.", reach: .outsideFile,
         isSecret: true)
     static let connection = Section("Cluster", [url, authority, token, Terminal.json])
 
-    private static let gateway = Key(
-        "gateway", .string, default: "", help: "Its address; --url, if absent.")
     static let path = Key(
         "path", .string, default: "/", help: "In the cluster, such as /photos/cat.jpg.")
     static let one = Key(required: "path", .string, help: "In the cluster.")
@@ -89,14 +75,7 @@ enum FileCommands {
     // MARK: Commands
 
     static let commands: [Command<Job>] = [
-        Command(
-            "login", summary: "Log in, so that the other commands find your files.",
-            examples: [
-                Example("cairn login https://cairn.example.org", "Asks for name and password.")
-            ],
-            arguments: [gateway],
-            sections: [Section("Account", [user, password, newPassword, code]), connection],
-            action: .login),
+        LoginCommand.command,
         Command("logout", summary: "End this log-in.", sections: [connection], action: .logout),
         Command(
             "whoami", summary: "Your account, and how much room is left.", sections: [connection],
@@ -190,55 +169,13 @@ enum FileCommands {
         guard let url = settings[url] else {
             throw WrongUsage(description: "--token is set without --url; name the gateway as well")
         }
-        return Login(
-            gateway: trimmed(url), token: token, name: nil, authority: settings[authority])
+        let trusted = try settings[authority] ?? KnownServers().entry(for: trimmed(url))?.authority
+        return Login(gateway: trimmed(url), token: token, name: nil, authority: trusted)
     }
 
-    private static func trimmed(_ url: String) -> String {
+    static func trimmed(_ url: String) -> String {
         let url = url.hasSuffix("/") ? String(url.dropLast()) : url
         return url.contains("://") ? url : "https://\(url)"
-    }
-
-    static func logIn(_ settings: Settings) throws {
-        let named = settings[gateway]
-        guard let url = named.isEmpty ? settings[url] : named else {
-            throw WrongUsage(description: "name the gateway: `cairn login https://HOST`")
-        }
-        let user = try settings[user] ?? Prompt.line("Name: ")
-        var body: [(String, JSONValue.Content)] = [
-            ("name", .string(user)),
-            ("password", .string(try settings[password] ?? Prompt.secret("Password: "))),
-            ("program", .string("cairn on \(Prompt.hostName)")),
-        ]
-        if let new = settings[newPassword] { body.append(("new_password", .string(new))) }
-        // The file is read from other folders later.
-        let authority = try settings[authority].map(Prompt.fullPath)
-        var login = Login(gateway: trimmed(url), token: "", name: user, authority: authority)
-        let client = try CloudClient(login)
-        if let code = settings[code] { body.append(("code", .string(code))) }
-        var answer: JSONValue?
-        while answer == nil {
-            do { answer = try client.ask("POST", "login", object(body)) } catch let error
-                as CloudClient.Refused where error.code == "second_factor"
-            {
-                body.append(("code", .string(try Prompt.line("Code of your authenticator app: "))))
-            } catch let error as CloudClient.Refused where error.code == "password_expired" {
-                Terminal.say("This password is temporary; choose your own.\n")
-                let new = try Prompt.secret("New password: ")
-                guard try Prompt.secret("Once more: ") == new else {
-                    throw WrongUsage(description: "these are two passwords; begin again")
-                }
-                body.append(("new_password", .string(new)))
-            }
-        }
-        guard let token = answer?["token"]?.string else {
-            throw WrongUsage(description: "\(url) is no gateway of Cairn")
-        }
-        login.token = token
-        try login.write(to: PersonalFolder())
-        try CloudClient(login).learnGateways()
-        settings.say(
-            "Logged in as \(user).", object([("name", .string(user)), ("url", .string(url))]))
     }
 
     static func logOut(_ settings: Settings) throws {
@@ -246,49 +183,5 @@ enum FileCommands {
         try CloudClient(login).ask("POST", "logout")
         if login.name != nil { PersonalFolder().removeLogin() }
         settings.say("Logged out.", object([("done", .boolean(true))]))
-    }
-}
-
-/// Questions on the terminal.
-private enum Prompt {
-    static func line(_ question: String) throws -> String {
-        guard isatty(STDIN_FILENO) == 1 else {
-            throw WrongUsage(
-                description: "nobody can be asked here; set CAIRN_USER and CAIRN_PASSWORD")
-        }
-        Terminal.say(question)
-        guard let line = readLine(), !line.isEmpty else {
-            throw WrongUsage(description: "nothing was typed")
-        }
-        return line
-    }
-
-    /// Without showing what is typed.
-    static func secret(_ question: String) throws -> String {
-        var old = termios()
-        guard unsafe tcgetattr(STDIN_FILENO, &old) == 0 else { return try line(question) }
-        var new = old
-        new.c_lflag &= ~tcflag_t(ECHO)
-        unsafe tcsetattr(STDIN_FILENO, TCSAFLUSH, &new)
-        defer {
-            unsafe tcsetattr(STDIN_FILENO, TCSAFLUSH, &old)
-            Terminal.say("\n")
-        }
-        return try line(question)
-    }
-
-    static var hostName: String {
-        var bytes = [CChar](repeating: 0, count: 256)
-        guard unsafe gethostname(&bytes, 255) == 0 else { return "an unnamed machine" }
-        return String(
-            decoding: bytes.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
-    }
-
-    static func fullPath(_ path: String) throws -> String {
-        guard let full = unsafe realpath(path, nil) else {
-            throw WrongUsage(description: "there is no file \(path); --ca names the authority's")
-        }
-        defer { unsafe free(full) }
-        return unsafe String(cString: full)
     }
 }

@@ -1,0 +1,154 @@
+internal import Accounts
+internal import Client
+internal import CommandLine
+internal import Glibc
+internal import JSON
+
+/// `cairn login`: verifies the server, authenticates the user, and saves the session.
+struct LoginCommand {
+    private static let server = Key(
+        "server", .string, default: "",
+        help: "The server's URL, or a login link. Defaults to --url.")
+    private static let user = Key(
+        optional: "user", .string, help: "Your username. Prompted for if omitted.",
+        reach: .outsideFile)
+    private static let password = Key(
+        optional: "password", .string, help: "Your password. Prompted for if omitted.",
+        reach: .outsideFile, isSecret: true)
+    private static let newPassword = Key(
+        optional: "new-password", .string,
+        help: "Set this password. Required with a login link or a temporary password.",
+        reach: .outsideFile, isSecret: true)
+    private static let code = Key(
+        optional: "code", .string,
+        help: "A two-factor authentication code or a recovery code. Prompted for if needed.",
+        reach: .flag)
+    private static let fingerprint = Key(
+        optional: "fingerprint", .string,
+        help: "Trust the certificate authority with this SHA-256 fingerprint, without a prompt.",
+        reach: .outsideFile)
+
+    static let command = Command<Job>(
+        "login", summary: "Log in to a server.",
+        discussion: "The session is saved in ~/.config/cairn for the other commands. If the "
+            + "server's certificate authority is unknown, its fingerprint is shown for you to "
+            + "confirm, as in ssh. It is then trusted for all nodes of that cluster, and a "
+            + "different one is refused.",
+        examples: [
+            Example("cairn login https://cairn.example.org", "Prompt for username and password."),
+            Example(
+                "cairn login 'https://cairn.example.org/welcome#CODE'",
+                "Set your password with a login link."),
+            Example(
+                "cairn login https://10.0.0.1:7400 --user anna --fingerprint FINGERPRINT",
+                "Log in from a script, with the password in CAIRN_PASSWORD."),
+        ],
+        arguments: [server],
+        sections: [
+            Section("Account", [user, password, newPassword, code]),
+            Section("Certificate", [fingerprint]), FileCommands.connection,
+        ],
+        action: .login)
+
+    private let settings: Settings
+    private let url: String
+    /// The part of a login link after `#`.
+    private let linkCode: String?
+
+    init(_ settings: Settings) throws {
+        let named = settings[Self.server]
+        guard let address = named.isEmpty ? settings[FileCommands.url] : named else {
+            throw WrongUsage(description: "the server is missing: `cairn login https://HOST`")
+        }
+        let parts = address.split(separator: "/welcome#", omittingEmptySubsequences: false)
+        self.settings = settings
+        url = FileCommands.trimmed(String(parts[0]))
+        linkCode = parts.count > 1 ? String(parts[1]) : nil
+    }
+
+    func run() throws {
+        var login = Login(gateway: url, token: "", name: nil, authority: try authority())
+        let client = try CloudClient(login)
+        let (user, password) = try credentials(client)
+        var fields = ["name": user, "password": password, "program": "cairn on \(Self.hostName)"]
+        fields["new_password"] = settings[Self.newPassword]
+        fields["code"] = settings[Self.code]
+        guard let token = try send(fields, with: client)["token"]?.string else { throw notCairn }
+        login.name = user
+        login.token = token
+        try login.write(to: PersonalFolder())
+        try CloudClient(login).learnGateways()
+        settings.say(
+            "Logged in as \(user).", object([("name", .string(user)), ("url", .string(url))]))
+    }
+
+    private func authority() throws -> String? {
+        guard let path = settings[FileCommands.authority] else {
+            return try ServerTrust(of: url).authority(expecting: settings[Self.fingerprint])
+        }
+        guard settings[Self.fingerprint] == nil else {
+            throw WrongUsage(description: "use either --fingerprint or --ca (CAIRN_CA), not both")
+        }
+        // Later commands may run in another working directory.
+        guard let full = unsafe realpath(path, nil) else {
+            throw WrongUsage(description: "--ca \(path): no such file")
+        }
+        defer { unsafe free(full) }
+        return unsafe String(cString: full)
+    }
+
+    private func credentials(_ client: CloudClient) throws -> (user: String, password: String) {
+        guard let linkCode else {
+            let advice = "set --user and --password, or CAIRN_USER and CAIRN_PASSWORD"
+            return (
+                try settings[Self.user] ?? Prompt.line("Username: ", orElse: advice),
+                try settings[Self.password] ?? Prompt.secret("Password: ", orElse: advice)
+            )
+        }
+        guard let link = LoginLink(code: linkCode) else {
+            throw WrongUsage(description: "the login link is incomplete; copy it again")
+        }
+        let account = try client.ask("POST", "login/link", object([("code", .string(linkCode))]))
+        guard let user = account["name"]?.string else { throw notCairn }
+        return (user, link.password)
+    }
+
+    /// Sends the login request, and prompts for each further field that the server demands.
+    private func send(_ given: [String: String], with client: CloudClient) throws -> JSONValue {
+        var fields = given
+        while true {
+            do {
+                return try client.ask("POST", "login", object(fields.map { ($0, .string($1)) }))
+            } catch let error as CloudClient.Refused
+                where error.code == "second_factor" && fields["code"] == nil
+            {
+                fields["code"] = try Prompt.line(
+                    "Two-factor authentication code: ",
+                    orElse: "this account uses two-factor authentication; pass a code with --code")
+            } catch let error as CloudClient.Refused
+                where error.code == "password_expired" && fields["new_password"] == nil
+            {
+                fields["new_password"] = try promptForNewPassword()
+            }
+        }
+    }
+
+    private func promptForNewPassword() throws -> String {
+        let reason = linkCode == nil ? "this password is temporary" : "this link sets a password"
+        let advice = "\(reason); choose your own with --new-password or CAIRN_NEW_PASSWORD"
+        let new = try Prompt.secret("Choose a new password: ", orElse: advice)
+        guard try Prompt.secret("Confirm password: ", orElse: advice) == new else {
+            throw WrongUsage(description: "the passwords don't match; try again")
+        }
+        return new
+    }
+
+    private var notCairn: WrongUsage { WrongUsage(description: "\(url) is not a Cairn server") }
+
+    private static var hostName: String {
+        var bytes = [CChar](repeating: 0, count: 256)
+        guard unsafe gethostname(&bytes, 255) == 0 else { return "an unnamed machine" }
+        return String(
+            decoding: bytes.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
+    }
+}
