@@ -198,7 +198,9 @@ import World
 
             cluster.kill(2)
             try FileManager.default.removeItem(atPath: cluster.servers[2].folder + "/data")
-            let lost = try Run(["server", "--data", cluster.servers[2].folder + "/data"])
+            let lost = try Run([
+                "server", "--no-auto-init", "--data", cluster.servers[2].folder + "/data",
+            ])
             #expect(lost.code == 1)
             #expect(lost.talk.contains("belongs to no cluster yet"), "\(lost.talk)")
             #expect(lost.talk.contains("let it join anew"), "\(lost.talk)")

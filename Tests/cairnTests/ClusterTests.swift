@@ -71,14 +71,6 @@ import Testing
         }
     }
 
-    @Test func `a folder without a node is not started, and the way on is told`() throws {
-        try withFolder { folder in
-            let run = try Run(["server", "--data", folder + "/data"])
-            #expect(run.code == 1)
-            #expect(run.talk.contains("belongs to no cluster yet; `cairn init"), "\(run.talk)")
-        }
-    }
-
     @Test func `a token that is none, mistyped, foreign or for another use is told`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)

@@ -38,7 +38,7 @@ internal import Platform
         child = try await Child(
             place + [
                 cairn, "server", "--data", data, "--client-listen", "\(host):7400",
-                "--client-plain",
+                "--client-plain", "--no-auto-init",
                 "--node-listen", nodeAddress, "--native-listen", nativeAddress,
                 "--storage-listen", "\(host):7403",
             ] + flags, variables: Tool.surroundings + variables, saysTo: log)

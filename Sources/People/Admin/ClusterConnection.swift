@@ -15,8 +15,12 @@ enum ClusterKeys {
             "Nodes to ask, where their --native-listen is; one after the other until one answers.",
         reach: .outsideFile)
     static let token = Key(
-        required: "admin-token", .string, help: "The administrator's, as `cairn init` printed it.",
+        optional: "admin-token", .string, help: "An admin token, as printed by `cairn init`.",
         reach: .outsideFile, isSecret: true)
+    static let data = Key(
+        optional: "data", .path,
+        help: "Read the address and the admin token from the data folder of the cluster's first "
+            + "node, on this machine.", reach: .outsideFile)
     static let timeout = Key(
         "timeout", .duration(.milliseconds(100) ... .seconds(3600)), default: .seconds(10),
         help: "How long to go on asking.", reach: .flag)
@@ -26,12 +30,48 @@ enum ClusterKeys {
         help: "A trace to follow changes in, as W3C's Trace Context writes it: each node with an "
             + "--otlp-endpoint tells its part in it.", reach: .outsideFile)
 
-    static let section = Section("Cluster", [address, token, timeout, Terminal.json, traceparent])
+    static let section = Section(
+        "Cluster", [data, address, token, timeout, Terminal.json, traceparent])
+
+    /// The nodes to connect to.
+    static func addresses(_ settings: Settings) -> [Endpoint] {
+        guard let folder = folder(insteadOf: address, settings),
+            let local = LocalAdminAccess(in: folder).address
+        else { return settings[address] }
+        return [local]
+    }
+
+    /// The data folder, unless `key` takes precedence. A flag overrides a variable.
+    private static func folder(insteadOf key: some Declared, _ settings: Settings) -> String? {
+        switch (settings.source(of: key), settings.source(of: data)) {
+        case (.default, _), (.variable, .flag): settings[data]
+        default: nil
+        }
+    }
+
+    private static func tokenText(_ settings: Settings) throws -> String {
+        guard let folder = folder(insteadOf: token, settings) else {
+            if let text = settings[token] { return text }
+            throw WrongUsage(
+                description: "an admin token is missing; use --data FOLDER on the machine of the "
+                    + "first node, or set --admin-token or CAIRN_ADMIN_TOKEN")
+        }
+        do throws(FileError) { return try LocalAdminAccess(in: folder).readToken() } catch {
+            if error.kind == .notFound, let text = settings[token] { return text }
+            let advice =
+                error.kind == .notFound
+                ? "only the first node has this file; `cairn admin user recover admin --data "
+                    + "\(folder)` creates a token for --admin-token"
+                : "run the command as the owner of the folder"
+            throw AdminCommands.Refused(description: "\(error); \(advice)")
+        }
+    }
 
     /// The token of the administrator who runs the command.
     static func administratorToken(_ settings: Settings) throws -> AccessToken {
+        let text = try tokenText(settings)
         let token: AccessToken
-        do { token = try AccessToken(parsing: settings[Self.token]) } catch {
+        do { token = try AccessToken(parsing: text) } catch {
             throw WrongUsage(description: "--admin-token: \(error)")
         }
         guard token.kind == .admin else {
@@ -75,7 +115,7 @@ final class ClusterConnection: ControlAsking {
         } catch {
             throw WrongUsage(description: "--traceparent: \(error)")
         }
-        addresses = settings[ClusterKeys.address]
+        addresses = ClusterKeys.addresses(settings)
         timeout = settings[ClusterKeys.timeout]
         isAlone = false
         idle = IdleClients()
@@ -87,7 +127,7 @@ final class ClusterConnection: ControlAsking {
     init(_ settings: Settings, as owner: (node: PeerName, token: AccessToken)) throws {
         token = owner.token
         trace = nil
-        addresses = settings[ClusterKeys.address]
+        addresses = ClusterKeys.addresses(settings)
         timeout = settings[ClusterKeys.timeout]
         isAlone = false
         idle = IdleClients()

@@ -70,8 +70,8 @@ package struct RestoredCluster: Sendable {
 /// Keys of the commands that make a cluster: `cairn init` and `cairn admin backup restore`.
 package enum InitKeys {
     package static let data = Key(
-        required: "data", .path, help: "Folder for everything that the first node keeps.")
+        required: "data", .path, help: "The first node's data folder.")
     package static let name = Key(
         "name", .string, default: "node-1",
-        help: "What people call the node; lower case letters, digits and hyphens.")
+        help: "The node's name: lowercase letters, digits and hyphens.")
 }

@@ -141,7 +141,7 @@ struct RecoverCommand {
             var picture = Picture()
             var reasons: [String] = []
             var asked: Set<Endpoint> = []
-            var known = settings[ClusterKeys.address]
+            var known = ClusterKeys.addresses(settings)
             while true {
                 for endpoint in known where asked.insert(endpoint).inserted {
                     asking.addTask { [cluster] in await Self.ask(endpoint, cluster) }

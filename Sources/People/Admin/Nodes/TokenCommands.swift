@@ -122,7 +122,7 @@ struct TokenCommands {
         }
         let addresses = known.compactMap(\.row.addressForClients)
         return addresses.first { !$0.isLoopback } ?? addresses.first
-            ?? settings[ClusterKeys.address][0]
+            ?? ClusterKeys.addresses(settings)[0]
     }
 
     private func list() async throws {

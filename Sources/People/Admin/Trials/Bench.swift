@@ -55,7 +55,7 @@ struct Bench {
         let loop = try EventLoop(name: "bench", isPreferred: true)
         self.loop = loop
         let token = try ClusterKeys.administratorToken(settings)
-        let addresses = settings[ClusterKeys.address]
+        let addresses = ClusterKeys.addresses(settings)
         clients = try (0..<settings[Self.connections]).map { place in
             let first = place % addresses.count
             return try ClusterClient(

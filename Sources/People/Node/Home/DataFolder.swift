@@ -10,6 +10,9 @@ package import World
 ///
 ///     node.json        the node's identity (`NodeRecord`)
 ///     tls/             its certificate and key, the authority's certificate and perhaps its key
+///     admin-token      on the first node: the token for `cairn admin --data` (`LocalAdminAccess`)
+///     admin-address    the address for those commands
+///     setup-pending    present until the first password is set (`SetupLink`)
 ///     replicas/        journal, states and snapshots of its groups
 ///     chunks/          the bytes of files, if it stores any
 ///     pictures/        small pictures of files, which can be drawn again
@@ -55,16 +58,17 @@ package struct DataFolder: Sendable {
         package var description: String {
             switch self {
             case .inUse(let path, let names):
-                "\(path) is not empty (\(names.prefix(3).joined(separator: ", "))); a cluster is "
-                    + "begun, and joined, with an empty folder: name another one"
+                "\(path) is not empty (\(names.prefix(3).joined(separator: ", "))) and is not "
+                    + "a node's data folder; choose an empty folder"
             case .noNode(let path):
-                "\(path) belongs to no cluster yet; `cairn init --data \(path)` makes one, "
+                "\(path) belongs to no cluster yet; if a disk belongs there, mount it. "
+                    + "`cairn init --data \(path)` creates a cluster, and "
                     + "`cairn server --data \(path) --join ADDRESS --token TOKEN` joins one. A node "
                     + "whose folder is lost can't come back as what it was: let it join anew, and "
                     + "then `cairn admin node remove NODE --dead` for what it was"
             case .halfMade(let path):
-                "\(path) was being made into a node when that was interrupted; delete it, and "
-                    + "begin again"
+                "\(path) has no node.json. If creating or joining a cluster was interrupted, "
+                    + "delete the folder and try again"
             case .damaged(let path):
                 "\(path) says nothing that can be read; restore it, or let this node join anew "
                     + "with an empty folder"
@@ -92,7 +96,7 @@ package struct DataFolder: Sendable {
         do throws(FileError) { names = try SmallFile.names(in: path) } catch {
             guard error.kind == .notFound else { throw error }
         }
-        names.removeAll { $0 == "LOCK" }
+        names.removeAll { ignoredNames.contains($0) }
         if names.contains("node.json") { throw Unfit.belongsTo(path) }
         guard names.isEmpty else { throw Unfit.inUse(path, names) }
     }

@@ -11,13 +11,17 @@ package import World
 
 /// Creates a single-node cluster in an empty folder.
 ///
-/// Afterwards the cluster is complete and stopped, and `cairn server` can run it. An interruption
-/// leaves a folder that no node accepts (`DataFolder.Unfit.halfMade`).
+/// Afterwards the cluster is complete and stopped, and `cairn server` can run it. After an
+/// interruption, the next attempt starts over.
 package struct Founding {
+    /// The name of the first account.
+    package static let administrator = "admin"
+
     package var nodeName: String
     /// The addresses for other nodes and for clients.
     package var addresses: [Endpoint]
-    package var administrator = "admin"
+    /// Whether the node offers a `SetupLink` when it starts.
+    package var wantsSetupLink = false
     package var versions = FormatVersions.program
 
     package init(nodeName: String, addresses: [Endpoint]) {
@@ -31,7 +35,7 @@ package struct Founding {
     }
 
     package func found(in folder: DataFolder) async throws -> Result {
-        try folder.requireEmpty()
+        try folder.beginInitialization()
         let cluster = ClusterID(high: try Secrets.word(), low: try Secrets.word())
         let (authority, authorityKey) = try Authority.make(for: cluster, at: now)
         let (request, key) = try KeyRequest.make()
@@ -55,11 +59,12 @@ package struct Founding {
         let account = try await begin(
             folder, record, identity, tls: TLS(certificates.credentials), secret)
         record.hasStarted = true
-        try folder.write(record)
-        return Result(
-            cluster: cluster,
-            token: AccessToken(
-                .admin, authority: authority.fingerprint, account: account, secret: secret))
+        let token = AccessToken(
+            .admin, authority: authority.fingerprint, account: account, secret: secret)
+        try LocalAdminAccess(in: folder.path).write(token)
+        if wantsSetupLink { try SetupLink.markPending(in: folder) }
+        try folder.finishInitialization(with: record)
+        return Result(cluster: cluster, token: token)
     }
 
     /// Runs the node, unreachable from outside, until the first commands are done.
@@ -81,7 +86,7 @@ package struct Founding {
         let account = try await control.command(
             .createAccount(
                 CreateAccount(
-                    name: administrator, displayName: "Administrator", isAdministrator: true)))
+                    name: Self.administrator, displayName: "Administrator", isAdministrator: true)))
         guard let number = account.number else {
             preconditionFailure("an account that was made has a number")
         }

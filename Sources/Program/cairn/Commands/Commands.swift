@@ -18,7 +18,7 @@ enum Job: Equatable, Sendable {
         switch self {
         case .server: preconditionFailure("the server runs by itself")
         case .initCluster: try await makeCluster(settings)
-        case .login: try FileCommands.logIn(settings)
+        case .login: try LoginCommand(settings).run()
         case .logout: try FileCommands.logOut(settings)
         case .put: try await TransferCommands(settings).put()
         case .get: try await TransferCommands(settings).get()
@@ -47,33 +47,39 @@ let program = Program<Job>(
 
 private let initCommand = Command<Job>(
     "init",
-    summary: "Make a cluster of one node.",
-    discussion: "Makes the cluster's own authority, its first node and an administrator, whose "
-        + "token is printed once. The folder has to be empty or missing. Then start the node with "
-        + "`cairn server`.",
-    examples: [Example("cairn init --data /var/lib/cairn", "A cluster that can grow.")],
+    summary: "Create a single-node cluster without starting it.",
+    discussion: "Creates the cluster's certificate authority, its first node and an admin token "
+        + "in an empty or missing folder. Use it before starting a service, such as the systemd "
+        + "unit. To try Cairn, `cairn server` alone is enough.",
+    examples: [
+        Example("cairn init --data /var/lib/cairn/data", "Create a cluster that others can join.")
+    ],
     sections: [
         Section("Cluster", [InitKeys.data, InitKeys.name, Terminal.json]),
-        Section("Trying out upgrades", [ServerKeys.formatVersionMax]),
+        Section("Testing upgrades", [ServerKeys.formatVersionMax]),
     ],
     action: .initCluster)
 
 private let serverCommand = Command<Job>(
     "server",
-    summary: "Run a node.",
-    discussion: "Refuses to start with an unknown key, a bad value or keys that contradict each "
-        + "other, and reports all of them at once. Exit codes: 0 done, 1 failed, 64 wrong usage "
-        + "or configuration.",
+    summary: "Start a node.",
+    discussion: "If the data folder is empty or missing, creates a single-node cluster and prints "
+        + "a link that sets the administrator's password. With --join, the node joins an existing "
+        + "cluster instead. Use --no-auto-init in services, so that an unmounted disk is an error. "
+        + "Logs go to standard error, as JSON.",
     examples: [
         Example(
-            "cairn server --data /var/lib/cairn",
-            "The node of that folder, reachable from this machine only."),
+            "cairn server --data ~/cairn",
+            "Start a node that only this machine can reach."),
+        Example(
+            "cairn server --data ~/cairn --client-listen 0.0.0.0:7400 --advertise nas.local",
+            "Let users on other machines connect to https://nas.local:7400."),
         Example(
             "cairn server --config /etc/cairn.json --join 10.0.0.1:7402 --token TOKEN",
-            "A new node, with its addresses in the file, of the cluster of 10.0.0.1."),
+            "Add a node to the cluster at 10.0.0.1."),
         Example(
             "cairn server --config /etc/cairn.json --check",
-            "Validate, and print every value with the place it comes from, as JSON."),
+            "Validate the configuration, and print each value with its source."),
     ],
     sections: ServerKeys.sections,
     rules: ServerKeys.rules,

@@ -8,28 +8,36 @@ func makeCluster(_ settings: Settings) async throws {
     let path = settings[InitKeys.data]
     var founding = Founding(nodeName: settings[InitKeys.name], addresses: LocalNodes.addresses)
     founding.versions = ServerKeys.versions(settings)
-    let made = try await founding.found(in: DataFolder(path))
+    let folder = try DataFolder(path)
+    let made = try await founding.found(in: folder)
     if settings[Terminal.json] {
         return Terminal.put(
             object([
                 ("cluster", .string(made.cluster.hex)), ("node", .number(JSONNumber(1))),
-                ("administrator", .string("admin")), ("token", .string(made.token.text)),
+                ("administrator", .string(Founding.administrator)),
+                ("token", .string(made.token.text)),
             ]).text + "\n")
     }
     Terminal.put(
         """
-        Cluster \(made.cluster.hex) is made, with one node.
+        Created cluster \(made.cluster.hex) in \(path). Next steps:
 
-        The administrator's token, which is shown only this once:
-
-            \(made.token.text)
-
-        Whoever has it may do everything. Commands take it from CAIRN_ADMIN_TOKEN. To begin:
+        1. Start the node (with the Debian package: systemctl enable --now cairn):
 
             cairn server --data \(path)
+
+        2. Create your account. This prints a link to the web page, where you set your password:
+
+            cairn admin user add NAME --administrator --data \(path)
+
+        3. Log in from a shell, at the address in that link:
+
+            cairn login https://127.0.0.1:7400 --fingerprint \(try folder.readFingerprint())
+
+        The admin token grants full access. It is saved in \(path)/\(LocalAdminAccess.tokenName).
+        To run admin commands on another machine:
+
             export CAIRN_ADMIN_TOKEN=\(made.token.text)
-            cairn admin status
-            cairn token create
 
         """)
 }

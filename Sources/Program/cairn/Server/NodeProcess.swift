@@ -9,7 +9,7 @@ internal import World
 
 /// `cairn server`: a node's process, from its start to its last log line.
 ///
-/// It runs the node of its data folder, which it makes first if it is to join a cluster, and answers
+/// It runs the node of its data folder, after creating or joining a cluster if needed, and answers
 /// `/health/live`, `/health/ready`, `/health/deep` and `/metrics`, and people's requests below
 /// `/api/v1/`. SIGHUP makes it read its certificates anew;
 /// SIGTERM and SIGINT end it: what it leads is handed over, and requests under way are answered.
@@ -36,6 +36,8 @@ struct NodeProcess {
     func runUntilStopped() async throws {
         Descriptors.allowAsManyAsPossible()
         let folder = try DataFolder(settings[ServerKeys.data])
+        let firstStart = FirstStart(settings, folder)
+        try await firstStart?.createClusterIfNeeded()
         let loops = try makeLoops()
         try await joinIfAsked(folder, on: loops[0])
         let (log, logger) = (log, logger)
@@ -49,6 +51,8 @@ struct NodeProcess {
             })
         let clients = try await ClientService(
             settings, folder, node: node, registry: registry, log: log, on: loops)
+        // A full disk must not stop the node. Admin commands then need --address.
+        try? LocalAdminAccess(in: folder.path).write(address: node.nativeEndpoint.reachableLocally)
         await node.begin(servingPeopleAt: clients.endpoints[0])
         logger.info(
             "started",
@@ -58,6 +62,10 @@ struct NodeProcess {
                 "nodes": .text("\(node.nodeEndpoint)"),
                 "native": .text("\(node.nativeEndpoint)"),
             ])
+        let setup = Task {
+            await firstStart?.printSetupLink(
+                of: node, listeningAt: clients.endpoints[0], logger: logger)
+        }
 
         let signals = try EventLoop(name: "signals", mayBlock: true)
         while await signals.nextRequest() == .reload {
@@ -70,6 +78,7 @@ struct NodeProcess {
             }
         }
         logger.info("stopping")
+        setup.cancel()
         await node.stop()
         await clients.stop(within: Self.stopTimeout)
         for loop in loops + [signals] { loop.stop() }

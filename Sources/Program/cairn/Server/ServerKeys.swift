@@ -11,21 +11,21 @@ enum ServerKeys {
     }
 
     static let sections = [
-        Section("Starting", [config, check]),
-        Section("Node", [data, loops, cacheShare]),
-        Section("Joining a cluster, with an empty data folder", [join, token, name, roles]),
+        Section("Configuration", [config, check]),
+        Section("Node", [data, autoInit, name, loops, cacheShare]),
+        Section("Joining a cluster", [join, token, roles]),
         Section(
             "Addresses", [clientListen, nodeListen, nativeListen, storageListen, advertise, peers]),
-        Section("Certificates of nodes", [certificateLife]),
+        Section("Node certificates", [certificateLife]),
         Section(
-            "HTTPS for clients (files in PEM form)", [clientCertificate, clientKey, clientPlain]),
+            "HTTPS for clients (PEM files)", [clientCertificate, clientKey, clientPlain]),
         Section(
-            "Limits for clients",
+            "Client limits",
             [connectionsMax, requestHeaderMax, requestBodyMax, idleTimeout, uploadRateMin]),
         Section("Web page", [web]),
-        Section("Log", [logLevel, logLevels, slowAfter]),
-        Section("Traces", [otlpEndpoint, traceEvery]),
-        Section("Trying out upgrades", [formatVersionMax]),
+        Section("Logging", [logLevel, logLevels, slowAfter]),
+        Section("Tracing", [otlpEndpoint, traceEvery]),
+        Section("Testing upgrades", [formatVersionMax]),
     ]
 
     static let rules = [
@@ -57,94 +57,100 @@ enum ServerKeys {
     ]
 
     static let config = Key(
-        optional: "config", .path, help: "JSON file with values for the keys below.",
+        optional: "config", .path, help: "Read options from this JSON file.",
         reach: .outsideFile)
     static let check = Key(
         "check", .boolean, default: false,
-        help: "Validate, print the effective configuration, and start nothing.", reach: .flag)
+        help: "Validate and print the configuration, then exit.", reach: .flag)
 
     static let data = Key(
-        required: "data", .path, help: "Folder for everything that this node keeps.")
+        required: "data", .path, help: "The node's data folder.")
+    static let autoInit = Key(
+        "auto-init", .boolean, default: true,
+        help: "Create a new cluster if the data folder is empty, and print its setup link. Turned "
+            + "off by --no-auto-init, --join, --peers and --roles.")
     static let loops = Key(
         "loops", .integer(0...1024), default: 0,
-        help: "Event loops, a thread each; 0 for one per core.")
+        help: "Number of event loop threads; 0 means one per core.")
 
     static let cacheShare = Key(
         "cache-share",
         .percentage(Percentage(hundredths: 100)...Percentage(hundredths: 7_500)),
         default: Percentage(hundredths: 2_500),
-        help: "How much of the memory that the process may use (the machine's, or its control "
-            + "group's if that is less) keeps what was read of the store.")
+        help: "Share of memory for the metadata cache, out of the machine's memory or the "
+            + "cgroup's limit.")
 
     static let clientListen = Key(
         "client-listen", .list(of: .endpoint), default: [Endpoint(host: "127.0.0.1", port: 7400)],
-        help: "Where people and their programs connect, by HTTPS.")
+        help: "Addresses for the web page and the API (HTTPS).")
     static let nodeListen = Key(
         "node-listen", .endpoint, default: Endpoint(host: "127.0.0.1", port: 7401),
-        help: "Where other nodes connect.")
+        help: "Address for replication between nodes.")
     static let nativeListen = Key(
         "native-listen", .endpoint, default: Endpoint(host: "127.0.0.1", port: 7402),
-        help: "Where `cairn` connects, and nodes that join.")
+        help: "Address for admin commands and joining nodes.")
     static let storageListen = Key(
         "storage-listen", .endpoint, default: Endpoint(host: "127.0.0.1", port: 7403),
-        help: "Where other nodes connect to store and read the contents of files.")
+        help: "Address for file data between nodes.")
     static let advertise = Key(
         optional: "advertise", .string,
-        help: "Name or address by which other machines reach this one; as it listens, if absent.")
+        help: "Host name or IP address at which other machines reach this node. Defaults to "
+            + "the listen address.")
 
     static let peers = Key(
         "peers", .map(of: .endpoint, name: "NODE"), default: [String: Endpoint](),
-        help: "Where other nodes have their --node-listen now, by their numbers. Only needed where "
-            + "most of a cluster's nodes have moved at once: else they tell each other.")
+        help: "New --node-listen addresses of other nodes, by node number. Needed only if "
+            + "most nodes changed their addresses at once.")
 
     static let join = Key(
         optional: "join", .list(of: .endpoint),
-        help: "Nodes of the cluster to join, where `cairn` connects to them. Not looked at by a "
-            + "node that belongs to a cluster.", reach: .outsideFile)
+        help: "The --native-listen addresses of nodes in the cluster to join. Ignored once "
+            + "this node has joined.", reach: .outsideFile)
     static let token = Key(
-        optional: "token", .string, help: "Made by `cairn token create` for nodes that join.",
+        optional: "token", .string, help: "A join token from `cairn token create`.",
         reach: .outsideFile, isSecret: true)
     static let name = Key(
         optional: "name", .string,
-        help: "What people call the node; lower case letters, digits and hyphens.")
+        help: "Name of a new node: lowercase letters, digits and hyphens.")
 
     static let roles = Key(
         "roles", .list(of: .choice("ROLE")), default: Role.allCases,
-        help: "What the node is to do: vote in groups (metadata), hold chunks (storage), serve "
-            + "clients (gateway). For good: only who votes is given the key of the cluster's authority."
+        help: "The node's roles: replicate metadata (metadata), store file data (storage), "
+            + "serve clients (gateway). They cannot be changed later. Only metadata nodes get "
+            + "the cluster's CA key."
     )
 
     static let certificateLife = Key(
         "certificate-life", .duration(.seconds(10) ... .seconds(3650 * 86_400)),
         default: .seconds(365 * 86_400),
-        help: "Of those that this node signs. Nodes renew theirs by themselves, once two thirds of "
-            + "it are over.")
+        help: "Lifetime of the node certificates that this node signs. Nodes renew theirs "
+            + "after two thirds of it.")
 
     static let clientCertificate = Key(
         optional: "client-tls-certificate", .path,
-        help: "Certificate chain shown to clients; without it, one that the cluster signs itself.")
+        help: "Certificate chain for HTTPS. Defaults to one signed by the cluster's own CA.")
     static let clientKey = Key(
         optional: "client-tls-key", .path, help: "Private key of that certificate.")
 
     static let clientPlain = Key(
         "client-plain", .boolean, default: false,
-        help: "Plain HTTP for clients. Only behind a proxy that speaks HTTPS, or for this machine.")
+        help: "Serve plain HTTP. Use it only behind an HTTPS proxy, or on localhost.")
 
     static let connectionsMax = Key(
         "connections-max", .integer(1...1_000_000), default: 16_384,
-        help: "Open connections; more are refused.")
+        help: "Maximum number of open connections.")
     static let requestHeaderMax = Key(
         "request-header-max", .byteCount(1 << 10...1 << 20), default: 32 << 10,
-        help: "Largest head of a request: its first line and all headers.")
+        help: "Maximum size of the request line and headers.")
     static let requestBodyMax = Key(
         "request-body-max", .byteCount(1 << 10...1 << 44), default: 1 << 44,
-        help: "Largest body of a request.")
+        help: "Maximum size of a request body.")
     static let idleTimeout = Key(
         "idle-timeout", .duration(.seconds(1) ... .seconds(86_400)), default: .seconds(75),
-        help: "A connection on which nothing moves for this long is closed.")
+        help: "Close connections that are idle for this long.")
     static let uploadRateMin = Key(
         "upload-rate-min", .byteCount(1...1 << 30), default: 1 << 10,
-        help: "A request that arrives slower than this each second is cut off.")
+        help: "Abort requests that send less than this per second.")
 
     static let web = Key(
         optional: "web", .path,
@@ -154,25 +160,30 @@ enum ServerKeys {
 
     static let logLevel = Key(
         "log-level", .choice("LEVEL"), default: LogLevel.info,
-        help: "The least severe messages that are logged.")
+        help: "Minimum level of log messages.")
     static let logLevels = Key(
         "log-levels", .map(of: .choice("LEVEL"), name: "COMPONENT"),
         default: [String: LogLevel](),
-        help: "Another level for single components, such as raft=debug.")
+        help: "Log levels of individual components, such as raft=debug.")
     static let otlpEndpoint = Key(
         optional: "otlp-endpoint", .endpoint,
-        help: "Collector that takes spans as OTLP's JSON over HTTP, at /v1/traces.")
+        help: "Send traces to this OpenTelemetry collector (OTLP/HTTP with JSON).")
     static let traceEvery = Key(
         "trace-every", .integer(1...1_000_000_000), default: 1000,
-        help: "Of each group's log entries, one in so many is followed, the same on all nodes.")
+        help: "Trace one in this many Raft log entries. All nodes sample the same entries.")
     static let formatVersionMax = Key(
         optional: "format-version-max",
         .integer(Int(FormatVersions.program.min)...Int(FormatVersions.program.max) + 1),
-        help: "For tests of upgrades: the latest format version that this node says it speaks. One "
-            + "after the program's own stands for the next release.", reach: .outsideFile)
+        help: "The highest format version that this node announces. One above the program's "
+            + "own simulates the next release.", reach: .outsideFile)
     static let slowAfter = Key(
         "slow-after", .duration(.milliseconds(1) ... .seconds(3600)), default: .seconds(1),
-        help: "Commands that take longer are logged, with the time that each stage took.")
+        help: "Log commands that take longer than this, with the time of each stage.")
+
+    /// Whether the cluster's own CA signs the certificate for HTTPS.
+    static func usesClusterCertificate(_ settings: Settings) -> Bool {
+        !settings[clientPlain] && settings[clientCertificate] == nil
+    }
 
     static func versions(_ settings: Settings) -> FormatVersions {
         var versions = FormatVersions.program

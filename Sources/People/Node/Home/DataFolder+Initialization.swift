@@ -1,0 +1,48 @@
+internal import Crypto
+internal import NativeClient
+internal import Platform
+internal import World
+
+/// Makes the creation of a cluster safe against crashes.
+///
+/// A marker is the first file written, and one atomic rename turns it into `node.json`. A folder
+/// with the marker has therefore never served a request, and its contents can be discarded.
+extension DataFolder {
+    private static let marker = "initializing"
+    /// The entries that an empty folder may have. The last is the marker's temporary file.
+    static let ignoredNames = ["LOCK", "lost+found", marker + ".new"]
+
+    /// Requires an empty folder, or the remains of an interrupted attempt, which it deletes.
+    func beginInitialization() throws {
+        let names = try SmallFile.names(in: path).filter { !Self.ignoredNames.contains($0) }
+        let files = [LocalAdminAccess.tokenName, SetupLink.fileName]
+        let own = [Self.marker, "tls", "replicas"] + files + files.map { $0 + ".new" }
+        if names.contains(Self.marker), names.allSatisfy({ own.contains($0) }) {
+            let root = try SystemFiles(root: path)
+            for name in names where name != Self.marker { try Self.removeTree(name, in: root) }
+        } else {
+            try requireEmpty()
+        }
+        try SmallFile.write("", to: path + "/" + Self.marker)
+    }
+
+    func finishInitialization(with record: NodeRecord) throws {
+        try SmallFile.write(record.text, to: path + "/" + Self.marker)
+        try SmallFile.rename(path + "/" + Self.marker, to: path + "/node.json")
+    }
+
+    /// Symbolic links are removed, not followed.
+    private static func removeTree(_ path: String, in root: SystemFiles) throws(FileError) {
+        do throws(FileError) { try root.remove(path) } catch {
+            guard error.kind == .folderNotEmpty else { throw error }
+            for name in try root.list(path) { try removeTree(path + "/" + name, in: root) }
+            try root.remove(path)
+        }
+    }
+
+    /// The SHA-256 fingerprint of the cluster's CA certificate, as `cairn login` shows it.
+    package func readFingerprint() throws -> String {
+        let pem = try readCertificates().authority
+        return try unsafe Certificate(pem: Array(pem.utf8).span.bytes).fingerprint.hex
+    }
+}

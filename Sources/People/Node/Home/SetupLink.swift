@@ -1,0 +1,75 @@
+package import Accounts
+internal import Platform
+internal import Schema
+internal import World
+
+/// The link that sets the first administrator's password in a cluster that `cairn server` created.
+///
+/// Each start replaces the link, until the password was changed in any other way. The file
+/// `setup-pending` lists the password hashes for which that hasn't happened yet: that of the latest
+/// link, and the one before it, in case the node crashes while it replaces the link. So a temporary
+/// password that an administrator sets later never brings the link back.
+package struct SetupLink: Sendable {
+    static let fileName = "setup-pending"
+    /// Stands in the file for an account without a password.
+    private static let noPassword = "none"
+
+    private let folder: DataFolder
+    private let control: ControlGroup
+    private let password: String
+    private let verifier: PasswordVerifier
+
+    static func markPending(in folder: DataFolder) throws {
+        try SmallFile.write(noPassword + "\n", to: folder.path + "/" + fileName)
+    }
+
+    /// Returns nil if the folder's cluster needs no link.
+    package init?(_ folder: DataFolder, _ node: NodeServer) throws {
+        guard try SmallFile.names(in: folder.path).contains(Self.fileName) else { return nil }
+        self.folder = folder
+        control = ControlGroup(node.replicas)
+        let now = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
+        let password = try TemporaryPassword.draw(at: now)
+        self.password = password
+        verifier = try PasswordHash.make(password, isTemporary: true)
+    }
+
+    /// Activates this link and revokes the previous one. Returns nil if setup is already complete.
+    /// It is safe to call this again after an error.
+    package func activate() async throws -> LoginLink? {
+        let path = folder.path + "/" + Self.fileName
+        let pending = try SmallFile.text(at: path).split(separator: "\n").map { String($0) }
+        guard let found = try await administrator(),
+            pending.contains(Self.line(for: found.credentials.password))
+        else {
+            try SystemFiles(root: folder.path).remove(Self.fileName)
+            return nil
+        }
+        let lines = [Self.line(for: found.credentials.password), Self.line(for: verifier)]
+        try SmallFile.write(lines.joined(separator: "\n") + "\n", to: path)
+        // The revision protects a password that the user sets at this moment.
+        let account = found.account
+        try await control.command(
+            .setPassword(
+                SetPassword(
+                    account: account.account, revision: account.row.revision, password: verifier)))
+        return LoginLink(account: account.account, password: password)
+    }
+
+    /// Returns nil if the first account was deleted, disabled or demoted.
+    private func administrator() async throws -> CredentialsAnswer? {
+        let query = CredentialsQuery(account: AccountQuery(name: Founding.administrator))
+        do {
+            guard case .credentials(let found) = try await control.ask(.credentials(query)),
+                found.account.row.status == .active, found.account.row.isAdministrator
+            else { return nil }
+            return found
+        } catch let error as ControlError where error.code == .noAccount {
+            return nil
+        }
+    }
+
+    private static func line(for verifier: PasswordVerifier?) -> String {
+        verifier.map { String(decoding: $0.verifier, as: UTF8.self) } ?? noPassword
+    }
+}
