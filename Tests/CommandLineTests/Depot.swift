@@ -39,6 +39,8 @@ enum Depot {
         "pin", .integer(1000...9999), default: 1234, help: "Opens the safe.", isSecret: true)
 
     static let source = Key(required: "source", .list(of: .path), help: "What to copy.")
+    static let recursive = Key(flag: "recursive", short: "rR", help: "Copy folders too.")
+    static let quiet = Key(flag: "quiet", short: "q", help: "Print errors only.")
     static let node = Key(required: "node", .string, help: "The node to empty.")
     static let target = Key(optional: "target", .string, help: "Where to.")
     static let timeout = Key(
@@ -63,7 +65,10 @@ enum Depot {
                         holds: { $0[sizeMin] <= $0[sizeMax] })
                 ],
                 file: config, action: .store),
-            Command("copy", summary: "Copy files.", arguments: [source], action: .copy),
+            Command(
+                "copy", summary: "Copy files.", arguments: [source],
+                sections: [Section("Options", [recursive, quiet])], action: .copy
+            ).listed(under: "File commands"),
             Command(
                 group: "admin", summary: "Look after the depot.",
                 commands: [

@@ -28,7 +28,7 @@ import Testing
             #expect(text.contains("--\(key.name)") || text.contains("--[no-]\(key.name)"))
         }
         #expect(text.contains("DEPOT_SIZE_MAX"))
-        #expect(text.contains("default 64MiB"))
+        #expect(text.contains("default: 64MiB"))
         #expect(!text.contains("1234"))
     }
 
@@ -52,6 +52,20 @@ import Testing
         }
         #expect(!store.text.contains("1234"), "a secret")
         try expectSnapshot("manual", store.text)
+    }
+
+    @Test(
+        arguments: [
+            (["admin", "help"], "depot admin COMMAND [OPTIONS]"),
+            (["admin", "help", "node", "drain"], "depot admin node drain [OPTIONS] NODE [TARGET]"),
+            (["copy", "-qh"], "depot copy [OPTIONS] SOURCE..."),
+        ] as [([String], String)])
+    func `help is found at every level`(_ line: [String], _ usage: String) {
+        guard case .answer(let text) = Depot.interpret(line) else {
+            Issue.record("no answer")
+            return
+        }
+        #expect(text.contains("\nUSAGE: \(usage)\n"))
     }
 
     @Test func `the version is one line`() {

@@ -118,7 +118,7 @@ import World
             good: [("1", "[1]"), ("3,1,2", "[3,1,2]"), (" 1 , 2 ", "[1,2]")],
             bad: [
                 ("", "must have 1 to 3 items"), ("1,2,3,4", "must have 1 to 3 items"),
-                ("1,1", "\"1\" is there twice; keep one"),
+                ("1,1", "\"1\" is given twice; keep one"),
                 ("1,x", "\"x\": must be a whole number, 0 to 9"),
                 ("x", "must be a whole number, 0 to 9"),
                 ("1,,2", "\"\": must be a whole number, 0 to 9"),
@@ -128,7 +128,7 @@ import World
             good: [("", "{}"), ("b=1,a=2", #"{"a":2,"b":1}"#)],
             bad: [
                 ("a=1,b=2,c=3", "must have 0 to 2 items"),
-                ("a=1,a=2", "\"a\" is there twice; keep one"),
+                ("a=1,a=2", "\"a\" is given twice; keep one"),
                 ("a", "must be ROOM=COUNT, not \"a\""), ("=1", "must be ROOM=COUNT, not \"=1\""),
                 ("a=b", "\"b\": must be a whole number, 0 to 9"),
             ]),

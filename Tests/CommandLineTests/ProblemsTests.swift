@@ -40,14 +40,14 @@ import Testing
         Story(
             testDescription: "a flag before its value", flags: ["--name", "--count", "3"],
             problems: [
-                "--name needs a value: --name TEXT; for one like --count write --name=..."
+                "--name needs a value: --name TEXT; for a value such as --count write --name=..."
             ]),
         Story(
             testDescription: "a flag given twice", flags: ["--count=3", "--count", "3"],
-            problems: ["--count is there twice; keep one"]),
+            problems: ["--count is given twice; keep one"]),
         Story(
             testDescription: "a switch against itself", flags: ["--compress", "--no-compress"],
-            problems: ["--compress is there twice; keep one"]),
+            problems: ["--compress is given twice; keep one"]),
         Story(
             testDescription: "a word too many", flags: ["count", "3"],
             problems: [
@@ -72,7 +72,7 @@ import Testing
             testDescription: "a variable like no other", variables: ["DEPOT_ZZZZZZZZZZ": "3"],
             problems: [
                 "unknown variable DEPOT_ZZZZZZZZZZ; "
-                    + "names that begin with DEPOT_ are kept for keys"
+                    + "names that begin with DEPOT_ are reserved for options"
             ]),
         Story(
             testDescription: "variables of Kubernetes",
@@ -105,8 +105,8 @@ import Testing
                 "f:1:2: unknown key \"cuont\"; did you mean \"count\"?",
                 "f:2:2: unknown key \"COUNT\"; did you mean \"count\"?",
                 "f:2:14: unknown key \"zzzzzz\"",
-                "f:2:28: \"config\" cannot stand in a file, only as a flag or a variable",
-                "f:2:43: \"check\" cannot stand in a file, only as a flag",
+                "f:2:28: \"config\" cannot be set in a file, only as a flag or a variable",
+                "f:2:43: \"check\" cannot be set in a file, only as a flag",
             ]),
         Story(
             testDescription: "values of another sort in the file", flags: ["--config", "f"],
@@ -219,7 +219,7 @@ import Testing
         case .answer(let text): #expect(!text.isEmpty)
         case .refusal(let text):
             #expect(
-                text.hasSuffix("lists every command\n") || text.hasSuffix("lists every key\n")
+                text.hasSuffix("--help` for usage.\n")
                     || text.hasPrefix("A place for things.") || text.hasPrefix("Look after"),
                 "\(line)")
         }
@@ -240,17 +240,17 @@ import Testing
             (["stroe", "--help"], "depot: unknown command stroe; did you mean store?"),
             (["admin", "nodes"], "depot admin: unknown command nodes; did you mean node?"),
             (["help", "admin", "nod"], "depot admin: unknown command nod; did you mean node?"),
-            (["help", "store", "x"], "depot store: x: depot store has no commands below it"),
+            (["help", "store", "x"], "depot store: x: depot store has no subcommands"),
             (["--verson"], "depot: unknown flag --verson; did you mean --version?"),
             (["--hlep"], "depot: unknown flag --hlep; did you mean --help?"),
             (["admin", "--version"], "depot admin: unknown flag --version"),
             (
                 ["--count=3", "store"],
-                "depot: --count belongs behind its command: depot store --count"
+                "depot: --count must follow its command: depot store --count"
             ),
             (
                 ["admin", "--timeout", "5s"],
-                "depot admin: --timeout belongs behind its command: depot admin node drain --timeout"
+                "depot admin: --timeout must follow its command: depot admin node drain --timeout"
             ),
             (
                 ["admin", "node", "drain", "--timeout=5s"],
@@ -281,6 +281,6 @@ import Testing
             return
         }
         #expect(text.split(separator: "\n").first.map(String.init) == first)
-        #expect(text.contains(": nothing was done; `depot"))
+        #expect(text.contains("\nRun `depot"))
     }
 }

@@ -9,7 +9,7 @@ import Testing
         for line in [["--help"], ["-h"], ["help"]] {
             let run = try Run(line)
             #expect(run.code == 0)
-            #expect(run.output.contains("Usage: cairn COMMAND"))
+            #expect(run.output.contains("USAGE: cairn COMMAND"))
             #expect(run.output.contains("  server"))
             #expect(run.talk.isEmpty)
         }
@@ -36,7 +36,7 @@ import Testing
         let nothing = try Run([])
         #expect(nothing.code == 64)
         #expect(nothing.output.isEmpty)
-        #expect(nothing.talk.contains("Usage: cairn COMMAND"))
+        #expect(nothing.talk.contains("USAGE: cairn COMMAND"))
     }
 
     @Test func `a configuration is checked and shown with its sources`() throws {
@@ -73,7 +73,7 @@ import Testing
                     cairn server: unknown variable CAIRN_LOG_LEVLE; did you mean CAIRN_LOG_LEVEL?
                     cairn server: \(path):2:3: unknown key "idle-timout"; \
                     did you mean "idle-timeout"?
-                    cairn server: nothing was done; `cairn server --help` lists every key
+                    Run `cairn server --help` for usage.
 
                     """)
         }

@@ -81,7 +81,7 @@ import World
             let refused = try anna.cairn("get", "/x/y/a.txt", folder)
             #expect(refused.code == 1 && refused.talk.contains("--replace"), "\(refused.talk)")
             let missing = try anna.cairn("cat", "/x/z")
-            #expect(missing.talk.contains("there is no /x/z"), "\(missing.talk)")
+            #expect(missing.talk.contains("no such file or folder"), "\(missing.talk)")
             _ = try done("rm", "/x")
             _ = try done("empty-trash")
             #expect(try done("ls", "--trash") == "")
@@ -116,7 +116,9 @@ import World
                 try server.cairn("admin", "chunk", "locate", chunk).output.contains("Files refer")
             }
             #expect(try isInUse())
-            #expect(try server.cairn("admin", "user", "remove", "anna").code == 0)
+            let unconfirmed = try server.cairn("admin", "user", "remove", "anna")
+            #expect(unconfirmed.code == 64 && unconfirmed.talk.contains("--yes"), "\(unconfirmed)")
+            #expect(try server.cairn("admin", "user", "remove", "anna", "-y").code == 0)
             #expect(try anna.cairn("ls").code == 1)
             for _ in 0..<40 where try isInUse() { usleep(250_000) }
             #expect(try !isInUse())

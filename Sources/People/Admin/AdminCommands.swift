@@ -7,9 +7,8 @@ internal import World
 /// Commands that inspect a cluster and change its members. Each noun has its own file.
 struct AdminCommands {
     static let dryRun = Key(
-        "dry-run", .boolean, default: false, help: "Say what would be done, and do nothing.",
-        reach: .flag)
-    static let how = Section("How", [dryRun])
+        flag: "dry-run", short: "n", help: "Show what would be done, and change nothing.")
+    static let how = Section("Options", [dryRun])
     static let node = Key(required: "node", .string, help: "Its number or its name.")
 
     static let command = JobCommand(

@@ -31,12 +31,12 @@ struct SettingsCommands {
                 "set", summary: "Change a setting, at once and everywhere.",
                 arguments: [name, value],
                 sections: [
-                    Section("How", [revision, AdminCommands.dryRun]), ClusterKeys.section,
+                    Section("Options", [revision, AdminCommands.dryRun]), ClusterKeys.section,
                 ], action: .settingsSet),
             Command(
                 "reset", summary: "Give a setting its default back.", arguments: [name],
                 sections: [
-                    Section("How", [revision, AdminCommands.dryRun]), ClusterKeys.section,
+                    Section("Options", [revision, AdminCommands.dryRun]), ClusterKeys.section,
                 ], action: .settingsReset),
         ])
 

@@ -69,14 +69,21 @@ struct UserCommands {
                     ], action: .userSet),
                 one("disable", "Let an account in no more, and end its sessions.", .userDisable),
                 one("enable", "Let it in again.", .userEnable),
-                one("remove", "Delete an account, for good.", .userRemove),
+                Command(
+                    "remove", summary: "Permanently delete an account and its files.",
+                    arguments: [user],
+                    sections: [
+                        Section("Options", [AdminCommands.dryRun, Terminal.yes]),
+                        ClusterKeys.section,
+                    ], action: .userRemove),
                 Command(
                     "revoke", summary: "End the sessions and programs' tokens of an account.",
                     discussion: "Administrator's tokens stay; `--token-number` revokes a single "
                         + "session or token, of any kind.",
                     arguments: [user],
                     sections: [
-                        Section("How", [tokenNumber, AdminCommands.dryRun]), ClusterKeys.section,
+                        Section("Options", [tokenNumber, AdminCommands.dryRun]),
+                        ClusterKeys.section,
                     ], action: .userRevoke),
                 one("token", "Make another token for an administrator.", .userToken),
                 one("tokens", "List the sessions and tokens of an account.", .userTokens),
@@ -86,7 +93,7 @@ struct UserCommands {
                     discussion: "The password and the sessions of the account end at once.",
                     arguments: [user],
                     sections: [
-                        Section("How", [page, AdminCommands.dryRun]), ClusterKeys.section,
+                        Section("Options", [page, AdminCommands.dryRun]), ClusterKeys.section,
                     ], action: .userPassword),
                 Command(
                     "recover",
@@ -269,6 +276,9 @@ struct UserCommands {
 
     private func set(_ status: AccountStatus, _ text: String) async throws {
         let found = try await named().account
+        if status == .deleted, !settings.isDryRun {
+            try settings.confirm("permanently deletes the account \(found.row.name) and its files")
+        }
         let set = SetAccountStatus(
             account: found.account, revision: found.row.revision, status: status)
         try await change(found, by: .setAccountStatus(set), text)

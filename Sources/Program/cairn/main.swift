@@ -23,6 +23,6 @@ do {
     Terminal.say("\(settings.command): \(error)\n")
     Terminal.exit(.wrongUsage)
 } catch {
-    Terminal.say("\(settings.command): \(explained(error))\n")
+    Terminal.say("\(settings.command): \(Terminal.escaped(explained(error), keepingLines: true))\n")
     Terminal.exit(.failed)
 }

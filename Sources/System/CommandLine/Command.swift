@@ -19,6 +19,8 @@ package struct Command<Action: Sendable>: Sendable {
     /// The key, among those of `sections`, that names a JSON file with values for the others.
     package let file: Key<String?>?
     package let body: Body
+    /// The heading under which the parent's help lists this command.
+    fileprivate(set) var heading = "Commands"
 
     package init(
         _ name: String, summary: String, discussion: String = "", examples: [Example] = [],
@@ -39,6 +41,8 @@ package struct Command<Action: Sendable>: Sendable {
         precondition(
             file.map { file in keys.contains { $0.name == file.declaration.name } } ?? true,
             "the key of the file is a key of the command")
+        let letters = keys.map(\.short).joined() + "h"
+        precondition(Set(letters).count == letters.count, "each short flag has one meaning")
     }
 
     package init(
@@ -57,17 +61,27 @@ package struct Command<Action: Sendable>: Sendable {
 
     /// The same command with its actions converted to another type.
     package func map<Other: Sendable>(_ transform: (Action) -> Other) -> Command<Other> {
-        switch body {
-        case .action(let action):
-            Command<Other>(
-                name, summary: summary, discussion: discussion, examples: examples,
-                arguments: arguments, sections: sections, rules: rules, file: file,
-                action: transform(action))
-        case .group(let commands):
-            Command<Other>(
-                group: name, summary: summary, discussion: discussion,
-                commands: commands.map { $0.map(transform) })
-        }
+        var mapped =
+            switch body {
+            case .action(let action):
+                Command<Other>(
+                    name, summary: summary, discussion: discussion, examples: examples,
+                    arguments: arguments, sections: sections, rules: rules, file: file,
+                    action: transform(action))
+            case .group(let commands):
+                Command<Other>(
+                    group: name, summary: summary, discussion: discussion,
+                    commands: commands.map { $0.map(transform) })
+            }
+        mapped.heading = heading
+        return mapped
+    }
+
+    /// The same command, listed under `heading` in its parent's help.
+    package func listed(under heading: String) -> Command {
+        var command = self
+        command.heading = heading
+        return command
     }
 
     package var keys: [Declaration] { sections.flatMap(\.keys) }

@@ -123,10 +123,11 @@ extension Program {
                 text += "\(at) -f -a \(word) -d '\(quoted(summary, for: .fish))'\n"
             }
             for (flag, summary) in place.flags {
-                let name = flag.dropFirst(2)
+                let name =
+                    flag.hasPrefix("--") ? "-l \(flag.dropFirst(2))" : "-s \(flag.dropFirst())"
                 let choices = place.choices.first { $0.flag == flag }?.choices
                 let values = choices.map { " -x -a '\($0.joined(separator: " "))'" } ?? ""
-                text += "\(at) -l \(name)\(values) -d '\(quoted(summary, for: .fish))'\n"
+                text += "\(at) \(name)\(values) -d '\(quoted(summary, for: .fish))'\n"
             }
         }
         return text
@@ -154,14 +155,16 @@ private struct Place {
     static func all<Action>(below command: Command<Action>, under path: String = "") -> [Place] {
         let path = path.isEmpty ? command.name : "\(path) \(command.name)"
         var words = command.commands.map { (word: $0.name, summary: $0.summary) }
-        if path == command.name { words.append((word: "help", summary: "Explain a command.")) }
-        let flags = command.keys.map { (word: $0.flag, summary: $0.help) }
+        if !words.isEmpty { words.append((word: "help", summary: "Show help for a command.")) }
+        let flags = command.keys.flatMap { key in
+            ([key.flag] + key.shortFlags).map { (word: $0, summary: key.help) }
+        }
         let choices = command.keys.compactMap { key -> (flag: String, choices: [String])? in
             key.choices.map { (key.flag, $0) }
         }
         let own = Place(
             path: path, isGroup: !command.commands.isEmpty, words: words,
-            flags: flags + [(word: "--help", summary: "Explain the command.")], choices: choices)
+            flags: flags + [(word: "--help", summary: "Show help.")], choices: choices)
         return [own] + command.commands.flatMap { all(below: $0, under: path) }
     }
 }

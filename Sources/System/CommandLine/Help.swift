@@ -15,87 +15,109 @@ struct Help<Action: Sendable> {
     var command: Command<Action> { path.command }
 
     var text: String {
-        var blocks = [command.summary]
+        var blocks = [wrapped(command.summary, indentation: 0)]
         if !command.discussion.isEmpty {
             blocks.append(wrapped(command.discussion, indentation: 0))
         }
-        blocks.append("Usage: " + usage)
-        if path.isGroup {
-            blocks.append(block("Commands", command.commands.map { ($0.name, [$0.summary]) }))
-            blocks.append("`\(path.text) COMMAND --help` tells more about one of them.")
+        blocks.append("USAGE: " + usage)
+        for (heading, commands) in commandGroups {
+            blocks.append(block(heading, commands.map { ($0.name, [$0.summary]) }))
         }
         if !command.arguments.isEmpty {
             blocks.append(
                 block(
-                    "Arguments",
-                    command.arguments.map { ($0.name.uppercased(), [$0.help, notes($0)]) }))
+                    "Arguments", command.arguments.map { ($0.name.uppercased(), [describe($0)]) }))
         }
-        for section in command.sections {
-            blocks.append(
-                block(section.title, section.keys.map { (synopsis($0), [$0.help, notes($0)]) }))
-        }
+        for (title, rows) in optionGroups { blocks.append(block(title, rows)) }
         if !command.rules.isEmpty {
             let lines = command.rules.map { rule in
                 wrapped(
                     "\(rule.names.joined(separator: ", ")): \(rule.sentence)", indentation: 2)
             }
-            blocks.append(lines.reduce("Between keys") { "\($0)\n\($1)" })
+            blocks.append(lines.reduce("CONSTRAINTS:") { "\($0)\n\($1)" })
         }
-        if !command.sections.isEmpty { blocks.append(wrapped(sources, indentation: 0)) }
+        if !sources.isEmpty { blocks.append(wrapped(sources, indentation: 0)) }
         if !command.examples.isEmpty {
-            let lines = command.examples.map { "  \($0.line)\n      \($0.meaning)" }
-            blocks.append(lines.reduce("Examples") { "\($0)\n\($1)" })
+            let lines = command.examples.map {
+                "  \($0.line)\n" + wrapped($0.meaning, indentation: 6)
+            }
+            blocks.append(lines.reduce("EXAMPLES:") { "\($0)\n\($1)" })
+        }
+        if path.isGroup {
+            blocks.append("Run `\(path.text) help COMMAND` for more information about a command.")
         }
         return blocks.map { $0 + "\n" }.joined(separator: "\n")
     }
 
     var usage: String {
-        if path.isGroup {
-            return path.text + " COMMAND" + (path.words.count == 1 ? " | --help | --version" : "")
-        }
+        if path.isGroup { return path.text + " COMMAND [OPTIONS]" }
         let arguments = command.arguments.map { argument in
             let name = argument.name.uppercased() + (argument.isList ? "..." : "")
             if case .required = argument.fallback { return " " + name }
             return " [\(name)]"
         }
-        return path.text + arguments.joined()
-            + (command.sections.isEmpty ? "" : " [--KEY VALUE]...")
+        return path.text + (command.sections.isEmpty ? "" : " [OPTIONS]") + arguments.joined()
     }
 
+    /// The subcommands by heading, in the order in which the headings first occur.
+    var commandGroups: [(heading: String, commands: [Command<Action>])] {
+        var seen: Set<String> = []
+        return command.commands.map(\.heading).filter { seen.insert($0).inserted }.map { heading in
+            (heading, command.commands.filter { $0.heading == heading })
+        }
+    }
+
+    typealias Row = (name: String, paragraphs: [String])
+
+    /// The command's sections. The built-in flags are added to the one titled "Options".
+    var optionGroups: [(title: String, rows: [Row])] {
+        var groups: [(title: String, rows: [Row])] = command.sections.map { section in
+            (section.title, section.keys.map { key -> Row in (synopsis(key), [describe(key)]) })
+        }
+        var builtIn: [Row] = [("-h, --help", ["Show this help."])]
+        if path.words.count == 1 { builtIn.append(("--version", ["Show the version."])) }
+        if let index = groups.firstIndex(where: { $0.title == "Options" }) {
+            groups[index].rows += builtIn
+        } else {
+            groups.append(("Options", builtIn))
+        }
+        return groups
+    }
+
+    /// Explains the configuration file, if the command has one.
     var sources: String {
-        var text = "A key is given as a flag, --key VALUE or --key=VALUE"
-        text += command.keys.contains(where: \.isList) ? "; a list also by repeating it." : "."
-        if variablePrefix != nil, command.keys.contains(where: { $0.reach != .flag }) {
-            text += " Without the flag, the variable counts."
-        }
-        if let file = command.file {
-            text += " Without both, the file that \(file.declaration.flag) names: an object such as"
-            text += " {\"key\": \"VALUE\"}, with arrays, numbers and booleans where they fit."
-        }
-        return text
+        guard let file = command.file else { return "" }
+        return "A flag overrides an environment variable, which overrides the file that "
+            + "\(file.declaration.flag) names. That file holds a JSON object such as "
+            + "{\"option\": \"VALUE\"}, with arrays, numbers and booleans where they fit."
     }
 
-    func synopsis(_ key: Declaration) -> String {
+    private func synopsis(_ key: Declaration) -> String {
         guard key.isSwitch else { return "\(key.flag) \(key.placeholder)" }
-        return key.reach == .flag ? key.flag : "--[no-]\(key.name)"
+        let long = key.reach == .flag ? key.flag : "--[no-]\(key.name)"
+        return (key.shortFlags + [long]).joined(separator: ", ")
     }
 
-    /// `[1KiB to 1MiB; default 64KiB; CAIRN_NAME]`
-    func notes(_ key: Declaration) -> String {
+    func describe(_ key: Declaration) -> String {
+        [key.help, notes(key)].filter { !$0.isEmpty }.joined(separator: " ")
+    }
+
+    /// `(1KiB to 1MiB; default: 64KiB; env: CAIRN_NAME)`
+    private func notes(_ key: Declaration) -> String {
         var notes = key.isSwitch || key.allowed.isEmpty ? [] : [key.allowed]
         switch key.fallback {
-        case .required: notes.append("required")
+        case .required: if !isArgument(key) { notes.append("required") }
         case .absent: break
         case .value(let stored):
             let text = key.isSecret ? mask : stored.json.plainText
             if !text.isEmpty, key.reach != .flag || !key.isSwitch {
-                notes.append("default \(text)")
+                notes.append("default: \(text)")
             }
         }
         if let variablePrefix, key.reach != .flag, !isArgument(key) {
-            notes.append(key.variable(prefix: variablePrefix))
+            notes.append("env: " + key.variable(prefix: variablePrefix))
         }
-        return notes.isEmpty ? "" : "[\(notes.joined(separator: "; "))]"
+        return notes.isEmpty ? "" : "(\(notes.joined(separator: "; ")))"
     }
 
     private func isArgument(_ key: Declaration) -> Bool {
@@ -104,9 +126,9 @@ struct Help<Action: Sendable> {
 
     /// A title, and under it names with paragraphs beside them. A long name stands on a line of
     /// its own.
-    private func block(_ title: String, _ rows: [(name: String, paragraphs: [String])]) -> String {
+    private func block(_ title: String, _ rows: [Row]) -> String {
         let nameWidth = min(rows.map { $0.name.count }.max() ?? 0, 24)
-        var lines = [title]
+        var lines = [title.uppercased() + ":"]
         for (name, paragraphs) in rows {
             let column = nameWidth + 4
             let body = paragraphs.filter { !$0.isEmpty }

@@ -10,11 +10,11 @@ package struct Key<Value: Sendable>: Declared {
 
     package init(
         _ name: String, _ kind: Kind<Value>, default: Value, help: String,
-        reach: Declaration.Reach = .everywhere, isSecret: Bool = false
+        reach: Declaration.Reach = .everywhere, isSecret: Bool = false, short: String = ""
     ) {
         declaration = Declaration(
             name, kind, fallback: .value(Declaration.Stored(`default`, as: kind)), help: help,
-            reach: reach, isSecret: isSecret)
+            reach: reach, isSecret: isSecret, short: short)
         extract = { Declaration.value(in: $0) }
     }
 
@@ -36,6 +36,14 @@ package struct Key<Value: Sendable>: Declared {
         declaration = Declaration(
             name, kind, fallback: .absent, help: help, reach: reach, isSecret: isSecret)
         extract = { stored in stored.map { Declaration.value(in: $0) } }
+    }
+}
+
+extension Key<Bool> {
+    /// A flag without a value, which is off unless it is given. Each letter of `short` is a short
+    /// form of it.
+    package init(flag name: String, short: String = "", help: String) {
+        self.init(name, .boolean, default: false, help: help, reach: .flag, short: short)
     }
 }
 
@@ -83,14 +91,17 @@ package struct Declaration: Declared {
     package let reach: Reach
     /// Its value is never shown: not in messages, not in the effective configuration.
     package let isSecret: Bool
+    /// The letters of a switch's short forms, such as the `l` of `-l`.
+    let short: String
     let read: @Sendable (RawValue) throws(Refusal) -> Stored
 
     package var declaration: Declaration { self }
 
     init<Value: Sendable>(
         _ name: String, _ kind: Kind<Value>, fallback: Fallback, help: String, reach: Reach,
-        isSecret: Bool
+        isSecret: Bool, short: String = ""
     ) {
+        precondition(short.isEmpty || kind.shape == .switch, "only a switch has a short form")
         precondition(
             name.utf8.allSatisfy {
                 UInt8(ascii: "a")...UInt8(ascii: "z") ~= $0
@@ -107,6 +118,7 @@ package struct Declaration: Declared {
         self.help = help
         self.reach = reach
         self.isSecret = isSecret
+        self.short = short
         read = { raw throws(Refusal) in Stored(try kind.read(raw), as: kind) }
         if case .value(let stored) = fallback {
             precondition(
@@ -122,6 +134,8 @@ package struct Declaration: Declared {
     }
 
     var flag: String { "--" + name }
+
+    var shortFlags: [String] { short.map { "-\($0)" } }
 
     func variable(prefix: String) -> String {
         prefix + name.uppercased().split(separator: "-").joined(separator: "_")

@@ -20,7 +20,7 @@ extension Kind {
                         try rawItems.count == 1
                         ? item.read(rawItem) : rawItem.read(by: item)
                     guard allowsDuplicates || seen.insert(value).inserted else {
-                        throw Refusal("\"\(shown(rawItem.plainText))\" is there twice; keep one")
+                        throw Refusal("\"\(shown(rawItem.plainText))\" is given twice; keep one")
                     }
                     items.append(value)
                 }
@@ -43,7 +43,7 @@ extension Kind {
                 var items: [String: Item] = [:]
                 for (name, value) in try pairs(raw, form: form) {
                     guard items.updateValue(try value.read(by: item), forKey: name) == nil else {
-                        throw Refusal("\"\(shown(name))\" is there twice; keep one")
+                        throw Refusal("\"\(shown(name))\" is given twice; keep one")
                     }
                 }
                 guard count.contains(items.count) else { throw Refusal(refusal(of: count)) }

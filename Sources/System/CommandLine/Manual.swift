@@ -35,21 +35,22 @@ extension Help {
                 lines += [".TP", ".B \(roff(name))"] + paragraphs.filter { !$0.isEmpty }.map(roff)
             }
         }
-        if path.isGroup {
-            lines.append(".SH COMMANDS")
-            items(command.commands.map { ($0.name, [$0.summary, "See \(title)-\($0.name)(1)."]) })
+        for (heading, commands) in commandGroups {
+            lines.append(".SH \(roff(heading.uppercased()))")
+            items(commands.map { ($0.name, [$0.summary, "See \(title)-\($0.name)(1)."]) })
         }
         if !command.arguments.isEmpty {
             lines.append(".SH ARGUMENTS")
-            items(command.arguments.map { ($0.name.uppercased(), [$0.help, notes($0)]) })
+            items(command.arguments.map { ($0.name.uppercased(), [describe($0)]) })
         }
-        if !command.sections.isEmpty { lines += [".SH OPTIONS", roff(sources)] }
-        for section in command.sections {
-            lines.append(".SS \(roff(section.title))")
-            items(section.keys.map { (synopsis($0), [$0.help, notes($0)]) })
+        lines.append(".SH OPTIONS")
+        if !sources.isEmpty { lines.append(roff(sources)) }
+        for (heading, rows) in optionGroups {
+            lines.append(".SS \(roff(heading))")
+            items(rows)
         }
         if !command.rules.isEmpty {
-            lines.append(".SS Between keys")
+            lines.append(".SS Constraints")
             items(command.rules.map { ($0.names.joined(separator: ", "), [$0.sentence]) })
         }
         if !command.examples.isEmpty {

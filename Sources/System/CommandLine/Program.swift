@@ -2,8 +2,9 @@
 /// derived from it.
 package struct Program<Action: Sendable>: Sendable {
     package let root: Command<Action>
-    /// The prefix of the program's environment variables, such as `CAIRN_`. Unknown variables with
-    /// this prefix are refused. If nil, no variables are read.
+    /// The prefix of the program's environment variables, such as `CAIRN_`. An unknown variable
+    /// with this prefix stops a command that has a configuration file, and is a warning for the
+    /// others. If nil, no variables are read.
     package let variablePrefix: String?
 
     package init(
@@ -18,16 +19,16 @@ package struct Program<Action: Sendable>: Sendable {
     package func interpret(_ surroundings: Surroundings) -> Invocation<Action> {
         let words = surroundings.arguments
         if words.first == "--version" { return .answer("\(root.name) \(version)\n") }
-        if words.first == "help" { return help(words.dropFirst(), surroundings) }
 
         var path = CommandPath(root)
         var rest = words[...]
         while let word = rest.first, !word.hasPrefix("-"), path.isGroup {
+            if word == "help" { return help(rest.dropFirst(), below: path, surroundings) }
             guard path.enter(word) else { return .refusal(path.unknownCommand(word)) }
             rest = rest.dropFirst()
         }
         let flags = rest.prefix { $0 != "--" }
-        if flags.contains("--help") || flags.contains("-h") {
+        if flags.contains(where: path.isHelpFlag) {
             return .answer(help(path, surroundings))
         }
         guard case .action(let action) = path.command.body else {
@@ -45,9 +46,10 @@ package struct Program<Action: Sendable>: Sendable {
     }
 
     private func help(
-        _ words: ArraySlice<String>, _ surroundings: Surroundings
+        _ words: ArraySlice<String>, below group: CommandPath<Action>,
+        _ surroundings: Surroundings
     ) -> Invocation<Action> {
-        var path = CommandPath(root)
+        var path = group
         for word in words where word != "--help" && word != "-h" {
             guard path.enter(word) else { return .refusal(path.unknownCommand(word)) }
         }
@@ -115,6 +117,14 @@ struct CommandPath<Action: Sendable>: Sendable {
         if case .group = command.body { true } else { false }
     }
 
+    /// Whether the word is `--help`, or a group of this command's short flags with `h` among them.
+    func isHelpFlag(_ word: String) -> Bool {
+        let letters = command.keys.map(\.short).joined() + "h"
+        return word == "--help"
+            || word.hasPrefix("-") && word.contains("h")
+                && word.dropFirst().allSatisfy { letters.contains($0) }
+    }
+
     mutating func enter(_ word: String) -> Bool {
         guard let next = command.commands.first(where: { $0.name == word }) else { return false }
         command = next
@@ -124,9 +134,9 @@ struct CommandPath<Action: Sendable>: Sendable {
 
     func unknownCommand(_ word: String) -> String {
         guard isGroup else {
-            return report(["\(shown(word)): \(text) has no commands below it"])
+            return report(["\(shown(word)): \(text) has no subcommands"])
         }
-        let names = command.commands.map(\.name) + (words.count == 1 ? ["help"] : [])
+        let names = command.commands.map(\.name) + ["help"]
         return report([
             "unknown command \(shown(word))" + didYouMean(word, among: names)
         ])
@@ -135,7 +145,7 @@ struct CommandPath<Action: Sendable>: Sendable {
     func flagBeforeCommand(_ flag: String) -> String {
         let name = String(flag.prefix { $0 != "=" })
         if let owner = owner(of: name, below: command, words: words) {
-            return report(["\(name) belongs behind its command: \(owner) \(name)"])
+            return report(["\(name) must follow its command: \(owner) \(name)"])
         }
         let names = ["--help"] + (words.count == 1 ? ["--version"] : [])
         return report(["unknown flag \(shown(name))" + didYouMean(name, among: names)])
@@ -163,8 +173,7 @@ struct CommandPath<Action: Sendable>: Sendable {
         if problems.count > problemsShownMax {
             lines.append("\(text): and \(problems.count - problemsShownMax) more problems")
         }
-        let more = isGroup ? "lists every command" : "lists every key"
-        lines.append("\(text): nothing was done; `\(text) --help` \(more)")
+        lines.append("Run `\(text) --help` for usage.")
         return lines.map { $0 + "\n" }.joined()
     }
 }

@@ -17,6 +17,7 @@ struct Resolver<Action: Sendable> {
     /// In this order: unknown flags, bad flag values, variables, the file, missing keys, and
     /// conflicts.
     private(set) var problems: [String] = []
+    private var warnings: [String] = []
     private var fromFlags: [String: Found] = [:]
     private var fromVariables: [String: Found] = [:]
     private var fromFile: [String: Found] = [:]
@@ -48,7 +49,7 @@ struct Resolver<Action: Sendable> {
         for key in keys {
             if let entry = entry(for: key) { entries.append(entry) }
         }
-        let settings = Settings(entries, of: path.text)
+        let settings = Settings(entries, of: path.text, warnings: warnings)
         for rule in command.rules {
             let entries = rule.names.compactMap { settings.entry(of: $0) }
             // An invalid key was already reported, and rules about it can't be checked.
@@ -112,7 +113,11 @@ extension Resolver {
                 flags.arguments.append(word)
                 continue
             }
-            readFlag(word, &rest, into: &flags)
+            if word.hasPrefix("--") {
+                readFlag(word, &rest, into: &flags)
+            } else {
+                readShortFlags(word, into: &flags)
+            }
         }
         for (key, texts, written) in flags.given {
             fromFlags[key.name] = read(
@@ -120,6 +125,27 @@ extension Resolver {
                 place: key.isSwitch ? written : "\(key.flag) ", shows: !key.isSwitch)
         }
         readArguments(flags)
+    }
+
+    /// Reads `-l` or `-lR`. A switch that is already on may be given again.
+    private mutating func readShortFlags(_ word: String, into flags: inout Flags) {
+        for letter in word.dropFirst() {
+            guard let key = command.keys.first(where: { $0.short.contains(letter) }) else {
+                let hint =
+                    word.count > 2 ? didYouMean("-" + word, among: command.keys.map(\.flag)) : ""
+                let unknown = hint.isEmpty ? "-\(letter)" : word
+                problems.append("unknown flag \(shown(unknown))" + hint)
+                flags.hasUnknown = true
+                return
+            }
+            if let known = flags.given.first(where: { $0.key.name == key.name }) {
+                if known.texts != ["true"] {
+                    problems.append("\(key.flag) is given twice; keep one")
+                }
+            } else {
+                flags.given.append((key, ["true"], word))
+            }
+        }
     }
 
     private mutating func readFlag(
@@ -145,7 +171,7 @@ extension Resolver {
             guard let next = rest.first, !next.hasPrefix("--") else {
                 problems.append(
                     "\(flag) needs a value: \(flag) \(key.placeholder)"
-                        + (rest.first.map { "; for one like \(shown($0)) write \(flag)=..." }
+                        + (rest.first.map { "; for a value such as \(shown($0)) write \(flag)=..." }
                             ?? ""))
                 fromFlags[key.name] = Found(stored: nil, source: .flag(key.flag))
                 return
@@ -161,7 +187,7 @@ extension Resolver {
         if key.isList {
             flags.given[index].texts.append(text)
         } else {
-            problems.append("\(key.flag) is there twice; keep one")
+            problems.append("\(key.flag) is given twice; keep one")
         }
     }
 
@@ -227,7 +253,13 @@ extension Resolver {
                 fromVariables[key.name] = read(
                     .text(text), of: key, from: .variable(name), place: "\(name)=")
             } else if !variablesKnown.contains(name) {
-                problems.append(unknownVariable(name, prefix: variablePrefix))
+                // A typo must not leave a configured service running with a default value.
+                let message = unknownVariable(name, prefix: variablePrefix)
+                if command.file == nil {
+                    warnings.append(message)
+                } else {
+                    problems.append(message)
+                }
             }
         }
     }
@@ -247,7 +279,7 @@ extension Resolver {
         if name.contains("_SERVICE_") || name.contains("_PORT") {
             return "\(start); if Kubernetes set it, put `enableServiceLinks: false` into the pod"
         }
-        return "\(start); names that begin with \(prefix) are kept for keys"
+        return "\(start); names that begin with \(prefix) are reserved for options"
     }
 }
 
@@ -303,7 +335,7 @@ extension Resolver {
     private func unknownMember(_ name: String) -> String {
         if let key = keysByName[name], key.reach != .everywhere, !isArgument(key) {
             let others = key.reach == .flag ? "a flag" : "a flag or a variable"
-            return "\"\(name)\" cannot stand in a file, only as \(others)"
+            return "\"\(name)\" cannot be set in a file, only as \(others)"
         }
         let known = command.keys.filter { $0.reach == .everywhere }.map(\.name)
         return "unknown key \"\(shown(name))\"" + didYouMean(name, among: known) { "\"\($0)\"" }

@@ -1,13 +1,30 @@
+internal import Glibc
 package import JSON
 
 extension Terminal {
     /// The `--json` flag of every command whose output programs may read.
     package static let json = Key(
-        "json", .boolean, default: false, help: "For programs: JSON on standard output.",
+        "json", .boolean, default: false, help: "Print the result as JSON.",
         reach: .flag)
+    /// The `--yes` flag of every command that calls `Settings.confirm`.
+    package static let yes = Key(flag: "yes", short: "y", help: "Don't ask for confirmation.")
 }
 
 extension Settings {
+    private struct Cancelled: Error, CustomStringConvertible {
+        let description = "cancelled"
+    }
+
+    /// Throws unless the user agrees to `consequence`, on the terminal or with `--yes`.
+    package func confirm(_ consequence: String) throws {
+        if self[Terminal.yes] { return }
+        guard isatty(STDIN_FILENO) == 1 else {
+            throw WrongUsage(description: "this \(consequence); add --yes to confirm")
+        }
+        Terminal.say("This \(Terminal.escaped(consequence)). Continue? [y/N] ")
+        guard ["y", "yes"].contains(readLine()?.lowercased() ?? "") else { throw Cancelled() }
+    }
+
     /// Answers with `text`, or with `json` if `--json` is given.
     package func say(_ text: String, _ json: JSONValue) {
         let text = self[Terminal.json] ? json.text : text

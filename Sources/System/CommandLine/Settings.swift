@@ -29,11 +29,14 @@ package struct Settings: Sendable {
 
     /// The command without flags and arguments: `cairn admin node list`.
     package let command: String
+    /// Mistakes that don't stop the command.
+    package let warnings: [String]
     /// In the order of the help.
     private let entries: [Entry]
     private let entriesByName: [String: Entry]
 
-    init(_ entries: [Entry], of command: String) {
+    init(_ entries: [Entry], of command: String, warnings: [String] = []) {
+        self.warnings = warnings
         self.command = command
         self.entries = entries
         entriesByName = Dictionary(

@@ -1,4 +1,4 @@
-/// Text in aligned columns.
+/// Text in aligned columns. Control characters in cells are escaped.
 package struct Table {
     private var rows: [[String]]
 
@@ -6,12 +6,19 @@ package struct Table {
         rows = [heads.map { $0.uppercased() }]
     }
 
+    /// A table without a header row.
+    package init() {
+        rows = []
+    }
+
     package mutating func add(_ row: [String]) {
-        rows.append(row)
+        rows.append(row.map { Terminal.escaped($0) })
     }
 
     package var text: String {
-        let widths = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
+        let widths = (rows.first ?? []).indices.map { column in
+            rows.map { $0[column].count }.max() ?? 0
+        }
         return rows.map { row in
             var line = ""
             for (column, cell) in row.enumerated() {

@@ -23,7 +23,9 @@ package enum Terminal {
     /// Interprets the command line. Returns only when there is something to do.
     package static func start<Action>(_ program: Program<Action>) -> (Action, Settings) {
         switch program.interpret(surroundings) {
-        case .action(let action, let settings): return (action, settings)
+        case .action(let action, let settings):
+            for warning in settings.warnings { say("\(settings.command): warning: \(warning)\n") }
+            return (action, settings)
         case .answer(let text):
             put(text)
             exit(.done)
@@ -47,6 +49,23 @@ package enum Terminal {
     /// Writes a message to standard error. Failures are ignored: there is nowhere to report them.
     package static func say(_ text: String) {
         _ = write(text, to: STDERR_FILENO)
+    }
+
+    /// Escapes control characters. Names come from other users, so they must not control the
+    /// terminal or forge lines.
+    package static func escaped(_ text: String, keepingLines: Bool = false) -> String {
+        var result = ""
+        for scalar in text.unicodeScalars {
+            let properties = scalar.properties
+            if scalar == "\n" {
+                result += keepingLines ? "\n" : "\\n"
+            } else if properties.generalCategory == .control || properties.isBidiControl {
+                result += "\\u{\(String(scalar.value, radix: 16))}"
+            } else {
+                result.unicodeScalars.append(scalar)
+            }
+        }
+        return result
     }
 
     /// Exits without running C++ destructors, which would free objects that other threads still

@@ -37,7 +37,8 @@ struct BackupCommands {
         required: "name", .string, help: "As `cairn admin backup list` shows it.")
     private static let at = Key(
         optional: "at", .string,
-        help: "The moment to go back to, as 2026-11-21T20:15:03Z; the newest, if absent.",
+        help: "The time to go back to, such as 12h, 2026-11-21 or 2026-11-21T20:15:03Z. "
+            + "The default is the newest backup.",
         reach: .flag)
 
     static let command = JobCommand(
@@ -345,8 +346,12 @@ struct BackupCommands {
             let newest = try archive.newest()
             return (newest, newest.manifest.time)
         }
-        guard let time = BackupTime.parse(text) else {
-            throw WrongUsage(description: "--at \(text): write a time as 2026-11-21T20:15:03Z")
+        let typed = TimeArgument(text)?.past(from: SystemClock.shared.wallTime())
+        guard let time = BackupTime.parse(text) ?? typed.map({ UInt64($0.nanosecondsSince1970) })
+        else {
+            throw WrongUsage(
+                description: "--at \(text): write a time as 12h, 2026-11-21 or 2026-11-21T20:15:03Z"
+            )
         }
         return text.contains(".")
             ? (try archive.backup(for: time), time) : try archive.backup(forSecond: time)
@@ -374,7 +379,7 @@ struct BackupCommands {
                 ("at", .string(BackupTime.name(of: moment))),
             ]))
         guard !files.failures.isEmpty else { return }
-        for failure in files.failures { Terminal.say("\(failure)\n") }
+        for failure in files.failures { Terminal.say(Terminal.escaped(failure) + "\n") }
         Terminal.exit(.failed)
     }
 
@@ -426,7 +431,9 @@ struct BackupCommands {
                 ("chunksMissing", number(made.lost.chunkCount)), ("filesLost", array(lostFiles)),
             ]))
         guard !made.lost.isEmpty else { return }
-        for version in made.lost.versions { Terminal.say("lost: \(version)\n") }
+        for version in made.lost.versions {
+            Terminal.say(Terminal.escaped("lost: \(version)") + "\n")
+        }
         for drive in made.lost.unsearched { Terminal.say("not searched for losses: \(drive)\n") }
         Terminal.say(
             "The backup lacks contents of these files, so they can't be read in the new cluster. "

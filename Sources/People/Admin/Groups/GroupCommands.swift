@@ -23,7 +23,7 @@ struct GroupCommands {
             Command(
                 "transfer-leader", summary: "Let another member lead a group.",
                 arguments: [group],
-                sections: [Section("How", [to, AdminCommands.dryRun]), ClusterKeys.section],
+                sections: [Section("Options", [to, AdminCommands.dryRun]), ClusterKeys.section],
                 action: .groupTransfer),
             Command(
                 "balance", summary: "Spread the leaders evenly over the nodes.",

@@ -39,12 +39,12 @@ struct ShardCommands {
             Command(
                 "split", summary: "Move the upper half of a shard's slots to another one.",
                 arguments: [shard],
-                sections: [Section("How", [to, AdminCommands.dryRun]), ClusterKeys.section],
+                sections: [Section("Options", [to, AdminCommands.dryRun]), ClusterKeys.section],
                 action: .shardSplit),
             Command(
                 "move", summary: "Move slots to another shard, while they serve.",
                 arguments: [slots],
-                sections: [Section("How", [to, AdminCommands.dryRun]), ClusterKeys.section],
+                sections: [Section("Options", [to, AdminCommands.dryRun]), ClusterKeys.section],
                 action: .shardMove),
             Command(
                 "keep", summary: "Give up moves: the slots stay in the shard that they are in.",
@@ -64,7 +64,7 @@ struct ShardCommands {
                     Example("cairn admin shard place 2 --on 1,4,5", "Replicas on these nodes."),
                     Example("cairn admin shard place 2 --on any", "As the cluster chooses again."),
                 ], arguments: [shard],
-                sections: [Section("How", [on, AdminCommands.dryRun]), ClusterKeys.section],
+                sections: [Section("Options", [on, AdminCommands.dryRun]), ClusterKeys.section],
                 action: .shardPlace),
         ])
 

@@ -32,7 +32,7 @@ struct SkipEntryCommand {
                 "cairn admin group skip-entry 1 5012 --without 3", "Skip while node 3 is down."),
         ],
         arguments: [group, entry],
-        sections: [Section("How", [without, AdminCommands.dryRun]), ClusterKeys.section],
+        sections: [Section("Options", [without, AdminCommands.dryRun]), ClusterKeys.section],
         action: .groupSkipEntry)
 
     /// Thirty seconds of attempts, which allows for elections and restarts.

@@ -65,7 +65,7 @@ struct NodeCommands {
                     + "then the process may be stopped and its folder deleted. Refused "
                     + "where a group would be left without a majority.",
                 arguments: [node],
-                sections: [Section("How", [dead, dryRun]), ClusterKeys.section],
+                sections: [Section("Options", [dead, dryRun]), ClusterKeys.section],
                 action: .nodeRemove),
             Command(
                 "forget", summary: "Forget a node that was removed.",
@@ -78,13 +78,13 @@ struct NodeCommands {
                 discussion: "First the new node joins, then the old one is drained and removed, so "
                     + "that no group has fewer copies meanwhile.",
                 arguments: [node],
-                sections: [Section("How", [by, dead, dryRun]), ClusterKeys.section],
+                sections: [Section("Options", [by, dead, dryRun]), ClusterKeys.section],
                 action: .nodeReplace),
             Command(
                 "drain", summary: "Take everything from a node, which stays in the cluster.",
                 discussion: "For work on a machine that takes long. A short restart needs none: a "
                     + "node that is stopped hands over what it leads.", arguments: [node],
-                sections: [Section("How", [detach, dryRun]), ClusterKeys.section],
+                sections: [Section("Options", [detach, dryRun]), ClusterKeys.section],
                 action: .nodeDrain),
             Command(
                 "undrain", summary: "Let a node take part again.", arguments: [node],

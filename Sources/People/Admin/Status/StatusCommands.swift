@@ -18,7 +18,7 @@ struct StatusCommands {
         JobCommand(
             "watch", summary: "The same, live, with commits a second; Ctrl-C ends it.",
             discussion: "With --json, one line for each look.",
-            sections: [Section("How", [every, count]), ClusterKeys.section], action: .watch),
+            sections: [Section("Options", [every, count]), ClusterKeys.section], action: .watch),
     ]
 
     let admin: AdminCommands

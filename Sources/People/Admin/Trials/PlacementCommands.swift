@@ -36,7 +36,7 @@ struct PlacementCommands {
                 ],
                 sections: [
                     Section("Nodes", [nodes]), Section("Changes", [add, remove, weight]),
-                    Section("How", [Terminal.json]),
+                    Section("Options", [Terminal.json]),
                 ], action: .placementSimulate)
         ])
 
