@@ -97,7 +97,7 @@ import Testing
             #expect(made.contains(#""chunksNew":3"#), "\(made)")
             let moment = try value(of: "backup", in: made)
             let second = try write(5_000_000, to: "film")
-            #expect(try anna.cairn("rm", "/photos/2026/note", "--for-good").code == 0)
+            #expect(try anna.cairn("rm", "/photos/2026/note", "--permanent").code == 0)
             try FileManager.default.removeItem(atPath: photos + "/note")
             let log = try back(up: ["--log-only"])
             #expect(log.contains(#""chunksNew":2"#), "\(log)")

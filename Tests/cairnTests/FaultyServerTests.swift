@@ -42,6 +42,20 @@ import Testing
         }
     }
 
+    @Test func `a cluster without a quorum is reported as such, not as a dead node`() throws {
+        try withFolder { folder in
+            let gateway = try FakeGateway { request, _ in
+                request.target == "gateways"
+                    ? Answer(body: #"{"gateways":["http://127.0.0.1:1"]}"#)
+                    : Answer(status: 503, body: #"{"error":{"code":"no_leader"}}"#)
+            }
+            defer { gateway.stop() }
+            let variables = ["HOME": folder, "CAIRN_URL": gateway.url, "CAIRN_TOKEN": "token"]
+            let list = try Run(["ls"], variables: variables)
+            #expect(list.code == 1 && list.talk.contains("the cluster has no quorum"), "\(list)")
+        }
+    }
+
     @Test func `no name from the server leaves the target or reaches a partial file`() throws {
         let names = [
             "../../escaped", "..", ".", "", "/absolute", #"a/\u0301b"#, #"nul\u0000"#,

@@ -79,7 +79,7 @@ import World
             #expect(try done("whoami").hasPrefix("anna: "))
             // Local files are kept.
             let refused = try anna.cairn("get", "/x/y/a.txt", folder)
-            #expect(refused.code == 1 && refused.talk.contains("--replace"), "\(refused.talk)")
+            #expect(refused.code == 1 && refused.talk.contains("--overwrite"), "\(refused.talk)")
             let missing = try anna.cairn("cat", "/x/z")
             #expect(missing.talk.contains("no such file or folder"), "\(missing.talk)")
             _ = try done("rm", "/x")

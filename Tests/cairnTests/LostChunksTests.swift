@@ -77,7 +77,7 @@ import Testing
             #expect(try server.cairn(create + ["--new"]).code == 0)
             _ = try Self.save([UInt8](repeating: 1, count: 50_000), as: "photo", anna.client())
             let moment = BackupTime.name(of: UInt64(Date().timeIntervalSince1970 * 1e9))
-            #expect(try anna.cairn("rm", "/photo", "--for-good").code == 0)
+            #expect(try anna.cairn("rm", "/photo", "--permanent").code == 0)
             server = try Self.emptied(server)
             // The drive lets go of the chunk a moment after the deletion.
             var backup = try server.cairn(create + ["--log-only"])

@@ -74,11 +74,11 @@ import Testing
                     ])
             }
             #expect(try cairn("get", "/film", back).code == 1)
-            var put = try cairn("put", "--again", folder + "/film")
+            var put = try cairn("put", "--force", folder + "/film")
             // Nodes of tests get other ports when they start again, and tell each other.
             for _ in 0..<60 where put.code != 0 {
                 usleep(500_000)
-                put = try cairn("put", "--again", folder + "/film")
+                put = try cairn("put", "--force", folder + "/film")
             }
             #expect(put.code == 0, "\(put.output)\(put.talk)")
             #expect(try cairn("get", "/film", back).code == 0)

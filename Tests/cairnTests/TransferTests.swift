@@ -27,7 +27,7 @@ import Testing
     @Test func `get never writes a wrong file or loses a local one`() throws {
         try withNode(
             treesComeBackWithTheirTimes, differingLocalFilesAreKept, partialFilesAreVerified,
-            linksAreNotFollowed)
+            linksAreNotFollowed, modesAndLinksComeBack, downloadedLinksAreNotFollowed)
     }
 
     // MARK: Uploads
@@ -69,14 +69,14 @@ import Testing
             mkdir t; echo file >t/clash; cairn mkdir /t/folder; cairn put t >/dev/null 2>&1
             rm t/clash; mkdir t/clash t/closed t/z
             for name in a b c d folder z/e; do echo $name >t/$name; done
-            ln -s a t/link; chmod 0 t/c t/closed
+            mkfifo t/pipe; chmod 0 t/c t/closed
             \(user) cairn put t; code=$?; chmod 700 t/closed; exit $code
             """)
         #expect(put.code == 1, "\(put)")
         for part in [
             "t/c: cannot open: Permission denied; check the permissions",
             "t/closed: cannot open the folder", "t/clash: is a folder, but /t/clash is a file",
-            "t/folder: is a file, but /t/folder is a folder", "t/link: is a symbolic link",
+            "t/folder: is a file, but /t/folder is a folder", "t/pipe: is a pipe",
             "4 files uploaded (10 bytes), 5 failed",
         ] {
             #expect(put.talk.contains(part), "\(put)")
@@ -101,8 +101,8 @@ import Testing
         }
         let touched = try shell.run("touch -d @1700000001.123456789 big; cairn put big")
         #expect(touched.code == 0 && touched.talk.contains("1 unchanged"), "\(touched)")
-        let info = try shell.output("cairn info /big")
-        #expect(info.contains(#""version": 2"#) && info.contains(":21.123456789Z"), "\(info)")
+        let info = try shell.output("cairn info /big --json")
+        #expect(info.contains(#""version":2"#) && info.contains(":21.123456789Z"), "\(info)")
     }
 
     private func changingFilesAreNotSaved(_ shell: ShellFolder) throws {
@@ -168,8 +168,8 @@ import Testing
             echo pay 100 >s; touch -d @1700000000 s; cairn put s
             echo pay 999 >s; touch -d @1700000000 s; chmod 600 s; cairn get /s
             """)
-        #expect(get.code == 1 && get.talk.contains("--replace overwrites it"), "\(get)")
-        let output = try shell.output("cat s; cairn get /s --replace; cat s; stat -c %a s")
+        #expect(get.code == 1 && get.talk.contains("--overwrite overwrites it"), "\(get)")
+        let output = try shell.output("cat s; cairn get /s --overwrite; cat s; stat -c %a s")
         #expect(output == "pay 999\ns\npay 100\n600\n")
     }
 
@@ -197,11 +197,57 @@ import Testing
             cairn put in; echo secret >outside/file
             ln -s ../../outside/file out/in/\(partial(of: "a")); ln outside/file out/in/\(partial(of: "b"))
             ln -s ../../outside/file out/in/c; ln -s ../../outside out/in/sub
-            cairn get /in out --replace
+            cairn get /in out --overwrite
             """)
         #expect(
             get.code == 1 && get.talk.contains("2 files downloaded (8 bytes), 2 failed"), "\(get)")
         #expect(try shell.output("cat outside/* out/in/{a,b}") == "secret\nnew\nnew\n")
+    }
+
+    private func modesAndLinksComeBack(_ shell: ShellFolder) throws {
+        let output = try shell.output(
+            """
+            umask 022; mkdir -p m/private m/one; echo a >m/run; echo b >m/private/key
+            head -c 9000000 /dev/zero >m/large; chmod 600 m/private/key m/large; chmod 700 m/private
+            chmod 4755 m/run; ln -s ../nowhere m/link; ln -s private m/folder
+            touch -d @1700000000.5 m/private
+            cairn put -q m; cairn get -q /m out; diff -r --no-dereference m out/m
+            (cd out/m; stat -c '%n %a' run large private private/key; stat -c %.1Y private)
+            chmod 700 m/run; ln -sf run m/link; touch -d @1600000000 m/private; cairn put m 2>&1
+            cairn get /m out --overwrite 2>&1; readlink out/m/link
+            cairn cp /m /m2; cairn get -q /m2; stat -c '%n %a' m2/run; stat -c %Y m2/private
+            readlink m2/folder
+            """)
+        #expect(
+            output == """
+                run 755
+                large 600
+                private 700
+                private/key 600
+                1700000000.5
+                m/link
+                1 file uploaded (3 bytes), 4 unchanged
+                out/m/link
+                1 file downloaded (3 bytes), 4 unchanged
+                run
+                m2/run 700
+                1600000000
+                private
+
+                """)
+    }
+
+    private func downloadedLinksAreNotFollowed(_ shell: ShellFolder) throws {
+        _ = try shell.output(
+            """
+            mkdir trap outside; ln -s $PWD/outside trap/x; cairn put -q trap; cairn get -q /trap out
+            rm trap/x; mkdir trap/x; echo evil >trap/x/file; cairn rm /trap/x; cairn put -q trap
+            """)
+        for operands in ["/trap out", "/trap/x/. out/trap/x", "/trap/x/file out/trap/x"] {
+            let get = try shell.run("cairn get --overwrite \(operands)")
+            #expect(get.code == 1 && get.talk.contains("is a symbolic link"), "\(get)")
+        }
+        #expect(try shell.output("ls -A outside") == "")
     }
 
     // MARK: Arguments

@@ -5,11 +5,13 @@ internal import World
 package actor ClientPool {
     package nonisolated let progress = HTTPConnection.Progress()
     package nonisolated let connectionCount: Int
+    nonisolated let isUploadOnly: Bool
     private var free: [Worker] = []
     private var waiting: [CheckedContinuation<Worker, Never>] = []
 
     package init(_ login: Login, connectionCount: Int) throws {
         self.connectionCount = connectionCount
+        isUploadOnly = login.link?.isUploadOnly == true
         for number in 0..<connectionCount {
             let client = try CloudClient(login, progress: progress)
             if number == 0 { client.learnGateways() }

@@ -1,5 +1,6 @@
 internal import Coding
 package import JSON
+internal import World
 
 /// A file or folder in the cluster.
 package struct RemoteItem: Sendable {
@@ -10,7 +11,23 @@ package struct RemoteItem: Sendable {
     /// RFC 3339, to the second.
     package let modified: String
     package let version: Int
+    /// The POSIX permission bits, if a client has stored them.
+    package let mode: UInt32?
     package let json: JSONValue
+
+    /// A symbolic link is stored as a file of this media type, whose content is its target.
+    static let symbolicLinkType = "inode/symlink"
+
+    /// A file whose size is impossible for a target counts as a regular file.
+    package var isSymbolicLink: Bool { isSymbolicLink(byteCount: byteCount) }
+
+    var kind: FileStatus.Kind { isFolder ? .folder : isSymbolicLink ? .symbolicLink : .file }
+
+    var modificationTime: WallTime? { json["modified_at"]?.string.flatMap { WallTime(text: $0) } }
+
+    func isSymbolicLink(byteCount: Int) -> Bool {
+        json["mime_type"]?.string == Self.symbolicLinkType && (1..<4_096).contains(byteCount)
+    }
 
     package init(_ json: JSONValue) throws {
         guard let id = json["file_id"]?.string, let name = json["name"]?.string,
@@ -22,6 +39,7 @@ package struct RemoteItem: Sendable {
         byteCount = json["size"]?.integer ?? 0
         modified = secondsText(json["modified_at"]?.string ?? "")
         version = json["version"]?.integer ?? 0
+        mode = json["mode"]?.string.flatMap { UInt32($0, radix: 8) }.map { $0 & 0o777 }
         self.json = json
     }
 }
@@ -33,13 +51,81 @@ package func secondsText(_ time: String) -> String {
 }
 
 extension CloudClient {
+    /// `path` has one of the forms of `RemotePath`. The caller adds the path to an error's text.
     package func item(at path: String) throws -> RemoteItem {
-        try RemoteItem(ask("GET", "files?path=\(percentEncoded(path))"))
+        let path = RemotePath(path)
+        if let link, path.root != .link(link.address) {
+            throw Refused(
+                status: 400, code: "other_link",
+                description: "a link cannot be combined with other paths; run a command for each")
+        }
+        var route = "files"
+        switch path.root {
+        case .drive: break
+        case .id(let id): route += "/" + percentEncoded(id)
+        case .shared(let user, let name):
+            route += "/" + percentEncoded(try sharedItem(named: name, by: user).id)
+        case .link:
+            guard let link else {
+                throw Refused(
+                    status: 400, code: "link_not_supported",
+                    description: "links work only with ls, get, put, cat, info and du")
+            }
+            if link.isUploadOnly {
+                guard path.names.isEmpty else { throw Self.uploadOnly }
+                return link.item
+            }
+            route += "/" + percentEncoded(link.item.id)
+        }
+        if path.root == .drive || !path.names.isEmpty {
+            route += "?path=" + percentEncoded("/" + path.names.joined(separator: "/"))
+        }
+        do { return try RemoteItem(ask("GET", route)) } catch let error as Refused
+            where error.code == Self.notFound.code
+        {
+            throw Self.notFound
+        }
     }
 
-    /// By words of its name.
-    package func search(for words: String) throws -> JSONValue {
-        try ask("GET", "search?q=\(percentEncoded(words))")
+    private static let notFound = Refused(
+        status: 404, code: "no_node", description: "no such file or folder")
+    static let uploadOnly = Refused(
+        status: 403, code: "upload_only",
+        description: "this link only accepts files, without subfolders; use `cairn put FILE LINK`")
+
+    /// The items that others share with the user.
+    package func sharedItems() throws -> [RemoteItem] {
+        let found = try knownSharedItems ?? items(of: "shared-with-me")
+        knownSharedItems = found
+        return found
+    }
+
+    private func sharedItem(named name: String, by user: String) throws -> RemoteItem {
+        let found = try sharedItems().filter {
+            $0.name == name && $0.json["shared_by"]?.string == user
+        }
+        guard let item = found.first else {
+            throw Refused(
+                status: 404, code: "no_share",
+                description:
+                    "\(user) shares nothing named \"\(name)\" with you; see `cairn shared`, "
+                    + "or begin the path with a slash if it is in your own drive")
+        }
+        guard found.count == 1 else {
+            throw Refused(
+                status: 409, code: "ambiguous",
+                description: "\(user) shares several items named \"\(name)\"; use one of "
+                    + found.map { "id:\($0.id)" }.joined(separator: ", "))
+        }
+        return item
+    }
+
+    /// Returns one page of the items whose names have these words.
+    package func search(
+        for words: String, limit: Int = 50, cursor: String? = nil
+    ) throws -> JSONValue {
+        let page = cursor.map { "&cursor=\(percentEncoded($0))" } ?? ""
+        return try ask("GET", "search?q=\(percentEncoded(words))&limit=\(limit)\(page)")
     }
 
     /// Nil if there is none.
@@ -49,7 +135,7 @@ extension CloudClient {
         }
     }
 
-    /// `list` is `folders/ID/contents` or `trash`.
+    /// Reads all pages of a list, such as `folders/ID/contents` or `trash`.
     package func items(of list: String) throws -> [RemoteItem] {
         var items: [RemoteItem] = []
         var cursor: String?
@@ -70,46 +156,58 @@ extension CloudClient {
     }
 
     func items(inFolder id: String) throws -> [RemoteItem] {
-        try items(of: "folders/\(percentEncoded(id))/contents")
+        guard link?.isUploadOnly != true else { throw Self.uploadOnly }
+        return try items(of: "folders/\(percentEncoded(id))/contents")
     }
 
-    /// With all folders above it that don't exist yet.
-    package func makeFolders(at path: String) throws -> RemoteItem {
-        var folder = try item(at: "/")
-        var isNew = false
-        var done = ""
-        for name in path.split(separator: "/") {
-            done += "/" + name
-            if !isNew, let known = try itemIfThere(at: done) {
-                guard known.isFolder else {
-                    throw Refused(
-                        status: 409, code: "name_taken",
-                        description: "\(done) is a file; choose another folder")
-                }
-                folder = known
-                continue
+    /// Creates the folder and any missing folders above it.
+    package func makeFolders(at text: String) throws -> RemoteItem {
+        let path = RemotePath(text)
+        guard let name = path.names.last, try itemIfThere(at: text) == nil else {
+            let known = try item(at: text)
+            guard known.isFolder else {
+                throw Refused(
+                    status: 409, code: "name_taken",
+                    description: "\(path.text) is a file; choose another name")
             }
-            folder = try makeFolder(String(name), inFolder: folder.id)
-            isNew = true
+            return known
         }
-        return folder
+        return try makeFolder(name, inFolder: makeFolders(at: path.parent.text).id)
     }
 
-    func makeFolder(_ name: String, inFolder id: String) throws -> RemoteItem {
-        let body = object([("name", .string(name)), ("parent_folder_id", .string(id))])
-        return try RemoteItem(ask("POST", "folders", body))
+    func makeFolder(
+        _ name: String, inFolder id: String, like status: FileStatus? = nil
+    ) throws -> RemoteItem {
+        guard link == nil else {
+            throw Refused(
+                status: 403, code: "forbidden",
+                description: "folders cannot be created through a link; upload files or an archive")
+        }
+        let fields: [(String, JSONValue.Content)] = [
+            ("name", .string(name)), ("parent_folder_id", .string(id)),
+        ]
+        return try RemoteItem(ask("POST", "folders", object(fields + (status?.attributes ?? []))))
     }
 }
 
 extension CloudClient.Refused {
     static let malformed = Self(
         status: 200, code: "malformed",
-        description: "the server's answer is no answer of Cairn; check the address")
+        description: "unexpected answer; check that the address is that of a Cairn server")
 
-    /// Reads the `error` member of an answer.
+    /// Reads the `error` member of an answer. Advice for callers of the API is replaced by advice
+    /// for users of the command line.
     init(_ error: JSONValue?, status: Int) {
-        self.init(
-            status: status, code: error?["code"]?.string ?? "http_\(status)",
-            description: error?["message"]?.string ?? "the server answers \(status)")
+        let code = error?["code"]?.string ?? "http_\(status)"
+        let description =
+            switch code {
+            case "unauthorized":
+                "your login or token is invalid or has expired; run `cairn login`"
+            case "no_leader":
+                "the cluster has no quorum: a majority of its nodes must be running and connected; "
+                    + "an administrator can check with `cairn admin status`"
+            default: error?["message"]?.string ?? "the server answered with status \(status)"
+            }
+        self.init(status: status, code: code, description: description)
     }
 }

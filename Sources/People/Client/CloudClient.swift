@@ -14,6 +14,10 @@ package final class CloudClient: @unchecked Sendable {
     private var gateways: [String]
     private let folder = PersonalFolder()
     private var isLearning = false
+    /// The answer of `sharedItems`, which is requested once.
+    var knownSharedItems: [RemoteItem]?
+
+    var link: LinkAccess? { login.link }
 
     /// How often a request is sent when gateways fail.
     private static let attemptCountMax = 8
@@ -34,6 +38,7 @@ package final class CloudClient: @unchecked Sendable {
     }
 
     private func askForGateways() {
+        guard link == nil else { return }
         isLearning = true
         defer { isLearning = false }
         guard let answer = try? ask("GET", "gateways") else { return }
@@ -48,6 +53,14 @@ package final class CloudClient: @unchecked Sendable {
         package let status: Int
         package let code: String
         package let description: String
+    }
+
+    /// Whether every further request would get this error too.
+    package static func affectsAllRequests(_ error: any Error) -> Bool {
+        let kind = (error as? HTTPConnection.Failure)?.kind
+        let refusal = error as? Refused
+        return kind == .notConnected || kind == .untrusted || refusal?.status == 401
+            || refusal?.code == "no_leader"
     }
 
     // MARK: Requests
@@ -77,12 +90,14 @@ package final class CloudClient: @unchecked Sendable {
         _ headers: [String] = [], key: String? = nil, to sink: (([UInt8]) -> Bool)? = nil
     ) throws -> HTTPConnection.Response {
         var request = HTTPConnection.Request(method, "")
-        request.headers = headers
+        request.headers = headers + (link?.headers ?? [])
         if !login.token.isEmpty { request.headers.append("Authorization: Bearer \(login.token)") }
         if method != "GET" {
             request.headers.append("Idempotency-Key: \(key ?? Self.newIdempotencyKey())")
         }
         request.body = body
+        // A gateway that answers knows more about an outage than one that is down.
+        var unavailable: HTTPConnection.Response?
         for attempt in 1... {
             request.url = "\(gateways[0])/api/v1/\(path)"
             let isLast = attempt == Self.attemptCountMax
@@ -95,10 +110,13 @@ package final class CloudClient: @unchecked Sendable {
                 // One gateway is gone, and perhaps for good: others may have come.
                 if attempt > 1, !isLearning { askForGateways() }
                 return try Self.checked(response)
-            case .success: break
+            case .success(let response): unavailable = response
             case .failure(let error):
                 let mayTryAgain =
                     error.kind == .notConnected || error.kind == .broken && sink == nil
+                if isLast, error.kind == .notConnected, let unavailable {
+                    return try Self.checked(unavailable)
+                }
                 guard mayTryAgain, !isLast else { throw error }
             }
             nextGateway()

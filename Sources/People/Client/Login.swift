@@ -13,6 +13,8 @@ package struct Login: Sendable {
     package var name: String?
     /// The file with the certificate of the cluster's authority; nil for a public one.
     package var authority: String?
+    /// Set for a guest of a public link, who has no token.
+    var link: LinkAccess?
 
     package init(gateway: String, token: String, name: String?, authority: String?) {
         self.gateway = gateway
@@ -28,12 +30,12 @@ package struct Login: Sendable {
     package static func read(from folder: PersonalFolder) throws -> Login {
         let path = folder.path("login.json")
         guard let text = try? SmallFile.text(at: path) else {
-            throw Missing(description: "nobody is logged in; `cairn login URL` does it")
+            throw Missing(description: "you are not logged in; run `cairn login URL`")
         }
         let value = try JSONValue(
             parsing: Array(text.utf8), limits: JSONLimits(byteCountMax: 1 << 20, depthMax: 8))
         guard let token = value["token"]?.string, let gateway = value["gateway"]?.string else {
-            throw Missing(description: "\(path) is damaged; `cairn login URL` makes it anew")
+            throw Missing(description: "\(path) is damaged; run `cairn login URL` again")
         }
         return Login(
             gateway: gateway, token: token, name: value["name"]?.string,

@@ -18,6 +18,9 @@ package struct Past: Sendable {
     }
 
     func item(at path: RemotePath, _ client: CloudClient) throws -> RemoteItem {
+        guard path.root == .drive else {
+            throw TransferError("--at works only for paths in your own drive")
+        }
         var item = try client.item(at: "/")
         for name in path.names {
             guard item.isFolder,

@@ -32,7 +32,7 @@ extension StorageSummary {
         return
             "\(count) chunks of files have no copy that can be read. Start all nodes, and look whether "
             + "their disks are mounted. If these are lost, save the files from a backup (`cairn admin "
-            + "export`, `cairn put --again`): \(lost.prefix(5).joined(separator: " "))"
+            + "export`, `cairn put --force`): \(lost.prefix(5).joined(separator: " "))"
     }
 
     /// The advice that `cairn admin status` prints.

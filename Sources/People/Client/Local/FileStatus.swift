@@ -1,4 +1,5 @@
 internal import Glibc
+internal import JSON
 internal import World
 
 /// The result of `stat`. Any write to a file changes its status.
@@ -56,6 +57,14 @@ struct FileStatus: Equatable, Sendable {
         owner = status.st_uid
         linkCount = Int(status.st_nlink)
     }
+
+    /// The permission bits as the API writes them.
+    var modeText: String { String(("000" + String(permissions, radix: 8)).suffix(4)) }
+
+    /// The modification time and the permission bits, as fields of the API.
+    var attributes: [(String, JSONValue.Content)] {
+        [("modified_at", .string(modified.preciseText)), ("mode", .string(modeText))]
+    }
 }
 
 extension WallTime {
@@ -63,6 +72,13 @@ extension WallTime {
         let seconds = min(max(0, time.tv_sec), Int.max / 1_000_000_000 - 1)
         let fraction = seconds == time.tv_sec ? time.tv_nsec : 0
         self.init(nanosecondsSince1970: Int64(seconds * 1_000_000_000 + fraction))
+    }
+
+    /// The access and modification times for `futimens`, both set to this time.
+    var fileTimes: [timespec] {
+        let (seconds, fraction) = Int(nanosecondsSince1970).quotientAndRemainder(
+            dividingBy: 1_000_000_000)
+        return Array(repeating: timespec(tv_sec: seconds, tv_nsec: fraction), count: 2)
     }
 
     /// Whether the time may come from a file system or an archive that stores only seconds.

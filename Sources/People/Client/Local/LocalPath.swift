@@ -1,10 +1,18 @@
 internal import Glibc
+internal import World
 
 /// A file or folder on this machine. All access to local folders goes through this type.
 ///
 /// The user chose `root`, so symbolic links in it are followed. The `names` below it are opened one
 /// by one with `openat` and `O_NOFOLLOW`, so no operation leaves the root. All calls block.
 struct LocalPath: Hashable, Sendable {
+    /// The process's umask. Reading the umask requires setting it, so it is 077 for a moment.
+    static let creationMask: mode_t = {
+        let mask = umask(0o077)
+        umask(mask)
+        return mask
+    }()
+
     let root: String
     private(set) var names: [FileName] = []
 
@@ -77,13 +85,62 @@ struct LocalPath: Hashable, Sendable {
 
     func openFolder() throws -> Descriptor { try open(O_DIRECTORY, orCannot: "open the folder") }
 
+    /// The target of this symbolic link.
+    func linkTarget() throws -> [UInt8] {
+        try withParent { folder, name in
+            var buffer = [CChar](repeating: 0, count: 4_096)
+            let count = unsafe readlinkat(folder, name, &buffer, 4_096)
+            guard count >= 0 else { throw TransferError(cannot: "read the symbolic link") }
+            return buffer.prefix(count).map { UInt8(bitPattern: $0) }
+        }
+    }
+
     // MARK: Writing
 
+    /// Creates a symbolic link. Fails if the path is no longer as `expected`.
+    func createLink(to target: [UInt8], modified: WallTime, expecting expected: FileStatus?) throws
+    {
+        guard !target.contains(0) else {
+            throw TransferError("the target of the symbolic link contains a NUL character")
+        }
+        let text = target.map { CChar(bitPattern: $0) } + [0]
+        try withParent { folder, name in
+            // An existing link is replaced in one step, by renaming.
+            let first =
+                expected == nil ? name : FileName.partialPrefix + "\(UInt64.random(in: 0 ... .max))"
+            guard unsafe symlinkat(text, folder, first) == 0 else {
+                throw TransferError(cannot: "create the symbolic link")
+            }
+            // Not every file system stores times of links.
+            _ = unsafe utimensat(folder, first, modified.fileTimes, AT_SYMLINK_NOFOLLOW)
+            guard expected != nil else { return }
+            defer { _ = unsafe unlinkat(folder, first, 0) }
+            guard try status() == expected else {
+                throw TransferError("the local link changed during the download, and was kept")
+            }
+            guard unsafe renameat(folder, first, folder, name) == 0 else {
+                throw TransferError(cannot: "replace the symbolic link")
+            }
+        }
+    }
+
+    /// Gives a folder that `createFolder` made its final attributes, once its content is written.
+    func finishFolder(mode: mode_t?, modified: WallTime?) throws {
+        try openFolder().use { folder in
+            if let modified, unsafe futimens(folder, modified.fileTimes) != 0 {
+                throw TransferError(cannot: "set the modification time")
+            }
+            // FAT and some network file systems have no permissions to set.
+            if let mode, mode & 0o700 != 0o700 { _ = fchmod(folder, mode & ~Self.creationMask) }
+        }
+    }
+
     /// Creates the root with any missing folders above it, or one new folder below the root.
-    func createFolder() throws {
+    /// That folder gets `mode`, but stays writable for its owner.
+    func createFolder(mode: mode_t? = nil) throws {
         guard names.isEmpty else {
             return try withParent { folder, name in
-                guard unsafe mkdirat(folder, name, 0o777) == 0 else {
+                guard unsafe mkdirat(folder, name, (mode ?? 0o777) | 0o700) == 0 else {
                     throw TransferError(cannot: "create the folder")
                 }
             }

@@ -81,15 +81,14 @@ final class PartialFile {
     }
 
     /// Syncs the file and gives it its name. Fails if the destination is no longer as `expected`.
-    /// A file that is replaced keeps its permissions.
-    func commit(modified: WallTime, expecting expected: FileStatus?) throws {
-        let (seconds, fraction) = Int(modified.nanosecondsSince1970).quotientAndRemainder(
-            dividingBy: 1_000_000_000)
-        let time = timespec(tv_sec: seconds, tv_nsec: fraction)
-        guard file.use({ unsafe futimens($0, [time, time]) }) == 0 else {
+    /// A file that is replaced keeps its permissions, and a new one gets `mode` without the umask.
+    func commit(modified: WallTime, mode: mode_t?, expecting expected: FileStatus?) throws {
+        guard file.use({ unsafe futimens($0, modified.fileTimes) }) == 0 else {
             throw TransferError(cannot: "set the modification time")
         }
-        if let expected { setPermissions(expected.permissions) }
+        if let permissions = expected?.permissions ?? mode.map({ $0 & ~LocalPath.creationMask }) {
+            setPermissions(permissions)
+        }
         try file.sync()
         let (destination, folder, name) = (destination, folder, name)
         try Self.renaming.withLock { _ in

@@ -21,13 +21,29 @@ struct SourceFile: Sendable {
     private static let bufferByteCount = 1 << 20
 
     let status: FileStatus
-    private let descriptor: Descriptor
+    private let content: Content
+
+    private enum Content: Sendable {
+        case file(Descriptor)
+        /// The content of a symbolic link is its target.
+        case link(target: [UInt8])
+    }
 
     /// Waits briefly if the file has just been written. A second write within the granularity of
     /// the file system's timestamps would leave the status as it is. After the wait, every write
     /// changes it. So the mtime that is uploaded identifies the content that is read.
-    init(_ path: LocalPath) throws {
-        descriptor = try path.openFile()
+    init(_ path: LocalPath, isLink: Bool = false) throws {
+        if isLink {
+            let target = try path.linkTarget()
+            guard let status = try path.status(), status.kind == .symbolicLink,
+                status.byteCount == target.count
+            else { throw Changed() }
+            self.status = status
+            content = .link(target: target)
+            return
+        }
+        let descriptor = try path.openFile()
+        content = .file(descriptor)
         status = try descriptor.status()
         guard status.kind == .file else { throw TransferError("is no longer a regular file") }
         let period = status.changed.isWholeSecond ? Self.coarseQuietPeriod : Self.quietPeriod
@@ -57,17 +73,22 @@ struct SourceFile: Sendable {
             offset += bytes.count
             if bytes.count < Self.bufferByteCount { break }
         }
-        descriptor = file
+        content = .file(file)
         status = try file.status()
     }
 
     func read(_ range: Range<Int>) throws -> [UInt8] {
-        let bytes = try descriptor.read(range.count, at: range.lowerBound)
-        guard bytes.count == range.count else { throw Changed() }
-        return bytes
+        switch content {
+        case .link(let target): return Array(target[range])
+        case .file(let descriptor):
+            let bytes = try descriptor.read(range.count, at: range.lowerBound)
+            guard bytes.count == range.count else { throw Changed() }
+            return bytes
+        }
     }
 
     func verifyUnchanged() throws {
+        guard case .file(let descriptor) = content else { return }
         // Files in /proc are longer than their status says.
         let rest = try descriptor.read(1, at: status.byteCount)
         guard rest.isEmpty, try descriptor.status() == status else { throw Changed() }

@@ -1,4 +1,5 @@
 internal import Crypto
+internal import World
 
 /// The local changes that a download will make.
 package struct DownloadPlan: Sendable {
@@ -8,11 +9,19 @@ package struct DownloadPlan: Sendable {
         let destination: LocalPath
         /// The local file when the plan was made. It is not replaced if it has changed since.
         let existing: FileStatus?
+        let isLink: Bool
+        let mode: UInt32?
+    }
+
+    struct Folder: Sendable {
+        let path: LocalPath
+        var mode: UInt32?
+        var modified: WallTime?
     }
 
     var files: [File] = []
     /// The local folders to create. Parents come first.
-    var missingFolders: [LocalPath] = []
+    var missingFolders: [Folder] = []
 }
 
 extension Transfers {
@@ -64,7 +73,9 @@ extension Transfers {
         _ sources: [String], to destination: String, _ past: Past?, _ client: CloudClient
     ) throws -> (DownloadPlan, [FolderJob]) {
         var folder = LocalPath(root: destination)
-        let isFolder = try destinationStatus(of: folder)?.kind == .folder
+        // An earlier download may have created this link, so only a trailing slash follows it.
+        let isLink = (try? folder.linkTarget()) != nil
+        let isFolder = try !isLink && destinationStatus(of: folder)?.kind == .folder
         let mayRename = sources.count == 1 && !isFolder && !destination.hasTrailingSlash
         var entries: [RemoteEntry] = []
         var hasContentSource = false
@@ -72,12 +83,14 @@ extension Transfers {
             let path = RemotePath(source)
             do {
                 let item = try past?.item(at: path, client) ?? client.item(at: path.text)
-                // The local name is the one that the user typed, never one from the answer.
-                guard var name = source.lastName else {
+                guard !item.isFolder || source.lastName != nil else {
                     entries += try self.entries(in: item, at: path, [(item.id, "")], past, client)
                     hasContentSource = true
                     continue
                 }
+                // The local name is the one that the user typed. Only an ID or a link has none.
+                var name = path.lastName ?? item.name
+                var isTyped = path.lastName != nil
                 guard !options.exclusions.contains(name, in: nil, isFolder: item.isFolder) else {
                     report(.excluded(path.text))
                     continue
@@ -86,19 +99,28 @@ extension Transfers {
                     let above = String(
                         decoding: destination.utf8.dropLast(newName.utf8.count), as: UTF8.self)
                     (folder, name) = (LocalPath(root: above.isEmpty ? "." : above), newName)
+                    isTyped = true
+                }
+                guard isTyped || name.utf8.first != UInt8(ascii: ".") else {
+                    let advice = item.isFolder ? "add /. to get its content" : "give a file as DEST"
+                    throw TransferError("the server suggests the hidden name \(name); \(advice)")
                 }
                 entries.append(
                     RemoteEntry(source: path, item: item, name: try FileName(name), ancestors: []))
             } catch { report(.failed(path.text, error)) }
         }
         guard !entries.isEmpty || hasContentSource else { return (DownloadPlan(), []) }
+        guard !isLink || folder.root != destination else {
+            throw TransferError(
+                "\(destination) is a symbolic link; write \(destination)/ to follow it")
+        }
         let kind = try destinationStatus(of: folder)?.kind
         if let kind, kind != .folder {
             throw TransferError(
                 "\(folder.text) is \(kind.noun); choose a folder as the destination")
         }
         var (plan, jobs) = planEntries(entries, in: folder, isMissing: kind == nil, past, client)
-        if kind == nil { plan.missingFolders = [folder] }
+        if kind == nil { plan.missingFolders = [DownloadPlan.Folder(path: folder)] }
         return (plan, jobs)
     }
 
@@ -123,7 +145,12 @@ extension Transfers {
         let entries = try entries(in: folder.item, at: folder.source, ancestors, past, client)
         var (plan, jobs) = planEntries(
             entries, in: job.local, isMissing: job.isMissing, past, client)
-        if job.isMissing { plan.missingFolders = [job.local] }
+        if job.isMissing {
+            plan.missingFolders = [
+                DownloadPlan.Folder(
+                    path: job.local, mode: folder.item.mode, modified: folder.item.modificationTime)
+            ]
+        }
         return (plan, jobs)
     }
 
@@ -166,7 +193,7 @@ extension Transfers {
             do {
                 var status: FileStatus?
                 if !isMissing { (path, status) = try local.find(entry.name) }
-                let kind: FileStatus.Kind = entry.item.isFolder ? .folder : .file
+                let kind = entry.item.kind
                 if let status, status.kind != kind {
                     throw TransferError(
                         "is \(status.kind.noun), but \(entry.source.text) is \(kind.noun) in the "
@@ -180,7 +207,9 @@ extension Transfers {
                     try past?.version(of: entry.item, client) ?? RemoteFile(entry.item.json)
                 plan.files.append(
                     DownloadPlan.File(
-                        source: entry.source, remote: remote, destination: path, existing: status))
+                        source: entry.source, remote: remote, destination: path, existing: status,
+                        isLink: entry.item.isSymbolicLink(byteCount: remote.byteCount),
+                        mode: entry.item.mode))
             } catch { report(.failed(path.text, error)) }
         }
         return (plan, jobs)
@@ -194,7 +223,9 @@ extension Transfers {
             if !isEqual {
                 // Without a checksum, only the download can tell.
                 guard let checksum = file.remote.checksum else { return true }
-                isEqual = try await checksumAndStatus(of: file.destination).checksum == checksum
+                isEqual =
+                    try await checksumAndStatus(of: file.destination, isLink: file.isLink).checksum
+                    == checksum
             }
             if isEqual {
                 report(.unchanged(file.destination.text))
@@ -206,7 +237,7 @@ extension Transfers {
     }
 
     static let notReplaced = TransferError(
-        "the local file has different content, and was kept; --replace overwrites it")
+        "the local file has different content, and was kept; --overwrite overwrites it")
 }
 
 /// Finds the entries of one local folder that belong to remote names.

@@ -15,6 +15,8 @@ struct RemoteFile: Sendable {
     let etag: String
     /// Nil if the file was uploaded in chunks by a client that stated no checksum.
     let checksum: Digest?
+    /// The permission bits as the API writes them.
+    let modeText: String?
 
     /// Reads a file object of the API.
     init(_ json: JSONValue) throws {
@@ -38,6 +40,7 @@ struct RemoteFile: Sendable {
             let etag = json["etag"]?.string, etag.utf8.allSatisfy({ (33...126).contains($0) }),
             hex == nil || checksum != nil
         else { throw CloudClient.Refused.malformed }
+        modeText = json["mode"]?.string
         self.id = id
         self.version = version
         self.byteCount = byteCount

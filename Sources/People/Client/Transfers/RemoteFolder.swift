@@ -11,6 +11,8 @@ actor RemoteFolder {
 
     nonisolated let path: RemotePath
     private nonisolated let origin: Origin
+    /// The local folder whose time and permissions a new folder gets.
+    private let source: FileStatus?
     private var creation: Task<String, any Error>?
     /// The folder's id if this run created it and has saved nothing in it yet.
     private var unusedID: String?
@@ -22,20 +24,23 @@ actor RemoteFolder {
 
     init(_ item: RemoteItem, at path: RemotePath) {
         self.path = path
+        source = nil
         origin = .existing(id: item.id, childCount: item.json["child_count"]?.integer ?? 0)
     }
 
-    init(missing name: String, in parent: RemoteFolder) {
+    init(missing name: String, in parent: RemoteFolder, like source: FileStatus? = nil) {
+        self.source = source
         path = parent.path.appending(name)
         origin = .missing(parent: parent, name: name)
     }
 
     /// Finds the folder at `path`, which may be missing, as may the folders above it.
     static func find(_ path: RemotePath, _ client: CloudClient) throws -> RemoteFolder {
-        guard let name = path.names.last else {
-            return RemoteFolder(try client.item(at: "/"), at: path)
-        }
-        guard let item = try client.itemIfThere(at: path.text) else {
+        let item: RemoteItem
+        do { item = try client.item(at: path.text) } catch let refusal as CloudClient.Refused {
+            guard refusal.status == 404, let name = path.names.last else {
+                throw TransferError("\(path.text): \(refusal)")
+            }
             return RemoteFolder(missing: name, in: try find(path.parent, client))
         }
         guard item.isFolder else {
@@ -54,7 +59,9 @@ actor RemoteFolder {
     nonisolated func items(
         named names: [String], _ client: CloudClient
     ) throws -> [String: RemoteItem] {
-        guard case .existing(let id, let childCount) = origin, !names.isEmpty else { return [:] }
+        guard case .existing(let id, let childCount) = origin, !names.isEmpty,
+            client.link?.isUploadOnly != true
+        else { return [:] }
         var items: [String: RemoteItem] = [:]
         if names.count * Self.lookupCost < childCount {
             for name in names {
@@ -81,9 +88,11 @@ actor RemoteFolder {
         _ name: String, in parent: RemoteFolder, _ transfers: Transfers
     ) async throws -> String {
         let parentID = try await parent.id(transfers)
-        let path = path.text
+        let (path, source) = (path.text, source)
         do {
-            let id = try await transfers.run { try $0.makeFolder(name, inFolder: parentID).id }
+            let id = try await transfers.run {
+                try $0.makeFolder(name, inFolder: parentID, like: source).id
+            }
             unusedID = id
             return id
         } catch let refusal as CloudClient.Refused {

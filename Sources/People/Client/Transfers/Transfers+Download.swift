@@ -5,9 +5,10 @@ internal import Synchronization
 //
 // 1. A file gets its name only when it is complete, matches its checksum and is on disk.
 // 2. An interrupted download resumes if a checksum can verify the bytes of the earlier run.
+// 3. Symbolic links are created with any target, and `LocalPath` never follows them.
 extension Transfers {
     package func preview(_ plan: DownloadPlan) {
-        for folder in plan.missingFolders { report(.folderPlanned(folder.text)) }
+        for folder in plan.missingFolders { report(.folderPlanned(folder.path.text)) }
         for file in plan.files { reportDownloaded(file) }
     }
 
@@ -17,10 +18,13 @@ extension Transfers {
         }
         var failedFolders: Set<LocalPath> = []
         var changedFolders: Set<LocalPath> = []
-        for folder in plan.missingFolders {
+        // This is read before any file is created.
+        _ = LocalPath.creationMask
+        for missing in plan.missingFolders {
+            let folder = missing.path
             do {
                 guard !failedFolders.contains(folder.parent) else { throw Self.noFolder }
-                try await run { _ in try folder.createFolder() }
+                try await run { _ in try folder.createFolder(mode: missing.mode) }
                 changedFolders.insert(folder.parent)
             } catch {
                 failedFolders.insert(folder)
@@ -43,14 +47,23 @@ extension Transfers {
                 self.report(.failed(folder.text, error))
             }
         }
+        // Children come first, because a parent's permissions may lock them away.
+        for folder in plan.missingFolders.reversed() where !failedFolders.contains(folder.path) {
+            do {
+                try await pool.run { _ in
+                    try folder.path.finishFolder(mode: folder.mode, modified: folder.modified)
+                }
+            } catch { report(.failed(folder.path.text, error)) }
+        }
     }
 
     private static let noFolder = TransferError("its folder could not be created")
 
     private func download(_ file: DownloadPlan.File, _ client: CloudClient) throws {
+        guard !file.isLink else { return try downloadLink(file, client) }
         let partial = try PartialFile(for: file.destination)
-        // The file to be replaced may be private.
-        if file.existing != nil { partial.setPermissions(0o600) }
+        // The file may be private.
+        if file.existing != nil || file.mode != nil { partial.setPermissions(0o600) }
         let checksum: Digest
         do { checksum = try fetch(file.remote, into: partial, client) } catch {
             if partial.byteCount == 0 || file.remote.checksum == nil { partial.discard() }
@@ -64,11 +77,29 @@ extension Transfers {
                 }
                 guard options.replacesLocalFiles else { throw Self.notReplaced }
             }
-            try partial.commit(modified: file.remote.modified, expecting: file.existing)
+            try partial.commit(
+                modified: file.remote.modified, mode: file.mode, expecting: file.existing)
         } catch {
             partial.discard()
             throw error
         }
+        reportDownloaded(file)
+    }
+
+    private func downloadLink(_ file: DownloadPlan.File, _ client: CloudClient) throws {
+        var target: [UInt8] = []
+        try client.download(file.remote, from: 0) { target += $0 }
+        if let checksum = file.remote.checksum, SHA256.digest(array: target) != checksum {
+            throw RemoteFile.damaged
+        }
+        if file.existing != nil {
+            guard try file.destination.linkTarget() != target else {
+                return report(.unchanged(file.destination.text))
+            }
+            guard options.replacesLocalFiles else { throw Self.notReplaced }
+        }
+        try file.destination.createLink(
+            to: target, modified: file.remote.modified, expecting: file.existing)
         reportDownloaded(file)
     }
 

@@ -51,7 +51,15 @@ extension Transfers {
                 await self.upload(batch: files)
             }
         }
-        await inParallel(plan.touchedFiles) { await self.updateTime(of: $0) }
+        await inParallel(plan.touchedFiles) { await self.updateAttributes(of: $0) }
+        await inParallel(plan.touchedFolders) { folder in
+            do {
+                try await self.run { client in
+                    let path = "files/\(percentEncoded(folder.id))"
+                    _ = try client.ask("PATCH", path, object(folder.status.attributes))
+                }
+            } catch { self.report(.failed(folder.source, error)) }
+        }
         await inParallel(plan.emptyFolders) { entry in
             do {
                 _ = try await entry.folder.id(self)
@@ -72,7 +80,8 @@ extension Transfers {
             do {
                 let source = try await run { _ in
                     try file.status == nil
-                        ? SourceFile(spooling: file.source.openStream()) : SourceFile(file.source)
+                        ? SourceFile(spooling: file.source.openStream())
+                        : SourceFile(file.source, isLink: file.isLink)
                 }
                 if file.status == nil {
                     plannedByteCount.wrappingAdd(source.status.byteCount, ordering: .relaxed)
@@ -113,9 +122,11 @@ extension Transfers {
                 "folders/\(percentEncoded(folder))/files/\(percentEncoded(file.name.text))"
                 + "?sha256=\(checksum)"
                 + "&modified_at=\(percentEncoded(source.status.modified.preciseText))"
-            let condition = file.existing.map { "If-Match: \($0.etag)" } ?? "If-None-Match: *"
+                + (file.status == nil ? "" : "&mode=\(source.status.modeText)")
+            var headers = [file.existing.map { "If-Match: \($0.etag)" } ?? "If-None-Match: *"]
+            if file.isLink { headers.append("Content-Type: \(RemoteItem.symbolicLinkType)") }
             do {
-                let response = try client.send("PUT", path, .bytes(bytes), [condition])
+                let response = try client.send("PUT", path, .bytes(bytes), headers)
                 let answer = try CloudClient.value(of: response)
                 return Save(status: source.status, checksum: checksum, answer: .success(answer))
             } catch let refusal as CloudClient.Refused where refusal.status == 412 {
@@ -185,7 +196,7 @@ extension Transfers {
     private static func fields(
         of file: File, _ status: FileStatus, _ checksum: Digest, in folder: String
     ) -> [(String, JSONValue.Content)] {
-        [
+        var fields: [(String, JSONValue.Content)] = [
             ("name", .string(file.name.text)), ("parent_folder_id", .string(folder)),
             ("size", number(status.byteCount)), ("checksum", .string(checksum.hex)),
             ("modified_at", .string(status.modified.preciseText)),
@@ -194,12 +205,16 @@ extension Transfers {
                 .string(file.existing?.etag ?? "*")
             ),
         ]
+        // A pipe has no permissions of its own.
+        if file.status != nil { fields.append(("mode", .string(status.modeText))) }
+        if file.isLink { fields.append(("mime_type", .string(RemoteItem.symbolicLinkType))) }
+        return fields
     }
 
-    private func updateTime(of file: File) async {
-        guard let existing = file.existing, let time = file.status?.modified else { return }
+    private func updateAttributes(of file: File) async {
+        guard let existing = file.existing, let status = file.status else { return }
         do {
-            let body = Array(object([("modified_at", .string(time.preciseText))]).text.utf8)
+            let body = Array(object(status.attributes).text.utf8)
             let headers = ["Content-Type: application/json", "If-Match: \(existing.etag)"]
             try await run { client in
                 let path = "files/\(percentEncoded(existing.id))"
@@ -222,7 +237,7 @@ extension Transfers {
 
     /// Returns nil if the file can't be part of a batch: it is unreadable, changing or has grown.
     private static func readSmall(_ file: File) -> SmallFile? {
-        guard let source = try? SourceFile(file.source),
+        guard let source = try? SourceFile(file.source, isLink: file.isLink),
             source.status.byteCount <= smallByteCountMax, let bytes = try? source.readAll()
         else { return nil }
         return SmallFile(
@@ -286,7 +301,9 @@ extension Transfers {
 
     private func finish(_ file: File, _ save: Save) async {
         do {
-            guard try save.answer.get()["checksum"]?.string == save.checksum.hex else {
+            let confirmed = try save.answer.get()["checksum"]?.string
+            // The answers for an upload-only link describe nothing.
+            guard confirmed == save.checksum.hex || pool.isUploadOnly else {
                 throw TransferError(
                     "the server did not confirm the file's checksum; it may need an upgrade")
             }

@@ -56,9 +56,7 @@ package final class Transfers: Sendable {
         try await pool.run { client in
             if let error = self.fatalFailure.withLock({ $0 }) { throw error }
             do { return try work(client) } catch {
-                let kind = (error as? HTTPConnection.Failure)?.kind
-                let status = (error as? CloudClient.Refused)?.status
-                if kind == .notConnected || kind == .untrusted || status == 401 {
+                if CloudClient.affectsAllRequests(error) {
                     self.fatalFailure.withLock { $0 = error }
                 }
                 throw error

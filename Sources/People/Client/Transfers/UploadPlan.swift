@@ -12,12 +12,15 @@ package struct UploadPlan: Sendable {
         /// The version to replace. The save fails if the cluster has another one by then.
         let existing: RemoteFile?
 
+        var isLink: Bool { status?.kind == .symbolicLink }
         var destination: String { folder.path.appending(name.text).text }
     }
 
     var files: [File] = []
-    /// The cluster has the content of these files, but with another modification time.
+    /// The cluster has the content of these files, but with another time or other permissions.
     var touchedFiles: [File] = []
+    /// These folders exist in the cluster, but with another time or other permissions.
+    var touchedFolders: [(source: String, id: String, status: FileStatus)] = []
     /// The folders that are missing in the cluster. Parents come first.
     var missingFolders: [RemoteFolder] = []
     /// Missing folders that no file will create, because their source is empty.
@@ -25,6 +28,7 @@ package struct UploadPlan: Sendable {
 
     fileprivate mutating func add(_ other: UploadPlan) {
         files += other.files
+        touchedFolders += other.touchedFolders
         missingFolders += other.missingFolders
         emptyFolders += other.emptyFolders
     }
@@ -63,7 +67,7 @@ extension Transfers {
         for part in parts { plan.add(part) }
         let compared = await inParallel(plan.files) { await self.compare($0) }
         plan.files = compared.filter { $0.comparison == .differs }.map(\.file)
-        plan.touchedFiles = compared.filter { $0.comparison == .timeDiffers }.map(\.file)
+        plan.touchedFiles = compared.filter { $0.comparison == .attributesDiffer }.map(\.file)
         return plan
     }
 
@@ -75,7 +79,8 @@ extension Transfers {
         }
         var path = RemotePath(destination)
         var newName: String?
-        if sources.count == 1, destination.lastName != nil, !destination.hasTrailingSlash,
+        if sources.count == 1, !path.names.isEmpty, destination.lastName != nil,
+            !destination.hasTrailingSlash,
             (try? LocalPath(root: sources[0]).status())?.kind != .folder,
             try client.itemIfThere(at: path.text)?.isFolder != true
         {
@@ -197,15 +202,15 @@ extension Transfers {
             let path = folder.path.appending(entry.name.text)
             let kind = entry.status?.kind ?? .file
             do {
-                guard kind == .file || kind == .folder else {
+                guard kind == .file || kind == .folder || kind == .symbolicLink else {
                     throw TransferError("is \(kind.noun), which cannot be uploaded")
                 }
-                if let item, item.isFolder != (kind == .folder) {
+                if let item, item.kind != kind {
                     throw TransferError(
-                        "is \(kind.noun), but \(path.text) is a \(item.isFolder ? "folder" : "file") "
+                        "is \(kind.noun), but \(path.text) is \(item.kind.noun) "
                             + "in the cluster; rename or remove one of them")
                 }
-                if kind == .file {
+                if kind != .folder {
                     plan.files.append(
                         UploadPlan.File(
                             source: entry.source, status: entry.status, folder: folder,
@@ -214,15 +219,20 @@ extension Transfers {
                 }
                 let remote =
                     item.map { RemoteFolder($0, at: path) }
-                    ?? RemoteFolder(missing: entry.name.text, in: folder)
+                    ?? RemoteFolder(missing: entry.name.text, in: folder, like: entry.status)
                 if item == nil { plan.missingFolders.append(remote) }
+                if let item, let status = entry.status, client.link == nil,
+                    item.mode != status.permissions || item.modificationTime != status.modified
+                {
+                    plan.touchedFolders.append((entry.source.text, item.id, status))
+                }
                 pairs.append(FolderPair(local: entry.source, remote: remote))
             } catch { report(.failed(entry.source.text, error)) }
         }
         return (plan, pairs)
     }
 
-    private enum Comparison: Sendable { case equal, timeDiffers, differs }
+    private enum Comparison: Sendable { case equal, attributesDiffer, differs }
 
     /// Reports the file if it is unchanged. If it can't be read, its upload will report that.
     private func compare(
@@ -231,25 +241,28 @@ extension Transfers {
         guard !options.uploadsAll, let status = file.status, let existing = file.existing,
             existing.byteCount == status.byteCount
         else { return (file, .differs) }
+        var current = status
         if options.comparesContent || !existing.isEvidentlyEqual(to: status) {
             guard let checksum = existing.checksum,
-                let read = try? await checksumAndStatus(of: file.source), read.checksum == checksum
+                let read = try? await checksumAndStatus(of: file.source, isLink: file.isLink),
+                read.checksum == checksum
             else { return (file, .differs) }
-            guard read.status.modified == existing.modified else {
-                var file = file
-                file.status = read.status
-                return (file, .timeDiffers)
-            }
+            current = read.status
+        }
+        guard current.modified == existing.modified, current.modeText == existing.modeText else {
+            var file = file
+            file.status = current
+            return (file, .attributesDiffer)
         }
         report(.unchanged(file.source.text))
         return (file, .equal)
     }
 
     func checksumAndStatus(
-        of path: LocalPath
+        of path: LocalPath, isLink: Bool
     ) async throws -> (checksum: Digest, status: FileStatus) {
         try await run { _ in
-            let file = try SourceFile(path)
+            let file = try SourceFile(path, isLink: isLink)
             return (checksum: try file.checksum(), status: file.status)
         }
     }

@@ -20,10 +20,17 @@ enum Job: Equatable, Sendable {
         case .initCluster: try await makeCluster(settings)
         case .login: try LoginCommand(settings).run()
         case .logout: try FileCommands.logOut(settings)
-        case .put: try await TransferCommands(settings).put()
-        case .get: try await TransferCommands(settings).get()
-        case .whoAmI, .list, .print, .makeFolder, .move, .copy, .remove, .restore, .emptyTrash,
-            .info, .versions, .usage:
+        case .put:
+            let paths = [settings[FileCommands.remoteDestination]]
+            try await TransferCommands(settings, remotePaths: paths).put()
+        case .get:
+            let paths = settings[FileCommands.remoteSources]
+            try await TransferCommands(settings, remotePaths: paths).get()
+        case .list: try ListCommands(settings, paths: settings[FileCommands.listedPaths]).list()
+        case .print: try ListCommands(settings, paths: settings[FileCommands.paths]).print()
+        case .info: try ListCommands(settings, paths: [settings[FileCommands.one]]).describe()
+        case .usage: try ListCommands(settings, paths: [settings[FileCommands.path]]).sumUp()
+        case .whoAmI, .makeFolder, .move, .copy, .remove, .restore, .emptyTrash, .versions:
             try TreeCommands(settings).run(self)
         case .share, .link, .shared, .search: try SharingCommands(settings).run(self)
         case .admin(let job): try await job.run(settings, with: LocalNodes())
@@ -36,14 +43,19 @@ enum Job: Equatable, Sendable {
 let program = Program<Job>(
     "cairn",
     summary: "A file storage and sharing cluster on your own machines.",
-    discussion: "Exit codes: 0 done; 1 failed, refused, or not all is well, with the reason and "
-        + "what to do on standard error; 64 wrong usage or configuration, and nothing was done. "
-        + "Commands for files use the log-in of `cairn login`, or CAIRN_URL and CAIRN_TOKEN. Those of "
-        + "administrators use --address and --admin-token, or CAIRN_ADDRESS and CAIRN_ADMIN_TOKEN.",
+    discussion: "File commands use the login of `cairn login`, or CAIRN_URL and CAIRN_TOKEN. "
+        + "Administration commands use --address and --admin-token, or CAIRN_ADDRESS and "
+        + "CAIRN_ADMIN_TOKEN. Exit codes: 0 success; 1 failure, with the reason on standard error; "
+        + "64 wrong usage or configuration, in which case nothing was changed.",
     variablePrefix: "CAIRN_",
-    commands: FileCommands.commands + SharingCommands.commands + [initCommand, serverCommand]
-        + AdminJob.commands.map { $0.map(Job.admin) }
-        + [CompletionCommands.command, ManualCommand.command])
+    commands: FileCommands.commands + SharingCommands.commands + clusterCommands
+        + [CompletionCommands.command, ManualCommand.command].map {
+            $0.listed(under: "Other commands")
+        })
+
+private let clusterCommands: [Command<Job>] =
+    ([initCommand, serverCommand] + AdminJob.commands.map { $0.map(Job.admin) })
+    .map { $0.listed(under: "Cluster commands") }
 
 private let initCommand = Command<Job>(
     "init",

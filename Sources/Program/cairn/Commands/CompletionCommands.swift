@@ -1,14 +1,14 @@
 internal import CommandLine
 
-/// Scripts by which shells complete our commands.
+/// The commands that print shell completion scripts.
 enum CompletionCommands {
     static let command = Command<Job>(
-        group: "completion", summary: "Let a shell complete commands and flags.",
+        group: "completion", summary: "Generate shell completion scripts.",
         discussion: "For bash: source <(cairn completion bash). For zsh: source <(cairn completion "
             + "zsh). For fish: cairn completion fish | source.",
         commands: [
-            Command("bash", summary: "For bash.", action: .completion(.bash)),
-            Command("zsh", summary: "For zsh.", action: .completion(.zsh)),
-            Command("fish", summary: "For fish.", action: .completion(.fish)),
+            Command("bash", summary: "Print the script for bash.", action: .completion(.bash)),
+            Command("zsh", summary: "Print the script for zsh.", action: .completion(.zsh)),
+            Command("fish", summary: "Print the script for fish.", action: .completion(.fish)),
         ])
 }

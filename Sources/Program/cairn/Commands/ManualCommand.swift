@@ -4,7 +4,7 @@ internal import Platform
 /// Pages for `man`.
 enum ManualCommand {
     private static let folder = Key(
-        required: "folder", .path, help: "Where the pages are to lie.")
+        required: "folder", .path, help: "The folder to write the pages to.")
 
     static let command = Command<Job>(
         "manual", summary: "Write a manual page for each command into a folder.",

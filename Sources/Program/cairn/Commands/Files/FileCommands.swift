@@ -2,26 +2,38 @@ internal import Client
 internal import CommandLine
 internal import JSON
 
-/// What people do with their files, over the REST API.
+/// The commands for files and their options. They use the REST API.
 enum FileCommands {
     // MARK: Keys
 
     static let url = Key(
-        optional: "url", .string, help: "A gateway, such as https://cairn.example.org.",
+        optional: "url", .string, help: "The server's address, such as https://cairn.example.org.",
         reach: .outsideFile)
     static let authority = Key(
         optional: "ca", .path,
-        help: "The cluster's own authority, if no public one vouches for it.",
+        help: "The CA certificate, if the cluster uses a private CA.",
         reach: .outsideFile)
     private static let token = Key(
-        optional: "token", .string, help: "Instead of a log-in.", reach: .outsideFile,
+        optional: "token", .string, help: "An API token to use instead of a login.",
+        reach: .outsideFile,
         isSecret: true)
-    static let connection = Section("Cluster", [url, authority, token, Terminal.json])
+    static let connection = Section("Connection", [url, authority, token, Terminal.json])
 
-    static let path = Key(
-        "path", .string, default: "/", help: "In the cluster, such as /photos/cat.jpg.")
-    static let one = Key(required: "path", .string, help: "In the cluster.")
-    static let paths = Key(required: "paths", .list(of: .string), help: "In the cluster.")
+    static let linkPassword = Key(
+        optional: "link-password", .string, help: "The password of a public link.",
+        reach: .outsideFile, isSecret: true)
+    /// The connection of commands that accept public links as paths.
+    static let connectionOrLink = Section(
+        "Connection", [url, authority, token, linkPassword, Terminal.json])
+
+    static let path = Key("path", .path, default: "/", help: "A file or folder in the cluster.")
+    static let one = Key(required: "path", .path, help: "A file or folder in the cluster.")
+    static let paths = Key(required: "path", sources, help: "Files and folders in the cluster.")
+    static let listedPaths = Key(
+        "path", sources, default: ["/"], help: "Files and folders in the cluster.")
+    static let newFolders = Key(required: "path", sources, help: "The folders to create.")
+    static let trashedPaths = Key(
+        required: "path", sources, help: "The original path, the name or the ID of an item.")
     static let localSources = Key(
         required: "source", sources,
         help: "Local files and folders; - reads standard input.")
@@ -34,55 +46,71 @@ enum FileCommands {
     /// A shell pattern may expand to many paths. A transfer reports duplicates itself.
     private static let sources = Kind<[String]>.list(
         of: .path, count: 1...Int.max, allowsDuplicates: true)
-    static let from = Key(required: "from", .string, help: "A file or folder in the cluster.")
     static let to = Key(
-        required: "to", .string, help: "A folder that exists, or the new path.")
+        required: "dest", .path, help: "A folder in the cluster, or the new path for one item.")
     static let dryRun = Key(
-        "dry-run", .boolean, default: false, help: "Show what would be done, and change nothing.",
-        reach: .flag)
+        flag: "dry-run", short: "n", help: "Show what would be done, and change nothing.")
+    static let quiet = Key(flag: "quiet", short: "q", help: "Print only errors and warnings.")
+    private static let alwaysRecursive = Key(
+        flag: "recursive", short: "rR", help: "Include the content of folders. This is always on.")
+    private static let parents = Key(
+        flag: "parents", short: "p", help: "Create missing parent folders. This is always on.")
     static let exclude = Key(
         optional: "exclude", Kind<[String]>.list(of: .string, count: 1...1_000),
-        help: "Leave out files and folders that match a pattern, written as in .gitignore: "
+        help: "Skip files and folders that match a pattern, written as in .gitignore: "
             + "*.tmp, build/, /docs/**/*.pdf.", reach: .flag)
     static let checksum = Key(
-        "checksum", .boolean, default: false,
-        help: "Compare all files by content, even if size and time are equal.", reach: .flag)
+        flag: "checksum", short: "c",
+        help: "Compare all files by content, even if size and time are equal.")
     static let connections = Key(
-        "connections", .integer(1...64), default: 4, help: "Transfers at the same time.",
+        "connections", .integer(1...64), default: 4, help: "The number of parallel transfers.",
         reach: .flag)
     static let sendsAll = Key(
-        "again", .boolean, default: false,
-        help:
-            "Upload unchanged files too. Restores data that the cluster's disks have lost.",
-        reach: .flag)
-    static let replaces = Key(
-        "replace", .boolean, default: false, help: "Overwrite local files that differ.",
-        reach: .flag)
+        flag: "force",
+        help: "Upload unchanged files too. Restores data that the cluster's disks have lost.")
+    static let replaces = Key(flag: "overwrite", help: "Overwrite local files that differ.")
     static let at = Key(
-        optional: "at", .string,
-        help: "As it was then: 2026-11-21T20:15, by this machine's clock.", reach: .flag)
-    static let isLong = Key(
-        "long", .boolean, default: false, help: "With size and time.", reach: .flag)
-    static let trash = Key(
-        "trash", .boolean, default: false, help: "What is in the trash.", reach: .flag)
-    static let forGood = Key(
-        "for-good", .boolean, default: false, help: "Delete, instead of moving to the trash.",
+        optional: "at", .time,
+        help:
+            "Get the files as they were at a local time or some time ago: 2026-11-21T20:15, 12h, 7d.",
         reach: .flag)
+    static let isLong = Key(flag: "long", short: "l", help: "Show permissions, size and time.")
+    static let isRecursive = Key(flag: "recursive", short: "R", help: "List subfolders too.")
+    static let trash = Key(
+        flag: "trash", help: "List the items in the trash that were at or below PATH.")
+    static let isPermanent = Key(
+        flag: "permanent", help: "Delete permanently, instead of moving to the trash.")
+    static let ignoresMissing = Key(
+        flag: "force", short: "f", help: "Ignore paths that don't exist.")
     static let restoresVersion = Key(
-        optional: "restore", .integer(1...Int.max), help: "Make this version the current one.",
+        optional: "restore", .integer(1...Int.max),
+        help: "Restore this version as the current one.",
         reach: .flag)
 
     // MARK: Commands
 
-    static let commands: [Command<Job>] = [
+    static let commands =
+        accountCommands.map { $0.listed(under: "Account commands") }
+        + fileCommands.map { $0.listed(under: "File commands") }
+
+    private static let accountCommands: [Command<Job>] = [
         LoginCommand.command,
-        Command("logout", summary: "End this log-in.", sections: [connection], action: .logout),
+        Command("logout", summary: "Log out.", sections: [connection], action: .logout),
         Command(
-            "whoami", summary: "Your account, and how much room is left.", sections: [connection],
+            "whoami", summary: "Show your account and its storage use.", sections: [connection],
             action: .whoAmI),
+    ]
+
+    private static let fileCommands: [Command<Job>] = [
         Command(
-            "ls", summary: "List a folder.", arguments: [path],
-            sections: [Section("What", [isLong, trash]), connection], action: .list),
+            "ls", summary: "List files and folders.", discussion: pathRules,
+            examples: [
+                Example("cairn ls -lR /photos", "Lists a whole tree, with sizes and times."),
+                Example("cairn ls anna:photos", "Lists a folder that anna shares with you."),
+                Example("cairn ls -l --trash", "Shows what was deleted, from where and when."),
+            ], arguments: [listedPaths],
+            sections: [Section("Options", [isLong, isRecursive, trash]), connectionOrLink],
+            action: .list),
         Command(
             "put", summary: "Upload files and folders.",
             discussion: destinationRules
@@ -93,9 +121,13 @@ enum FileCommands {
                 Example("cairn put photos/. /pictures", "Uploads the folder's content."),
                 Example("cairn put draft.txt /docs/final.txt", "Uploads under another name."),
                 Example("tar c . | cairn put - /site.tar", "Uploads from a pipe."),
+                Example("cairn put notes.txt anna:team", "Uploads to a folder that anna shares."),
             ], arguments: [localSources, remoteDestination],
             sections: [
-                Section("How", [dryRun, exclude, checksum, sendsAll, connections]), connection,
+                Section(
+                    "Options",
+                    [dryRun, quiet, exclude, checksum, sendsAll, connections, alwaysRecursive]),
+                connectionOrLink,
             ], action: .put),
         Command(
             "get", summary: "Download files and folders.",
@@ -106,55 +138,72 @@ enum FileCommands {
             examples: [
                 Example("cairn get /photos backup", "Downloads to backup/photos."),
                 Example("cairn get /docs/final.txt copy.txt", "Downloads under another name."),
-                Example(
-                    "cairn get /photos before --at 2026-11-21T20:15",
-                    "As they were that evening."),
+                Example("cairn get https://HOST/s/CODE", "Downloads from a link, without a login."),
+                Example("cairn get /photos before --at 2d", "Downloads the files of two days ago."),
             ], arguments: [remoteSources, localDestination],
             sections: [
-                Section("How", [dryRun, exclude, checksum, at, replaces, connections]), connection,
+                Section(
+                    "Options",
+                    [dryRun, quiet, exclude, checksum, at, replaces, connections, alwaysRecursive]),
+                connectionOrLink,
             ], action: .get),
         Command(
-            "cat", summary: "Print a file.", arguments: [one], sections: [connection],
-            action: .print),
+            "cat", summary: "Print the content of files.", arguments: [paths],
+            sections: [connectionOrLink], action: .print),
         Command(
-            "mkdir", summary: "Make a folder, and those above it.", arguments: [one],
-            sections: [connection], action: .makeFolder),
+            "mkdir", summary: "Create folders.", arguments: [newFolders],
+            sections: [Section("Options", [parents]), connection], action: .makeFolder),
         Command(
-            "mv", summary: "Move or rename.", arguments: [from, to], sections: [connection],
-            action: .move),
+            "mv", summary: "Move or rename files and folders.", discussion: moveRules,
+            examples: [
+                Example("cairn mv draft.txt final.txt", "Renames a file."),
+                Example("cairn mv a.txt b.txt archive/", "Moves two files into a folder."),
+            ], arguments: [remoteSources, to], sections: [connection], action: .move),
         Command(
-            "cp", summary: "Copy within the cluster.", arguments: [from, to],
-            sections: [connection], action: .copy),
+            "cp", summary: "Copy files and folders within the cluster.", discussion: moveRules,
+            arguments: [remoteSources, to],
+            sections: [Section("Options", [alwaysRecursive]), connection], action: .copy),
         Command(
-            "rm", summary: "Move to the trash.", arguments: [paths],
-            sections: [Section("How", [forGood]), connection], action: .remove),
+            "rm", summary: "Move files and folders to the trash.", arguments: [paths],
+            sections: [
+                Section("Options", [isPermanent, ignoresMissing, alwaysRecursive]), connection,
+            ], action: .remove),
         Command(
-            "restore", summary: "Take out of the trash.", arguments: [name(of: "in the trash")],
-            sections: [connection], action: .restore),
+            "restore", summary: "Restore files and folders from the trash.",
+            discussion: "If a path was deleted several times, the latest item is restored.",
+            examples: [
+                Example("cairn restore /docs/plan.txt", "Undoes `cairn rm /docs/plan.txt`.")
+            ],
+            arguments: [trashedPaths], sections: [connection], action: .restore),
         Command(
-            "empty-trash", summary: "Delete for good what is in the trash.",
+            "empty-trash", summary: "Permanently delete everything in the trash.",
             sections: [connection], action: .emptyTrash),
         Command(
-            "info", summary: "All about a file or folder.", arguments: [one],
-            sections: [connection], action: .info),
+            "info", summary: "Show the details of a file or folder.", arguments: [one],
+            sections: [connectionOrLink], action: .info),
         Command(
-            "versions", summary: "List what a file was, and bring it back.", arguments: [one],
-            sections: [Section("How", [restoresVersion]), connection], action: .versions),
+            "versions", summary: "List or restore the versions of a file.", arguments: [one],
+            sections: [Section("Options", [restoresVersion]), connection], action: .versions),
         Command(
-            "du", summary: "How much a folder holds.", arguments: [path], sections: [connection],
-            action: .usage),
+            "du", summary: "Show the size of a folder and its subfolders.", arguments: [path],
+            sections: [connectionOrLink], action: .usage),
     ]
+
+    private static let pathRules =
+        "A path starts at the root of your drive, with or without a slash. USER:NAME/... is in an "
+        + "item that USER shares with you, id:ID/... is below the item with that ID, and "
+        + "https://HOST/s/CODE/... is below a public link, which needs no login."
+
+    private static let moveRules =
+        "A single source gets the path DEST, unless that is a folder or ends in a slash. Otherwise "
+        + "the sources go into the folder DEST, which is created if it is missing."
 
     private static let destinationRules =
         "Sources are copied into the folder DEST, which is created if it is missing. FOLDER/. means "
         + "the content of a folder. A single file is copied to the path DEST, unless that is a folder "
         + "or ends in a slash. Unchanged files are skipped, so the same command resumes after an "
         + "interruption. A file that fails is reported and makes the exit code 1; the others are "
-        + "still copied."
-
-    private static func name(of place: String) -> Key<String> {
-        Key(required: "path", .string, help: "Its name \(place).")
-    }
+        + "still copied. Times, permissions and symbolic links are preserved."
 
     // MARK: Logging in
 
@@ -167,10 +216,31 @@ enum FileCommands {
             return login
         }
         guard let url = settings[url] else {
-            throw WrongUsage(description: "--token is set without --url; name the gateway as well")
+            throw WrongUsage(
+                description: "--token is set without --url; give the server's address too")
         }
         let trusted = try settings[authority] ?? KnownServers().entry(for: trimmed(url))?.authority
         return Login(gateway: trimmed(url), token: token, name: nil, authority: trusted)
+    }
+
+    /// The login for these paths: a guest's if one of them is a public link, or else the user's.
+    static func login(_ settings: Settings, for paths: [String]) throws -> Login {
+        for path in paths {
+            guard case .link(let address) = RemotePath(path).root else { continue }
+            let gateway = address.gateway
+            let trusted = try settings[authority] ?? KnownServers().entry(for: gateway)?.authority
+            var base = Login(gateway: gateway, token: "", name: nil, authority: trusted)
+            if trusted == nil, let own = try? login(settings), own.isSameCluster(as: gateway) {
+                base = own
+            }
+            return try base.opening(address) {
+                if let password = settings[linkPassword] { return password }
+                return try Prompt.secret(
+                    "Password of the link: ",
+                    orElse: "this link has a password; set CAIRN_LINK_PASSWORD or --link-password")
+            }
+        }
+        return try login(settings)
     }
 
     static func trimmed(_ url: String) -> String {

@@ -1,64 +1,81 @@
 internal import Client
 internal import CommandLine
 internal import JSON
+internal import Platform
+internal import World
 
-/// Letting others see files, and finding what they share.
+/// Commands for shares, public links and search.
 struct SharingCommands {
     private static let with = Key(
         optional: "with", .list(of: .string),
-        help: "People by their names, group:NAME or domain:NAME.", reach: .flag)
+        help: "The users to share with, or group:NAME or domain:NAME.", reach: .flag)
     private static let permission = Key(
         "permission", .choice("PERMISSION"), default: Permission.read,
-        help: "What they may do. With upload, a link takes files and shows none.", reach: .flag)
-    private static let until = Key(
-        optional: "until", .string, help: "When it ends, such as 2027-01-31T00:00:00Z.",
+        help: "The access to grant. With upload, a link accepts files and shows none.", reach: .flag
+    )
+    private static let expires = Key(
+        optional: "expires", .time,
+        help: "When the access expires: in 12h or 7d, or at the end of a day such as 2027-01-31.",
         reach: .flag)
     private static let revoke = Key(
-        optional: "revoke", .string, help: "End the share with this id.", reach: .flag)
+        optional: "revoke", .list(of: .string),
+        help:
+            "Remove shares: a user, group:NAME, domain:NAME, a share's ID, or `link` for all links.",
+        reach: .flag)
     private static let linkPassword = Key(
-        optional: "link-password", .string, help: "Asked of whoever opens the link.", reach: .flag)
+        optional: "password", .string, help: "Require this password to open the link.",
+        reach: .flag,
+        isSecret: true)
     private static let downloads = Key(
-        optional: "downloads", .integer(1...1_000_000), help: "How often files may be fetched.",
+        optional: "max-downloads", .integer(1...1_000_000), help: "Limit the number of downloads.",
         reach: .flag)
-    private static let byMe = Key(
-        "by-me", .boolean, default: false, help: "What you share with others instead.",
-        reach: .flag)
+    private static let byMe = Key(flag: "by-me", help: "List what you share with others instead.")
     private static let words = Key(
-        required: "words", .list(of: .string), help: "Words of names, or how they begin.")
+        required: "word", .list(of: .string, allowsDuplicates: true),
+        help: "Words in the name, or their beginnings.")
+    private static let limit = Key(
+        "limit", .integer(1...1_000_000), default: 50, help: "The maximum number of results.",
+        reach: .flag)
 
     private enum Permission: String, CaseIterable, Sendable {
         case read, comment, write, owner, none, upload
     }
 
-    static let commands: [Command<Job>] = [
+    static let commands =
+        [searchCommand.listed(under: "File commands")]
+        + sharingCommands.map { $0.listed(under: "Sharing commands") }
+
+    private static let searchCommand = Command<Job>(
+        "search", summary: "Search for files and folders by name.", arguments: [words],
+        sections: [Section("Options", [limit]), FileCommands.connection], action: .search)
+
+    private static let sharingCommands: [Command<Job>] = [
         Command(
-            "share", summary: "Share a file or folder with people, or say who may see it.",
+            "share", summary: "Share a file or folder, or show who has access to it.",
             examples: [
                 Example(
-                    "cairn share /photos --with bob,group:family --permission write", "Two shares."),
-                Example("cairn share /photos", "Who may see it, and why."),
+                    "cairn share /photos --with bob,group:family --permission write",
+                    "Lets a user and a group edit the folder."),
+                Example("cairn share /photos", "Shows who has access."),
+                Example("cairn share /photos --revoke bob", "Removes bob's share."),
             ], arguments: [FileCommands.one],
             sections: [
-                Section("How", [with, permission, until, revoke]), FileCommands.connection,
+                Section("Options", [with, permission, expires, revoke]), FileCommands.connection,
             ],
             action: .share),
         Command(
-            "link", summary: "Make a link for anyone, who needs no account.",
-            examples: [
-                Example("cairn link /photos --until 2027-01-31T00:00:00Z", "Prints its address.")
-            ],
+            "link", summary: "Create a public link, which works without an account.",
+            examples: [Example("cairn link /photos --expires 7d", "Prints the link's address.")],
             arguments: [FileCommands.one],
             sections: [
-                Section("How", [permission, until, linkPassword, downloads]),
+                Section("Options", [permission, expires, linkPassword, downloads]),
                 FileCommands.connection,
             ], action: .link),
         Command(
             "shared", summary: "List what others share with you, or you with them.",
-            discussion: "`cairn share PATH --revoke ID` ends a share of yours.",
-            sections: [Section("What", [byMe]), FileCommands.connection], action: .shared),
-        Command(
-            "search", summary: "Find files and folders by their names.", arguments: [words],
-            sections: [FileCommands.connection], action: .search),
+            discussion:
+                "The paths in the list work in other commands, as in `cairn get anna:photos`.",
+            sections: [Section("Options", [byMe]), FileCommands.connection], action: .shared),
     ]
 
     private let settings: Settings
@@ -72,61 +89,100 @@ struct SharingCommands {
 
     func run(_ job: Job) throws {
         switch job {
-        case .share: try share()
-        case .link: try makeLink()
+        case .share, .link:
+            let path = settings[FileCommands.one]
+            let action = job == .share ? "manage the shares of" : "create a link to"
+            try FileCommandError.cannot("\(action) \"\(path)\"") {
+                let item = try client.item(at: path)
+                if job == .share { try share(item) } else { try makeLink(to: item) }
+            }
         case .shared: try settings[Self.byMe] ? listSharedByMe() : listShared()
         default: try search()
         }
     }
 
-    private func share() throws {
-        let item = try client.item(at: settings[FileCommands.one])
-        if let id = settings[Self.revoke] { _ = try client.ask("DELETE", "shares/\(id)") }
+    private var expiry: String? {
+        settings[Self.expires]?.expiry(from: SystemClock.shared.wallTime()).text
+    }
+
+    /// Revokes nothing unless each name has a share on the item itself.
+    private func revokeShares(_ names: [String], on item: RemoteItem) throws {
+        let shares = try client.ask("GET", "shares?resource_id=\(item.id)")["items"]?.items ?? []
+        var ids: Set<String> = []
+        for name in names {
+            var found = shares.filter {
+                $0["name"]?.string == name || $0["share_id"]?.string == name
+            }
+            if found.isEmpty, name == "link" {
+                found = shares.filter { $0["kind"]?.string == name }
+            }
+            let own = found.filter { $0["resource_id"]?.string == item.id }
+            guard !own.isEmpty else {
+                let folder = found.first?["resource_name"]?.string
+                throw FileCommandError(
+                    folder.map {
+                        "the share for \(name) is on the folder \"\($0)\"; revoke it there"
+                    }
+                        ?? "there is no share for \(name); `cairn share PATH` lists the shares")
+            }
+            ids.formUnion(own.compactMap { $0["share_id"]?.string })
+        }
+        for id in ids.sorted() { try client.ask("DELETE", "shares/\(id)") }
+    }
+
+    private func share(_ item: RemoteItem) throws {
+        if let names = settings[Self.revoke] { try revokeShares(names, on: item) }
         if let names = settings[Self.with] {
             var body: [(String, JSONValue.Content)] = [
                 ("resource_id", .string(item.id)),
                 ("share_with", array(names.map { JSONValue(.string($0)) })),
                 ("permission", .string(settings[Self.permission].rawValue)),
             ]
-            if let until = settings[Self.until] { body.append(("expiry", .string(until))) }
+            if let expiry { body.append(("expiry", .string(expiry))) }
             _ = try client.ask("POST", "shares", object(body))
         }
         let answer = try client.ask("GET", "shares?resource_id=\(item.id)")
-        var table = Table(["who", "permission", "shared on", "until", "id"])
+        var table = Table(["who", "permission", "shared item", "expires", "id"])
         table.add([answer["owner"]?["name"]?.string ?? "?", "owner", item.name, "", ""])
         for share in answer["items"]?.items ?? [] {
             table.add([
                 share["name"]?.string ?? "?", share["permission"]?.string ?? "?",
-                share["resource_name"]?.string ?? "-", share["expires_at"]?.string ?? "",
+                share["resource_name"]?.string ?? "-",
+                secondsText(share["expires_at"]?.string ?? ""),
                 share["share_id"]?.string ?? "",
             ])
         }
         settings.say(table.text, answer)
     }
 
-    private func makeLink() throws {
-        let item = try client.item(at: settings[FileCommands.one])
+    private func makeLink(to item: RemoteItem) throws {
         var body: [(String, JSONValue.Content)] = [
             ("resource_id", .string(item.id)),
             ("permission", .string(settings[Self.permission].rawValue)),
         ]
-        if let until = settings[Self.until] { body.append(("expiry", .string(until))) }
+        if let expiry { body.append(("expiry", .string(expiry))) }
         if let password = settings[Self.linkPassword] {
             body.append(("password", .string(password)))
         }
         if let count = settings[Self.downloads] { body.append(("download_limit", number(count))) }
         let answer = try client.ask("POST", "shares/public", object(body))
-        settings.say(answer["share_link"]?.string ?? "", answer)
+        settings.say(Terminal.escaped(answer["share_link"]?.string ?? ""), answer)
     }
 
     private func listShared() throws {
-        let answer = try client.ask("GET", "shared-with-me")
-        var table = Table(["name", "from", "permission", "id"])
-        for item in answer["items"]?.items ?? [] {
-            table.add(
-                ["name", "shared_by", "permission", "file_id"].map { item[$0]?.string ?? "?" })
+        let items = try client.sharedItems()
+        let paths = items.map { "\($0.json["shared_by"]?.string ?? "?"):\($0.name)" }
+        var table = Table(["path", "permission", "expires", "id"])
+        var json: [JSONValue] = []
+        for (item, named) in zip(items, paths) {
+            let path = paths.count(where: { $0 == named }) == 1 ? named : "id:\(item.id)"
+            table.add([
+                named + (item.isFolder ? "/" : ""), item.json["permission"]?.string ?? "?",
+                secondsText(item.json["expires_at"]?.string ?? ""), "id:\(item.id)",
+            ])
+            json.append(item.answer(adding: "full_path", path))
         }
-        settings.say(table.text, answer)
+        settings.say(table.text, object([("items", array(json))]))
     }
 
     private func listSharedByMe() throws {
@@ -137,12 +193,13 @@ struct SharingCommands {
             items += answer["items"]?.items ?? []
             cursor = answer["cursor"]?.string
         }
-        var table = Table(["name", "who", "permission", "until", "id"])
+        var table = Table(["name", "who", "permission", "expires", "id"])
         for item in items {
             for share in item["shares"]?.items ?? [] {
                 table.add([
                     item["name"]?.string ?? "?", share["name"]?.string ?? "?",
-                    share["permission"]?.string ?? "?", share["expires_at"]?.string ?? "",
+                    share["permission"]?.string ?? "?",
+                    secondsText(share["expires_at"]?.string ?? ""),
                     share["share_id"]?.string ?? "",
                 ])
             }
@@ -152,11 +209,28 @@ struct SharingCommands {
 
     private func search() throws {
         let words = settings[Self.words].joined(separator: " ")
-        let answer = try client.search(for: words)
-        let lines = (answer["results"]?.items ?? []).map { item -> String in
+        let limit = settings[Self.limit]
+        var results: [JSONValue] = []
+        var cursor: String?
+        // One more result than the limit shows whether there are more.
+        repeat {
+            let count = min(1_000, limit + 1 - results.count)
+            let page = try client.search(for: words, limit: count, cursor: cursor)
+            results += page["results"]?.items ?? []
+            cursor = page["cursor"]?.string
+        } while cursor != nil && results.count <= limit
+        let hasMore = results.count > limit
+        results = Array(results.prefix(limit))
+        let lines = results.map { item -> String in
             let folder = item["path"]?.string ?? "/"
-            return (folder == "/" ? "" : folder) + "/" + (item["name"]?.string ?? "?")
+            return Terminal.escaped(
+                (folder == "/" ? "" : folder) + "/" + (item["name"]?.string ?? "?"))
         }
-        settings.say(lines.joined(separator: "\n"), answer)
+        settings.say(
+            lines.joined(separator: "\n"),
+            object([("results", array(results)), ("has_more", .boolean(hasMore))]))
+        if hasMore, !settings[Terminal.json] {
+            Terminal.say("There are more than \(limit) results; add words, or raise --limit.\n")
+        }
     }
 }

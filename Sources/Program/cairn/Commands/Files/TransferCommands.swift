@@ -1,6 +1,7 @@
 internal import Client
 internal import CommandLine
 internal import Glibc
+internal import Platform
 internal import World
 
 /// `put` and `get`.
@@ -10,10 +11,11 @@ struct TransferCommands {
     private let settings: Settings
     private let pool: ClientPool
 
-    init(_ settings: Settings) throws {
+    init(_ settings: Settings, remotePaths: [String]) throws {
         self.settings = settings
         pool = try ClientPool(
-            FileCommands.login(settings), connectionCount: settings[Keys.connections])
+            FileCommands.login(settings, for: remotePaths),
+            connectionCount: settings[Keys.connections])
     }
 
     private var options: Transfers.Options {
@@ -45,7 +47,8 @@ struct TransferCommands {
         _ destination: String, after sources: [String]
     ) async throws {
         var status = stat()
-        guard !destination.hasPrefix("/"), !sources.contains(destination),
+        guard !destination.hasPrefix("/"), RemotePath(destination).root == .drive,
+            !sources.contains(destination),
             unsafe stat(destination, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
             try await pool.run({ try $0.itemIfThere(at: destination) })?.isFolder != true
         else { return }
@@ -59,8 +62,7 @@ struct TransferCommands {
         var options = options
         options.replacesLocalFiles = settings[Keys.replaces]
         var past: Past?
-        if let text = settings[Keys.at] {
-            let time = try Self.time(text)
+        if let time = settings[Keys.at]?.past(from: SystemClock.shared.wallTime()) {
             past = try await pool.run { try Past(time, $0) }
         }
         let report = TransferReport(.download, settings)
@@ -73,19 +75,5 @@ struct TransferCommands {
             await report.showingProgress(of: transfers) { await transfers.execute(plan) }
         }
         try report.finish()
-    }
-
-    /// As people write it, by this machine's clock; or as programs do, with a time zone.
-    private static func time(_ text: String) throws -> WallTime {
-        if let time = WallTime(text: text) { return time }
-        let full = text + "0000-00-00T00:00:00Z".dropFirst(text.utf8.count)
-        if text.utf8.count >= 10, let time = WallTime(text: full) {
-            var seconds = time_t(time.nanosecondsSince1970 / 1_000_000_000)
-            var parts = unsafe tm()
-            unsafe localtime_r(&seconds, &parts)
-            let offset = unsafe Int64(parts.tm_gmtoff) * 1_000_000_000
-            return WallTime(nanosecondsSince1970: time.nanosecondsSince1970 - offset)
-        }
-        throw WrongUsage(description: "--at \(text): write a time as 2026-11-21T20:15")
     }
 }

@@ -25,6 +25,7 @@ final class TransferReport: Sendable {
     private let direction: Direction
     private let isJSON: Bool
     private let isDryRun: Bool
+    private let isQuiet: Bool
     private let showsProgress: Bool
     private let counts = Mutex(Counts())
 
@@ -32,7 +33,8 @@ final class TransferReport: Sendable {
         self.direction = direction
         isJSON = settings[Terminal.json]
         isDryRun = settings[FileCommands.dryRun]
-        showsProgress = isatty(STDERR_FILENO) == 1 && !isJSON && !isDryRun
+        isQuiet = settings[FileCommands.quiet]
+        showsProgress = isatty(STDERR_FILENO) == 1 && !isJSON && !isDryRun && !isQuiet
     }
 
     private var verb: String { direction == .upload ? "upload" : "download" }
@@ -53,7 +55,7 @@ final class TransferReport: Sendable {
                 say("cairn: \(path): \(error)")
             case .warning(let path, let message): say("cairn: warning: \(path): \(message)")
             case .folderPlanned(let path):
-                if !isJSON { Terminal.put("would create the folder \(Self.escaped(path))\n") }
+                if !isJSON { Terminal.put("would create the folder \(Terminal.escaped(path))\n") }
             }
         }
     }
@@ -68,13 +70,13 @@ final class TransferReport: Sendable {
             ])
             Terminal.put(line.text + "\n")
         } else if isDryRun {
-            Terminal.put(Self.escaped("would \(verb) \(source) to \(destination)") + "\n")
-        } else if !showsProgress {
-            Terminal.put(Self.escaped(local) + "\n")
+            Terminal.put(Terminal.escaped("would \(verb) \(source) to \(destination)") + "\n")
+        } else if !showsProgress, !isQuiet {
+            Terminal.put(Terminal.escaped(local) + "\n")
         }
     }
 
-    private func say(_ line: String) { Terminal.say(clearLine + Self.escaped(line) + "\n") }
+    private func say(_ line: String) { Terminal.say(clearLine + Terminal.escaped(line) + "\n") }
 
     /// Prints the summary, or throws it if anything failed.
     func finish() throws {
@@ -89,23 +91,7 @@ final class TransferReport: Sendable {
             text += ", \(count) \(word)"
         }
         guard counts.failed == 0 else { throw Incomplete(description: text) }
-        if !isJSON { say(text) }
-    }
-
-    /// Names come from other people, so they must not control the terminal or forge lines.
-    private static func escaped(_ text: String) -> String {
-        var result = ""
-        for scalar in text.unicodeScalars {
-            let properties = scalar.properties
-            if scalar == "\n" {
-                result += "\\n"
-            } else if properties.generalCategory == .control || properties.isBidiControl {
-                result += "\\u{\(String(scalar.value, radix: 16))}"
-            } else {
-                result.unicodeScalars.append(scalar)
-            }
-        }
-        return result
+        if !isJSON, !isQuiet { say(text) }
     }
 
     // MARK: Progress

@@ -1,9 +1,8 @@
 internal import Client
 internal import CommandLine
-internal import Glibc
 internal import JSON
 
-/// Commands that look at files and folders in the cluster, or change their places.
+/// Commands that create, move, delete and restore files and folders in the cluster.
 struct TreeCommands {
     private typealias Keys = FileCommands
 
@@ -19,23 +18,19 @@ struct TreeCommands {
     func run(_ job: Job) throws {
         switch job {
         case .whoAmI: try describeAccount()
-        case .list: try list()
-        case .print: try print()
-        case .makeFolder:
-            let folder = try client.makeFolders(at: settings[Keys.one])
-            settings.say("", folder.json)
-        case .move: try move()
-        case .copy: try copy()
+        case .makeFolder: try makeFolders()
+        case .move: try transfer("move") { try client.ask("PATCH", "files/\($0.id)", $1) }
+        case .copy: try transfer("copy") { try client.ask("POST", "files/\($0.id)/copy", $1) }
         case .remove: try remove()
         case .restore: try restore()
         case .emptyTrash:
             try client.ask("DELETE", "trash")
             settings.say("", object([("done", .boolean(true))]))
-        case .info:
-            let item = try client.item(at: settings[Keys.one])
-            settings.say(item.json.indentedText, item.json)
-        case .versions: try versions()
-        default: try sumUp()
+        default:
+            let path = settings[Keys.one]
+            try FileCommandError.cannot("access the versions of \"\(path)\"") {
+                try versions(of: path)
+            }
         }
     }
 
@@ -45,157 +40,137 @@ struct TreeCommands {
             me["quota"]?["used"]?.integer ?? 0, me["quota"]?["total"]?.integer ?? 0
         )
         settings.say(
-            "\(me["name"]?.string ?? "?"): \(shortByteCount(used)) of \(shortByteCount(total)) used, in "
+            "\(Terminal.escaped(me["name"]?.string ?? "?")): \(shortByteCount(used)) of \(shortByteCount(total)) used, in "
                 + "\(me["file_count"]?.integer ?? 0) files and folders", me)
     }
 
-    private func list() throws {
-        let items: [RemoteItem]
-        if settings[Keys.trash] {
-            items = try client.items(of: "trash")
-        } else {
-            let item = try client.item(at: settings[Keys.path])
-            items = item.isFolder ? try client.items(in: item) : [item]
-        }
-        guard !settings[Terminal.json] else {
-            return Terminal.put(JSONValue(array(items.map(\.json))).text + "\n")
-        }
-        guard settings[Keys.isLong] else {
-            return Terminal.put(items.map { $0.name + ($0.isFolder ? "/" : "") + "\n" }.joined())
-        }
-        var table = Table(["size", "modified", "name"])
-        for item in items {
-            table.add([
-                item.isFolder ? "-" : shortByteCount(item.byteCount), item.modified,
-                item.name + (item.isFolder ? "/" : ""),
-            ])
-        }
-        Terminal.put(table.text + "\n")
-    }
-
-    private func print() throws {
-        let item = try client.item(at: settings[Keys.one])
-        guard !item.isFolder else { throw Refused("\(item.name) is a folder; `cairn ls` lists it") }
-        try client.download(item) { bytes in
-            var rest = bytes[...]
-            while !rest.isEmpty {
-                let count = unsafe rest.withUnsafeBytes {
-                    unsafe write(STDOUT_FILENO, $0.baseAddress, $0.count)
-                }
-                if count < 0, errno == EINTR { continue }
-                guard count > 0 else { return false }
-                rest = rest.dropFirst(count)
+    private func makeFolders() throws {
+        var operands = Operands(settings)
+        for path in settings[Keys.newFolders] {
+            try operands.attempt("create \"\(path)\"") {
+                settings.say("", try client.makeFolders(at: path).json)
             }
-            return true
         }
+        operands.finish()
     }
 
-    /// Into a folder that is there; or to a new path, whose folder has to be there.
-    private func target(for item: RemoteItem) throws -> (folder: RemoteItem, name: String) {
-        let path = settings[Keys.to]
-        if let known = try client.itemIfThere(at: path) {
+    /// Moves or copies the sources. `send` gets an item, and the fields that name its destination.
+    private func transfer(_ verb: String, _ send: (RemoteItem, JSONValue) throws -> JSONValue)
+        throws
+    {
+        let (sources, destination) = (settings[Keys.remoteSources], settings[Keys.to])
+        var operands = Operands(settings)
+        for source in sources {
+            try operands.attempt("\(verb) \"\(source)\" to \"\(destination)\"") {
+                let item = try client.item(at: source)
+                let (folder, name) = try target(destination, mayRename: sources.count == 1)
+                let fields = object([
+                    ("name", .string(name ?? item.name)), ("parent_folder_id", .string(folder.id)),
+                ])
+                settings.say("", try send(item, fields))
+            }
+        }
+        operands.finish()
+    }
+
+    /// Returns the folder that receives an item, and the item's new name if it gets one.
+    private func target(
+        _ destination: String, mayRename: Bool
+    ) throws -> (folder: RemoteItem, name: String?) {
+        let path = RemotePath(destination)
+        guard mayRename, let name = path.names.last, !destination.hasSuffix("/"),
+            !Self.endsInDots(destination)
+        else { return (try client.makeFolders(at: destination), nil) }
+        if let known = try client.itemIfThere(at: destination) {
             guard known.isFolder else {
-                throw Refused("\(path) is there already; choose another name, or remove it first")
+                throw FileCommandError(
+                    "the destination exists; choose another name, or remove it first")
             }
-            return (known, item.name)
+            return (known, nil)
         }
-        let names = path.split(separator: "/")
-        let above = "/" + names.dropLast().joined(separator: "/")
-        return (try client.item(at: above), names.last.map(String.init) ?? item.name)
+        guard let folder = try client.itemIfThere(at: path.parent.text), folder.isFolder else {
+            throw FileCommandError(
+                "there is no folder \(path.parent.text); `cairn mkdir` creates it")
+        }
+        return (folder, name)
     }
 
-    private func move() throws {
-        let item = try client.item(at: settings[Keys.from])
-        let (folder, name) = try target(for: item)
-        let change = object([("name", .string(name)), ("parent_folder_id", .string(folder.id))])
-        settings.say("", try client.ask("PATCH", "files/\(item.id)", change))
-    }
-
-    private func copy() throws {
-        let item = try client.item(at: settings[Keys.from])
-        let (folder, name) = try target(for: item)
-        let order = object([("name", .string(name)), ("parent_folder_id", .string(folder.id))])
-        settings.say("", try client.ask("POST", "files/\(item.id)/copy", order))
+    private static func endsInDots(_ path: String) -> Bool {
+        let last = path.split(separator: "/").last
+        return last == "." || last == ".."
     }
 
     private func remove() throws {
+        var operands = Operands(settings)
+        let query = settings[Keys.isPermanent] ? "?for_good=true" : ""
         for path in settings[Keys.paths] {
-            let item = try client.item(at: path)
-            let query = settings[Keys.forGood] ? "?for_good=true" : ""
-            try client.ask("DELETE", "files/\(item.id)\(query)")
+            try operands.attempt("remove \"\(path)\"") {
+                guard !Self.endsInDots(path) else {
+                    throw FileCommandError("the path ends in . or ..; write the folder's name")
+                }
+                if settings[Keys.ignoresMissing], try client.itemIfThere(at: path) == nil { return }
+                try client.ask("DELETE", "files/\(client.item(at: path).id)\(query)")
+            }
         }
+        operands.finish()
         settings.say("", object([("done", .boolean(true))]))
     }
 
     private func restore() throws {
-        let name = settings[Keys.one]
-        let found = try client.items(of: "trash").filter { $0.name == name || $0.id == name }
-        guard let item = found.first else {
-            throw Refused("nothing in the trash is called \(name); `cairn ls --trash` lists it")
+        var trash = try client.trashedItems()
+        var operands = Operands(settings)
+        for path in settings[Keys.trashedPaths] {
+            try operands.attempt("restore \"\(path)\"") {
+                let id = try Self.find(path, in: trash).item.id
+                let answer = try client.ask("POST", "files/\(id)/restore", object([]))
+                trash.removeAll { $0.item.id == id }
+                settings.say("", answer)
+            }
         }
-        guard found.count == 1 else {
-            let ids = found.map { "\($0.id) (\($0.modified))" }.joined(separator: ", ")
-            throw Refused(
-                "several files in the trash are called \(name); name one by its id: \(ids)")
-        }
-        settings.say("", try client.ask("POST", "files/\(item.id)/restore", object([])))
+        operands.finish()
     }
 
-    private func versions() throws {
-        let item = try client.item(at: settings[Keys.one])
-        if let version = settings[Keys.restoresVersion] {
-            let path = "files/\(item.id)/versions/\(version)/restore"
-            return settings.say("", try client.ask("POST", path))
+    /// Looks for the original path first, and then for an ID or a name.
+    private static func find(_ text: String, in trash: [TrashedItem]) throws -> TrashedItem {
+        let path = RemotePath(text)
+        var found = trash.filter { $0.origin == path }
+        if found.isEmpty {
+            found = trash.filter { [$0.item.name, $0.item.id, "id:\($0.item.id)"].contains(text) }
         }
-        let answer = try client.ask("GET", "files/\(item.id)/versions")
+        guard let latest = found.max(by: { $0.deleted < $1.deleted }) else {
+            let above = trash.compactMap(\.origin).first { path.names.starts(with: $0.names) }
+            throw FileCommandError(
+                above.map { "the folder \($0.text) is in the trash; restore that folder" }
+                    ?? "it is not in the trash; see `cairn ls -l --trash`")
+        }
+        guard found.allSatisfy({ $0.origin == latest.origin }) else {
+            let choices = found.map { $0.origin?.text ?? "id:\($0.item.id)" }
+            throw FileCommandError(
+                "several items in the trash have this name; use one of "
+                    + choices.joined(separator: ", "))
+        }
+        return latest
+    }
+
+    private func versions(of path: String) throws {
+        let route = "files/\(try client.item(at: path).id)/versions"
+        if let version = settings[Keys.restoresVersion] {
+            return settings.say("", try client.ask("POST", "\(route)/\(version)/restore"))
+        }
+        var versions: [JSONValue] = []
+        var query: String? = ""
+        while let page = query {
+            let answer = try client.ask("GET", route + page)
+            versions += answer["versions"]?.items ?? []
+            query = answer["cursor"]?.string.map { "?cursor=\($0)" }
+        }
         var table = Table(["version", "size", "modified"])
-        for version in answer["versions"]?.items ?? [] {
+        for version in versions {
             table.add([
                 version["version_id"]?.string ?? "", shortByteCount(version["size"]?.integer ?? 0),
                 secondsText(version["modified_at"]?.string ?? ""),
             ])
         }
-        settings.say(table.text, answer)
-    }
-
-    /// Each folder directly below, and the sum.
-    private func sumUp() throws {
-        let root = try client.item(at: settings[Keys.path])
-        var rows: [(name: String, byteCount: Int)] = []
-        var own = 0
-        for item in root.isFolder ? try client.items(in: root) : [root] {
-            if item.isFolder {
-                rows.append((item.name + "/", try byteCount(of: item)))
-            } else {
-                own += item.byteCount
-            }
-        }
-        rows.append((settings[Keys.path], rows.reduce(own) { $0 + $1.byteCount }))
-        var table = Table(["size", "name"])
-        for row in rows { table.add([shortByteCount(row.byteCount), row.name]) }
-        settings.say(
-            table.text,
-            JSONValue(
-                array(
-                    rows.map { row in
-                        object([("name", .string(row.name)), ("size", number(row.byteCount))])
-                    })))
-    }
-
-    private func byteCount(of folder: RemoteItem) throws -> Int {
-        var sum = 0
-        var folders = [folder]
-        while let folder = folders.popLast() {
-            for item in try client.items(in: folder) {
-                if item.isFolder { folders.append(item) } else { sum += item.byteCount }
-            }
-        }
-        return sum
-    }
-
-    struct Refused: Error, CustomStringConvertible {
-        let description: String
-
-        init(_ description: String) { self.description = description }
+        settings.say(table.text, object([("versions", array(versions))]))
     }
 }

@@ -1,0 +1,64 @@
+internal import JSON
+
+/// The address of a public link: `https://HOST/s/CODE`.
+package struct LinkAddress: Equatable, Sendable {
+    static let partCount = 4
+
+    package let gateway: String
+    let code: String
+
+    /// Takes the parts between an address's slashes.
+    init?(_ parts: [String]) {
+        guard parts.count >= Self.partCount, ["https:", "http:"].contains(parts[0]), parts[2] == "s"
+        else { return nil }
+        gateway = parts[0] + "//" + parts[1]
+        code = String(parts[3].prefix { $0 != "?" && $0 != "#" })
+        guard Self.isToken(code) else { return nil }
+    }
+
+    /// Whether the text is safe in a URL and in a header.
+    fileprivate static func isToken(_ text: String) -> Bool {
+        !text.isEmpty
+            && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "-_".contains($0)) }
+    }
+}
+
+/// A public link that has been opened, and whose password was accepted.
+struct LinkAccess: Sendable {
+    let address: LinkAddress
+    let headers: [String]
+    /// The file or folder that the link leads to, with only its ID, name and type.
+    let item: RemoteItem
+    /// Such a link accepts files, and shows nothing.
+    let isUploadOnly: Bool
+}
+
+extension Login {
+    /// Whether the gateway belongs to this login's cluster, as far as the client knows.
+    package func isSameCluster(as other: String) -> Bool {
+        other == gateway || PersonalFolder().gateways(knownTo: gateway).list.contains(other)
+    }
+
+    /// Returns a login that acts as a guest of the link. It keeps the trusted authority, but the
+    /// user's token is never sent to the link's server.
+    package func opening(_ address: LinkAddress, password: () throws -> String) throws -> Login {
+        var guest = self
+        (guest.gateway, guest.token, guest.name) = (address.gateway, "", nil)
+        let client = try CloudClient(guest)
+        let path = "links/\(address.code)"
+        var keyHeader: [String] = []
+        var answer = try client.ask("GET", path)
+        if answer["needs_password"]?.boolean == true {
+            let body = object([("password", .string(try password()))])
+            guard let key = try client.ask("POST", path + "/open", body)["key"]?.string,
+                LinkAddress.isToken(key)
+            else { throw CloudClient.Refused.malformed }
+            keyHeader = ["Cairn-Link-Key: \(key)"]
+            answer = try CloudClient.value(of: client.send("GET", path, .none, keyHeader))
+        }
+        guest.link = LinkAccess(
+            address: address, headers: ["Cairn-Link: \(address.code)"] + keyHeader,
+            item: try RemoteItem(answer), isUploadOnly: answer["permission"]?.string == "upload")
+        return guest
+    }
+}

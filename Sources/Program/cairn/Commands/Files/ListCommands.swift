@@ -1,0 +1,232 @@
+internal import Client
+internal import CommandLine
+internal import Glibc
+internal import JSON
+
+/// `ls`, `cat`, `info` and `du`, which only read, and accept public links as paths.
+struct ListCommands {
+    private typealias Keys = FileCommands
+
+    private let settings: Settings
+    private let client: CloudClient
+    private let paths: [String]
+
+    init(_ settings: Settings, paths: [String]) throws {
+        self.settings = settings
+        self.paths = paths
+        client = try CloudClient(FileCommands.login(settings, for: paths))
+        client.learnGateways()
+    }
+
+    // MARK: ls
+
+    private struct Entry {
+        let item: RemoteItem
+        let path: RemotePath
+        /// The path below the listed folder.
+        let name: String
+
+        var label: String { name + (item.isFolder ? "/" : "") }
+    }
+
+    func list() throws {
+        guard !settings[Keys.trash] else { return try listTrash() }
+        var operands = Operands(settings)
+        var json: [JSONValue] = []
+        var separator = ""
+        for path in paths {
+            try operands.attempt("list \"\(path)\"") {
+                let item = try client.item(at: path)
+                let name = paths.count > 1 ? path : item.name
+                let entries =
+                    try item.isFolder
+                    ? self.entries(
+                        in: item, at: RemotePath(path), recursively: settings[Keys.isRecursive])
+                    : [Entry(item: item, path: RemotePath(path), name: name)]
+                guard !settings[Terminal.json] else {
+                    json += entries.map { $0.item.answer(adding: "full_path", $0.path.text) }
+                    return
+                }
+                if paths.count > 1, item.isFolder {
+                    Terminal.put(separator + Terminal.escaped(path) + ":\n")
+                }
+                separator = "\n"
+                show(entries)
+            }
+        }
+        settings.say("", JSONValue(array(json)))
+        operands.finish()
+    }
+
+    /// Each folder is followed by its content.
+    private func entries(
+        in folder: RemoteItem, at path: RemotePath, recursively: Bool
+    ) throws -> [Entry] {
+        func children(of folder: RemoteItem, at path: RemotePath, _ prefix: String) throws
+            -> [Entry]
+        {
+            try client.items(in: folder).map {
+                Entry(item: $0, path: path.appending($0.name), name: prefix + $0.name)
+            }
+        }
+        var waiting = Array(try children(of: folder, at: path, "").reversed())
+        var visited: Set<String> = [folder.id]
+        var entries: [Entry] = []
+        while let entry = waiting.popLast() {
+            entries.append(entry)
+            if recursively, entry.item.isFolder, visited.insert(entry.item.id).inserted {
+                waiting += try children(of: entry.item, at: entry.path, entry.label).reversed()
+            }
+        }
+        return entries
+    }
+
+    private func show(_ entries: [Entry]) {
+        guard settings[Keys.isLong] else {
+            return Terminal.put(entries.map { Terminal.escaped($0.label) + "\n" }.joined())
+        }
+        var table = Table(["mode", "size", "modified", "name"])
+        for entry in entries {
+            table.add([entry.item.modeText, entry.item.sizeText, entry.item.modified, entry.label])
+        }
+        Terminal.put(table.text + "\n")
+    }
+
+    private func listTrash() throws {
+        let folders = paths.map { RemotePath($0) }
+        guard folders.allSatisfy({ $0.root == .drive }) else {
+            throw WrongUsage(description: "--trash works only for paths in your own drive")
+        }
+        let found = try client.trashedItems().filter { trashed in
+            folders.contains { (trashed.origin?.names ?? []).starts(with: $0.names) }
+        }
+        var table =
+            settings[Keys.isLong] ? Table(["size", "deleted", "id", "original path"]) : Table()
+        for trashed in found {
+            let item = trashed.item
+            let slash = item.isFolder ? "/" : ""
+            let origin = trashed.origin?.text ?? "(deleted folder)/\(item.name)"
+            table.add(
+                settings[Keys.isLong]
+                    ? [
+                        item.sizeText, secondsText(trashed.deleted), "id:\(item.id)",
+                        origin + slash,
+                    ]
+                    : [item.name + slash])
+        }
+        let json = found.map { $0.item.answer(adding: "original_path", $0.origin?.text) }
+        settings.say(table.text, JSONValue(array(json)))
+    }
+
+    // MARK: cat
+
+    func print() throws {
+        var operands = Operands(settings)
+        for path in paths {
+            try operands.attempt("print \"\(path)\"") {
+                let item = try client.item(at: path)
+                guard !item.isFolder else {
+                    throw FileCommandError("it is a folder; use `cairn ls`")
+                }
+                try client.download(item) { Self.writeOut($0) }
+            }
+        }
+        operands.finish()
+    }
+
+    private static func writeOut(_ bytes: [UInt8]) -> Bool {
+        var rest = bytes[...]
+        while !rest.isEmpty {
+            let count = unsafe rest.withUnsafeBytes {
+                unsafe write(STDOUT_FILENO, $0.baseAddress, $0.count)
+            }
+            if count < 0, errno == EINTR { continue }
+            guard count > 0 else { return false }
+            rest = rest.dropFirst(count)
+        }
+        return true
+    }
+
+    // MARK: info
+
+    func describe() throws {
+        let path = paths[0]
+        let item = try FileCommandError.cannot("open \"\(path)\"") { try client.item(at: path) }
+        let json = item.json
+        let type = item.isFolder ? "folder" : item.isSymbolicLink ? "symbolic link" : "file"
+        let rows: [(String, String?)] = [
+            ("Name", item.name), ("Path", RemotePath(path).text), ("ID", item.id), ("Type", type),
+            ("Media type", json["mime_type"]?.string),
+            ("Size", item.isFolder ? nil : item.exactSizeText),
+            ("Items", json["child_count"]?.integer.map { "\($0)" }),
+            ("Mode", item.mode == nil ? nil : item.modeText),
+            ("Version", item.isFolder ? nil : "\(item.version)"),
+            ("SHA-256", json["checksum"]?.string),
+            ("Created", json["created_at"]?.string.map(secondsText)), ("Modified", item.modified),
+            ("Deleted", json["trashed_at"]?.string.map(secondsText)),
+            ("Owner", json["owner_name"]?.string), ("Your role", json["permissions"]?.string),
+            ("Shared", json["is_shared"]?.boolean == true ? "yes" : nil),
+            ("Starred", json["starred"]?.boolean == true ? "yes" : nil),
+            ("Tags", json["tags"]?.items.compactMap(\.string).joined(separator: ", ")),
+            ("Description", json["description"]?.string),
+        ]
+        var table = Table()
+        for case (let name, let value?) in rows where !value.isEmpty {
+            table.add([name + ":", value])
+        }
+        settings.say(table.text, json)
+    }
+
+    // MARK: du
+
+    /// Shows the size of each subfolder, and the total.
+    func sumUp() throws {
+        let path = paths[0]
+        var rows: [(name: String, byteCount: Int)] = []
+        var total = 0
+        try FileCommandError.cannot("measure \"\(path)\"") {
+            let root = try client.item(at: path)
+            for item in root.isFolder ? try client.items(in: root) : [root] {
+                let below =
+                    try item.isFolder
+                    ? entries(in: item, at: RemotePath(path), recursively: true).map(\.item)
+                    : [item]
+                let byteCount = below.reduce(0) { $0 &+ $1.byteCount }
+                if item.isFolder { rows.append((item.name + "/", byteCount)) }
+                total &+= byteCount
+            }
+        }
+        rows.append((path, total))
+        var table = Table(["size", "name"])
+        for row in rows { table.add([shortByteCount(row.byteCount), row.name]) }
+        let json = rows.map {
+            object([("name", .string($0.name)), ("size", number($0.byteCount))])
+        }
+        settings.say(table.text, JSONValue(array(json)))
+    }
+}
+
+extension RemoteItem {
+    fileprivate var sizeText: String { isFolder ? "-" : shortByteCount(byteCount) }
+
+    fileprivate var exactSizeText: String {
+        byteCount < 1_000 ? sizeText : "\(sizeText) (\(byteCount) bytes)"
+    }
+
+    /// The type and permissions as `ls -l` writes them, with the usual ones if none are stored.
+    fileprivate var modeText: String {
+        let bits = mode ?? (isFolder ? 0o755 : 0o644)
+        var text = isFolder ? "d" : isSymbolicLink ? "l" : "-"
+        for (index, letter) in "rwxrwxrwx".enumerated() {
+            let bit: UInt32 = 0o400 >> index
+            text.append(bits & bit == 0 ? "-" : letter)
+        }
+        return text
+    }
+
+    func answer(adding name: String, _ text: String?) -> JSONValue {
+        guard case .object(let members) = json.content else { return json }
+        let value = JSONValue(text.map { .string($0) } ?? .null)
+        return JSONValue(.object(members + [JSONMember(name, value)]))
+    }
+}

@@ -1,0 +1,128 @@
+import TestSupport
+import Testing
+
+/// The commands for files and shares, as two users and a guest type them. All checks share a node.
+@Suite(.ownThread) struct FileCommandTests {
+    @Test func `file commands follow the habits of coreutils and rclone`() throws {
+        try withFolder { folder in
+            let server = try RunningServer(folder: folder)
+            let (anna, bob) = (try Person("anna", of: server), try Person("bob", of: server))
+            func shell(_ home: String) throws -> ShellFolder {
+                try ShellFolder(in: folder + "/work", variables: ["HOME": home])
+            }
+            let owner = try shell(anna.home)
+            try severalOperands(owner)
+            try trashByOriginalPath(owner)
+            try errorsNamePaths(owner)
+            try namesAreEscaped(owner)
+            try sharesOpenByPath(owner, try shell(bob.home))
+            try linksOpenByAddress(owner, try shell(folder + "/guest"))
+            #expect(server.stop() == 0)
+        }
+    }
+
+    private func expectFailure(
+        _ shell: ShellFolder, _ script: String, _ message: String,
+        sourceLocation: SourceLocation = #_sourceLocation
+    ) throws {
+        let run = try shell.run(script)
+        #expect(
+            run.code != 0 && run.talk.contains(message), "\(run)", sourceLocation: sourceLocation)
+    }
+
+    private func severalOperands(_ shell: ShellFolder) throws {
+        let output = try shell.output(
+            """
+            umask 022; echo 1 >a; echo 2 >b; cairn mkdir -p t/x t/y; cairn put -q a b ./t/x/..
+            cairn mv t/a new/; cairn cp -r new/a t/b t/x; cairn ls -R t; cairn ls new t/y
+            cairn ls -l new | cut -c-10; cairn info new/a | grep Type
+            cairn search a --limit 1 2>&1 >/dev/null; cairn rm -rf t/y nosuch
+            """)
+        #expect(
+            output == """
+                b
+                x/
+                x/a
+                x/b
+                y/
+                new:
+                a
+
+                t/y:
+                MODE     \u{20}
+                -rw-r--r--
+                Type:        file
+                There are more than 1 results; add words, or raise --limit.
+
+                """)
+    }
+
+    private func trashByOriginalPath(_ shell: ShellFolder) throws {
+        let listed = try shell.output("cairn rm t/x/a new/a t/x; cairn ls -l --trash /t/x")
+        #expect(listed.contains("  /t/x/a\n") && !listed.contains("/new/a"), "\(listed)")
+        try expectFailure(shell, "cairn restore a", "use one of")
+        try expectFailure(shell, "cairn restore t/x/b", "the folder /t/x is in the trash")
+        #expect(try shell.output("cairn restore t/x t/x/a; cairn ls t/x") == "a\nb\n")
+    }
+
+    private func errorsNamePaths(_ shell: ShellFolder) throws {
+        try expectFailure(
+            shell, "cairn mv t t/x", #"cannot move "t" to "t/x": a folder cannot be moved"#)
+        try expectFailure(shell, "cairn rm t/x/..", "the path ends in . or ..")
+        try expectFailure(
+            shell, "cairn ls --token wrong --url $(cairn link t | sed 's,/s/.*,,')",
+            "run `cairn login`")
+        let partly = try shell.run("CAIRN_TYPO=1 cairn cat nosuch t/b")
+        #expect(partly.code == 1 && partly.output == "2\n", "\(partly)")
+        #expect(partly.talk.contains("warning: unknown variable CAIRN_TYPO"), "\(partly)")
+    }
+
+    private func namesAreEscaped(_ shell: ShellFolder) throws {
+        let run = try shell.run(
+            #"""
+            name=$'evil \e[2J\nline'; cairn mkdir "/e/$name"
+            cairn ls e; cairn ls -l e; cairn du e; cairn info "e/$name"; cairn search evil
+            cairn cat "e/$name"; cairn rm "e/$name"; cairn ls --trash; cairn ls -l --trash
+            """#)
+        let text = run.output + run.talk
+        #expect(text.contains(#"evil \u{1b}[2J\nline"#), "\(run)")
+        #expect(!text.utf8.contains(0x1b) && !text.contains("\nline"), "\(run)")
+    }
+
+    private func sharesOpenByPath(_ anna: ShellFolder, _ bob: ShellFolder) throws {
+        _ = try anna.output("cairn share t --with bob --permission write --expires 7d")
+        let output = try bob.output(
+            """
+            for try in $(seq 100); do cairn shared | grep -q anna: && break; sleep 0.1; done
+            cairn shared | grep -o '^anna:[^ ]*'; cairn put -q a anna:t/sub/; cairn mkdir anna:t/z
+            cairn get -q anna:t shared; cat shared/t/sub/a
+            cairn ls $(cairn shared | grep -o 'id:.*')/sub; cairn ls
+            """)
+        #expect(output == "anna:t/\n1\na\n")
+        try expectFailure(bob, "cairn put a anna:nosuch", "anna shares nothing named")
+        try expectFailure(anna, "cairn share t/sub --revoke bob", #"is on the folder "t""#)
+        #expect(try !anna.output("cairn share t --revoke bob").contains("bob"))
+        #expect(try bob.run("cairn ls anna:t/sub").code == 1)
+    }
+
+    private func linksOpenByAddress(_ anna: ShellFolder, _ guest: ShellFolder) throws {
+        _ = try anna.output(
+            """
+            cairn link t/x --password 'open sesame' --expires 2099-01-31 >folder.url
+            cairn link t/b >file.url; cairn mkdir inbox; cairn link inbox --permission upload >inbox.url
+            """)
+        try expectFailure(guest, "cairn ls $(<folder.url)", "CAIRN_LINK_PASSWORD")
+        let output = try guest.output(
+            """
+            export CAIRN_LINK_PASSWORD='open sesame'; head -c 9000000 /dev/zero >large
+            cairn ls $(<folder.url); cairn cat $(<folder.url)/a
+            cairn get $(<folder.url) got 2>/dev/null | sort; cairn get $(<file.url) got/
+            cairn put -q a b large $(<inbox.url); cairn put -q a $(<inbox.url)
+            """)
+        #expect(output == "a\nb\n1\ngot/x/a\ngot/x/b\ngot/b\n")
+        #expect(try anna.output("cairn ls inbox | wc -l") == "4\n")
+        try expectFailure(guest, "cairn ls $(<inbox.url)", "only accepts files")
+        _ = try anna.output("cairn share t/b --revoke link")
+        try expectFailure(guest, "cairn get $(<file.url) got/", "this link")
+    }
+}
