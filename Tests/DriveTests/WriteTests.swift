@@ -85,6 +85,23 @@ import Testing
         #expect(isUnchanged)
     }
 
+    @Test func `independent operations stop when too much work was discarded`() throws {
+        var limits = Limits()
+        (limits.childCountMax, limits.changedRowCountMax) = (3, 100)
+        var shard = try Shard(limits: limits)
+        let full = try shard.folder("full")
+        for name in ["x", "y", "z"] { _ = try shard.file(name, in: full) }
+        let actions = [Self.write("a")] + Array(repeating: Self.write("b", in: full), count: 100)
+        let transaction = DriveTransaction(
+            drive: Shard.drive, actor: shard.actor,
+            operations: actions.map { DriveOperation(action: $0) }, checked: shard.time,
+            isIndependent: true)
+        let codes = try shard.apply(transaction).results.map(\.refused?.code)
+        #expect(codes[0] == nil && codes[1] == .folderFull)
+        #expect(codes[50...].allSatisfy { $0 == .transactionTooLarge })
+        #expect(try shard.problems() == [])
+    }
+
     @Test func `a backup learns of the chunks that a write names`() {
         let transaction = DriveTransaction(
             drive: Shard.drive, actor: Actor(user: Shard.owner),

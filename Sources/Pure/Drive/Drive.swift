@@ -329,9 +329,11 @@ extension Transaction {
     }
 
     /// Carries out operations that fail alone. Most refusals come before the first changed row.
-    /// After a later one, the transaction starts over without that operation: at most once for each.
+    /// After a later one, the transaction starts over without that operation. Discarded rows have a
+    /// budget too, and the operations after it is spent are refused without an attempt.
     fileprivate func carryOutEach(_ operations: [DriveOperation]) throws(Failure) -> [DriveResult] {
         var refusals: [Int: DriveError] = [:]
+        var discardedRowCount = 0
         var results: [DriveResult] = []
         while results.count < operations.count {
             let place = results.count
@@ -348,10 +350,16 @@ extension Transaction {
                 refusals[place] = reason
                 if changedRowCount == before.changedRowCount {
                     drive = before.drive
-                } else {
-                    discardChanges()
-                    results = []
+                    continue
                 }
+                discardedRowCount += changedRowCount
+                if discardedRowCount > limits.changedRowCountMax {
+                    let tooLarge = DriveError(
+                        code: .transactionTooLarge, limit: UInt64(limits.changedRowCountMax))
+                    for later in (place + 1)..<operations.count { refusals[later] = tooLarge }
+                }
+                discardChanges()
+                results = []
             }
         }
         return results
