@@ -197,11 +197,13 @@ package struct Model {
     ) {
         requests.removeAll { $0.request == request }
         requests.append((request, digest, time, answer))
-        for _ in 0..<2 where !requests.isEmpty {
-            if requests.count > limits.requestCountMax
-                || time > requests[0].time + limits.requestTime
+        for _ in 0..<2 {
+            let own = requests.indices.filter { requests[$0].request.user == request.user }
+            guard let oldest = own.first else { break }
+            if own.count > limits.requestCountMax
+                || time > requests[oldest].time + limits.requestTime
             {
-                requests.removeFirst()
+                requests.remove(at: oldest)
             }
         }
     }

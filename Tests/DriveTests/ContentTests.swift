@@ -326,6 +326,26 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
+    @Test func `a user's requests don't displace the stored answers of others`() throws {
+        var limits = Limits()
+        limits.requestCountMax = 3
+        var shard = try Shard(limits: limits)
+        /// Returns the memo of the first attempt.
+        func send(_ id: UInt8, by user: UInt64, memo: UInt8) throws -> [UInt8]? {
+            try shard.apply(
+                DriveTransaction(
+                    drive: Shard.drive, actor: Actor(user: user), operations: [],
+                    request: FixedBytes { _ in id }, memo: [memo])
+            ).memo
+        }
+        for user in [Shard.owner, 98] { _ = try send(1, by: user, memo: 1) }
+        for id in 1...8 as ClosedRange<UInt8> { _ = try send(id, by: 99, memo: 1) }
+        for user in [Shard.owner, 98] { #expect(try send(1, by: user, memo: 2) == [1]) }
+        #expect(try send(8, by: 99, memo: 2) == [1])
+        #expect(try send(1, by: 99, memo: 2) == [2])
+        #expect(try shard.problems() == [])
+    }
+
     @Test func `the owner is told which chunks saved files have, and nobody else`() throws {
         var shard = try Shard()
         _ = try shard.done(Self.make("a", Self.content(Self.chunk(1))))

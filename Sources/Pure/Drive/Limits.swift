@@ -145,7 +145,7 @@ package struct Limits: Sendable {
 
     // MARK: Commands and answers
 
-    /// How many of a drive's latest answers are kept for retries, and for how many nanoseconds.
+    /// How many of each user's latest answers a drive keeps for retries, and for how many nanoseconds.
     package var requestCountMax: UInt64 = 10_000
     package var requestTime: UInt64 = 24 * Limits.hour
     /// Rows that one transaction changes. `transactionTooLarge`. The longest operations (a copy, a

@@ -150,18 +150,32 @@ extension Auditor {
     }
 
     private func auditRequests() throws(Failure) {
-        var count = 0
-        try forEach(.request) { (key, value, fullKey) throws(Failure) in
-            count += 1
-            let request = try rows.decode(RequestRow.self, value, at: fullKey)
-            let rest = fullKey[DriveKeys.prefixByteCount...]
-            if try rows.bytes(at: rows.keys.answered(request.time, rest)) == nil {
+        var ownCount = 0
+        var guestCounts: [UInt64: Int] = [:]
+        try forEach(.request) { (_, value, fullKey) throws(Failure) in
+            let time = try rows.decode(RequestRow.self, value, at: fullKey).time
+            var reader = KeyReader(fullKey[DriveKeys.prefixByteCount...])
+            if try rows.bytes(at: rows.keys.answered(time, fullKey, guest: nil)) != nil {
+                ownCount += 1
+            } else if let user = reader.fixed(),
+                try rows.bytes(at: rows.keys.answered(time, fullKey, guest: user)) != nil
+            {
+                guestCounts[user, default: 0] += 1
+            } else {
                 report("a request that is never forgotten: \(fullKey)")
             }
         }
-        try expect(count, rowsIn: .answered)
-        if count != Int(rows.drive.requestCount ?? 0) {
-            report("\(count) requests, counted \(rows.drive.requestCount ?? 0)")
+        try expect(ownCount, rowsIn: .answered)
+        try expect(guestCounts.values.reduce(0, +), rowsIn: .guestAnswered)
+        try expect(guestCounts.count, rowsIn: .guestRequests)
+        if ownCount != Int(rows.drive.requestCount ?? 0) {
+            report("\(ownCount) requests, counted \(rows.drive.requestCount ?? 0)")
+        }
+        for (user, count) in guestCounts.sorted(by: { $0.key < $1.key }) {
+            let counted = try rows.requestCount(guest: user)
+            if counted != UInt64(count) {
+                report("\(count) requests of \(user), counted \(counted)")
+            }
         }
     }
 

@@ -7,7 +7,8 @@ internal import Schema
 // 1. Only accepted commands are kept, so a refused one can be tried again under its id.
 // 2. The lookup comes before every check. So a retry is never refused because its first attempt
 //    took the name, changed the revision or filled the quota.
-// 3. An answer is kept for `requestTime`, and as long as it is one of the last `requestCountMax`.
+// 3. An answer is kept for `requestTime`, and as long as it is one of its user's last
+//    `requestCountMax`. So nobody can displace another user's answers. Visitors count as one user.
 // 4. An id belongs to one request, which its digest identifies. Another request under it is refused.
 // 5. A command whose answer is too large to keep is refused, because a retry would repeat it.
 extension Transaction {
@@ -34,21 +35,40 @@ extension Transaction {
         let key = keys.request(request, by: actor.user)
         if let old = try row(RequestRow.self, at: key) { try forget(key, old.time) }
         try put(RequestRow(time: time, answer: bytes, digest: digest), at: key)
-        try put(bytes: [], at: keys.answered(time, key[DriveKeys.prefixByteCount...]))
-        drive.requestCount = (drive.requestCount ?? 0) + 1
+        try put(bytes: [], at: keys.answered(time, key, guest: guest))
+        try setRequestCount(requestCount(guest: guest) + 1)
         try forgetOldRequests()
     }
 
     private static let answerByteCountMax = 128 << 10
 
+    /// The acting user, unless that is the owner.
+    private var guest: UInt64? { isOwner ? nil : actor.user }
+
+    /// How many answers are stored for a guest, or for the owner if `guest` is nil.
+    func requestCount(guest: UInt64?) throws(Failure) -> UInt64 {
+        guard let guest else { return drive.requestCount ?? 0 }
+        return try counter(keys.requestCount(ofGuest: guest))
+    }
+
+    private func setRequestCount(_ count: UInt64) throws(Failure) {
+        guard let guest else {
+            drive.requestCount = count > 0 ? count : nil
+            return
+        }
+        let key = keys.requestCount(ofGuest: guest)
+        if count > 0 { try putCounter(count, at: key) } else { try remove(key) }
+    }
+
     /// Removes up to two old requests for each new one, so that an excess shrinks.
     private func forgetOldRequests() throws(Failure) {
-        let prefix = keys.table(.answered)
+        let prefix = keys.answered(guest: guest)
+        let count = try requestCount(guest: guest)
         var old: [(key: [UInt8], time: UInt64)] = []
         try scan(prefix) { (rest, _) throws(Failure) in
             var reader = KeyReader(rest)
             guard let answered = reader.fixed() else { throw damaged("a request", prefix + rest) }
-            let isTooMany = (drive.requestCount ?? 0) > limits.requestCountMax + UInt64(old.count)
+            let isTooMany = count > limits.requestCountMax + UInt64(old.count)
             guard old.count < 2, isTooMany || time > answered + limits.requestTime else {
                 return false
             }
@@ -60,8 +80,7 @@ extension Transaction {
 
     private func forget(_ key: [UInt8], _ time: UInt64) throws(Failure) {
         try remove(key)
-        try remove(keys.answered(time, key[DriveKeys.prefixByteCount...]))
-        let count = drive.requestCount ?? 0
-        drive.requestCount = count > 1 ? count - 1 : nil
+        try remove(keys.answered(time, key, guest: guest))
+        try setRequestCount(max(requestCount(guest: guest), 1) - 1)
     }
 }

@@ -38,9 +38,11 @@ internal import Schema
 ///    32  download | sequence                     → DriveAuditRow: who came by a link
 ///    33  data     | manifest                     → the bytes of a small file
 ///    34  request  | user (8) | id (16)           → RequestRow
-///    35  answered | time (8) | user (8) | id (16) → nothing: the oldest request comes first
+///    35  answered | time (8) | user (8) | id (16) → nothing: the owner's requests, oldest first
 ///    36  copied   | node                         → how many conflicted copies it has
 ///    37  typed    | "audio", "image", "video" | 0 | node → nothing
+///    38  guest answered | user (8) | time (8) | user (8) | id (16) → nothing: others' requests
+///    39  guest requests | user (8)               → how many requests that user has
 ///
 /// Beside them, for the shard as a whole:
 ///
@@ -87,6 +89,8 @@ package struct DriveKeys: Sendable {
         case answered = 35
         case copied = 36
         case typed = 37
+        case guestAnswered = 38
+        case guestRequests = 39
     }
 
     static let space: UInt8 = 1
@@ -196,10 +200,17 @@ package struct DriveKeys: Sendable {
         key(.request, of: user) + id.withBytes { [UInt8](copying: $0) }
     }
 
-    /// `request` is the part of the request's own key after the table.
-    func answered(_ time: UInt64, _ request: ArraySlice<UInt8>) -> [UInt8] {
-        key(.answered, of: time) + request
+    /// The prefix for one user's requests in the order of time. `guest` is nil for the owner.
+    func answered(guest: UInt64?) -> [UInt8] {
+        guest.map { key(.guestAnswered, of: $0) } ?? table(.answered)
     }
+
+    /// `request` is the request's own key.
+    func answered(_ time: UInt64, _ request: [UInt8], guest: UInt64?) -> [UInt8] {
+        answered(guest: guest) + [UInt8](fixed: time) + request[Self.prefixByteCount...]
+    }
+
+    func requestCount(ofGuest user: UInt64) -> [UInt8] { key(.guestRequests, of: user) }
 
     func grants(on node: UInt64) -> [UInt8] { key(.grant, node) }
 
