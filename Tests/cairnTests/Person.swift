@@ -36,6 +36,11 @@ struct Person {
     func client() throws -> CloudClient {
         try CloudClient(Login(gateway: url, token: token, name: name, authority: authority))
     }
+
+    /// A client of the same gateway, without a token.
+    func anonymousClient() throws -> CloudClient {
+        try CloudClient(Login(gateway: url, token: "", name: "", authority: authority))
+    }
 }
 
 extension CloudClient {

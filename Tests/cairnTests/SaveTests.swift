@@ -10,7 +10,8 @@ import Testing
     @Test func `all ways to save keep conditions, checksums, times and retries`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let saver = Saver(client: try Person("anna", of: server).client())
+            let anna = try Person("anna", of: server)
+            let saver = Saver(client: try anna.client())
             for way in Saver.Way.allCases {
                 try checkConditions(way, saver)
                 try checkChecksumsAndRetries(way, saver)
@@ -20,6 +21,7 @@ import Testing
             try checkForm(saver)
             try checkDetails(saver)
             try checkUploadLink(saver)
+            try checkFalseChecksum(saver, anonymous: anna.anonymousClient())
             #expect(server.stop() == 0)
         }
     }
@@ -96,6 +98,20 @@ import Testing
             #expect(try saver.send(large, key: "large").text("checksum") == checksum)
         }
         #expect(try saver.client.ask("GET", "me")["quota"]?["reserved"]?.integer == 0)
+    }
+
+    /// The owner's client would take the file for unchanged, and never upload it again.
+    private func checkFalseChecksum(_ saver: Saver, anonymous: CloudClient) throws {
+        let id = try saver.client.makeFolders(at: "/edited").id
+        let link = try saver.client.ask(
+            "POST", "shares/public", Saver.json(["resource_id": id, "permission": "write"]))
+        var visitor = Saver(client: anonymous)
+        visitor.headers = ["Cairn-Link: \(try #require(link["short_code"]?.string))"]
+        let fields = ["parent_folder_id": id, "checksum": sha256("ab")]
+        let forged = try visitor.send(visitor.begin("forged", ["x", "y"], fields))
+        #expect(forged.json["checksum"]?.text == "null")
+        let verified = try visitor.send(visitor.begin("verified", ["ab"], fields))
+        #expect(verified.text("checksum") == sha256("ab"))
     }
 
     private func checkBatch(_ saver: Saver) throws {

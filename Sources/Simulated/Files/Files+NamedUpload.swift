@@ -30,7 +30,8 @@ package struct UploadCompletion: Sendable {
 // 3. Of equal chunks in a file, only the first is missing.
 // 4. A chunk that all nodes have lost is missing too, so saving a file again brings it back.
 // 5. The gateway never sees the whole file. It can verify a stated checksum only for files of up to
-//    one chunk, and stores any other as it is stated.
+//    one chunk. Any other is stored only if the drive's owner states it. With a false checksum, an
+//    editor could replace a file and have the owner's client report it as unchanged.
 extension Files {
     package func begin(
         _ order: UploadOrder, _ chunks: [(id: Digest, byteCount: Int)], _ person: Person
@@ -203,8 +204,10 @@ extension Files {
         let draft = mark.draft ?? FileDraft()
         let stated = draft.checksum.map { bytes in Digest(bytes: .init { bytes[$0] }) }
         if let stated { try check(stated, completion.checksum) }
+        let checksum = try self.checksum(of: chunks, stated: stated ?? completion.checksum)
+        let isTrusted = chunks.count <= 1 || drive == person.drive  // (5)
         let content = Content(
-            checksum: try checksum(of: chunks, stated: stated ?? completion.checksum)?.fixed,
+            checksum: isTrusted ? checksum?.fixed : nil,
             source: .upload(UploadReference(number: upload)))
         do throws(any Error) { try await checkStored(chunks) } catch let error as StorageError
             where error.kind == .refused(.missing)

@@ -134,7 +134,8 @@ extension API {
         Route(
             "POST", "files/upload/init",
             "Begin an upload in chunks, or find the same one again. Its conditions also hold at its "
-                + "completion. The `checksum` of several chunks is stored without verification.",
+                + "completion. The `checksum` of several chunks can't be verified, and is stored "
+                + "only if the drive's owner states it.",
             headers: conditions, takes: .json(.fields(uploadFields)), gives: namedUpload,
             API.beginUpload),
         Route(
@@ -388,7 +389,8 @@ extension API {
         conditions + [Field("Repr-Digest", .text, "`sha-256=:BASE64:` of the content; checked.")]
     private static let knownChecksum = Field(
         "checksum", .optional(.text),
-        "SHA-256 of the bytes, in hex digits. Null if an upload in chunks has stated none.")
+        "SHA-256 of the bytes, in hex digits. Null for an upload in several chunks, unless the "
+            + "drive's owner has stated it.")
 
     private static let permission = Shape.oneOf([
         "read", "comment", "write", "owner", "none", "upload",
