@@ -156,7 +156,7 @@ import Testing
         #expect(
             try fixture.send(request, key: key, node: 1, headers: headers) == first, "\(request)")
         var words = request.split(separator: " ", maxSplits: 2)
-        words[1] += words[1].contains("?") ? "&other" : "?other"
+        words[1] += (words[1].contains("?") ? "&" : "?") + "on_conflict=fail"
         let other = try fixture.send(words.joined(separator: " "), key: key, headers: headers)
         #expect(other.isKeyReused, "\(request): \(other)")
         #expect(try fixture.state() == state, "\(request)")

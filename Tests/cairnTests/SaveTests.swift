@@ -20,6 +20,7 @@ import Testing
             try checkBatch(saver)
             try checkForm(saver)
             try checkDetails(saver)
+            try checkUnknownFields(saver)
             try checkUploadLink(saver)
             try checkFalseChecksum(saver, anonymous: anna.anonymousClient())
             #expect(server.stop() == 0)
@@ -178,6 +179,24 @@ import Testing
         let changed = try client.ask("PATCH", "files/\(id)", Saver.json(details))
         for (field, value) in details { #expect(changed[field]?.string == value) }
         #expect(changed["etag"]?.string == restored["etag"]?.string)
+    }
+
+    private func checkUnknownFields(_ saver: Saver) throws {
+        let id = try saver.save(.name, "typo", "kept").text("file_id")
+        for way in Saver.Way.allCases {
+            let answer = try saver.save(way, "typo", "lost", ["ifmatch": "stale"])
+            #expect(answer.outcome.hasPrefix("400 bad_"), "\(way)")
+        }
+        let form = try saver.save(.form, "typo", "lost", ["metadata": #"{"ifmatch":"stale"}"#])
+        #expect(form.outcome == "400 bad_field")
+        for (method, path, body, outcome) in [
+            ("POST", "me/tokens", #"{"name":"a","read_only":true}"#, "400 bad_field"),
+            ("POST", "shares/public", #"{"resource_id":"\#(id)","pasword":"a"}"#, "400 bad_field"),
+            ("DELETE", "files/\(id)?for_good=1", "", "400 bad_query"),
+        ] {
+            #expect(try saver.send(.init(method, path, Array(body.utf8))).outcome == outcome)
+        }
+        #expect(try saver.content(of: "typo") == "kept")
     }
 
     private func checkUploadLink(_ saver: Saver) throws {

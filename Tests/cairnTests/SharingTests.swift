@@ -188,7 +188,8 @@ import Testing
             #expect(try owner.ask("GET", "me")["unseen_count"]?.integer == 1)
             let request = try #require(try owner.ask("GET", "notifications")["items"]?.items.first)
             #expect(request["file_id"]?.string == id && request["share_with"]?.string == "bob")
-            try owner.ask("POST", "notifications/seen", request)
+            let seen = object([("notification_id", request["notification_id"]?.content ?? .null)])
+            try owner.ask("POST", "notifications/seen", seen)
             #expect(try owner.ask("GET", "me")["unseen_count"]?.integer == 0)
         }
     }

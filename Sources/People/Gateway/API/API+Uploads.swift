@@ -102,6 +102,7 @@ extension API {
     private func order(
         of file: FormReader.Part, _ fields: Fields, _ call: Call
     ) throws -> UploadOrder {
+        try fields.allowOnly(Self.formFields + ["tags"])
         var fields = fields
         if try fields.text("name") == nil, try fields.text("file_id") == nil {
             guard let name = file.fileName else {
@@ -133,6 +134,7 @@ extension API {
 
     func beginUpload(_ call: Call) async throws -> Response {
         let fields = try await call.body()
+        try fields.allowOnly(Self.uploadFields.map(\.name))
         let order = try order(fields, call)
         let upload = try await files.begin(order, try chunks(fields), call.person)
         return .json(
@@ -247,6 +249,7 @@ extension API {
 
     /// Throws only if it is unclear where an entry ends. Any other mistake fails its own entry.
     private func entries(in body: [UInt8], _ call: Call) throws -> [BatchEntry] {
+        let known = Self.fileFields.map(\.name) + ["size"]
         var entries: [BatchEntry] = []
         var start = 0
         while start < body.count {
@@ -262,7 +265,10 @@ extension API {
             else { throw Self.badBatch(entries.count) }
             start = end + 1 + byteCount
             let data = Array(body[(end + 1)..<start])
-            let file = Result { BatchFile(try order(fields, call), data) }
+            let file = Result<BatchFile, any Error> {
+                try fields.allowOnly(known)
+                return BatchFile(try order(fields, call), data)
+            }
             entries.append(BatchEntry(name: try? fields.text("name"), file: file))
         }
         return entries

@@ -101,7 +101,9 @@ package struct API: Sendable {
                 status: 403, code: "forbidden",
                 message: "only administrators of the cluster may do that")
         }
+        if method != "GET" { try route.checkQuery(of: request) }
         var call = Call(request, session, names)
+        call.knownFields = route.bodyFields
         try await call.readIdempotencyKey(for: route)
         return try await route.run(self)(call)
     }
@@ -193,6 +195,8 @@ struct Call {
     private(set) var idempotency: Idempotency?
     /// The JSON body, if it was read for the digest.
     private var bodyRead: [UInt8]?
+    /// The fields that the JSON body may have. Nil if the handler checks that itself.
+    fileprivate var knownFields: [Field]?
 
     var session: Logins.Session {
         guard let known else { preconditionFailure("a route without log-in has no session") }
@@ -245,7 +249,9 @@ struct Call {
 
     /// The JSON object in the body.
     nonisolated(nonsending) func body() async throws -> Fields {
-        try Fields(await bodyBytes())
+        let fields = try Fields(await bodyBytes())
+        if let knownFields { try fields.allowOnly(knownFields.map(\.name)) }
+        return fields
     }
 
     nonisolated(nonsending) private func bodyBytes() async throws -> [UInt8] {
@@ -289,6 +295,16 @@ struct Fields {
     mutating func merge(_ other: Fields) { members.merge(other.members) { _, new in new } }
 
     mutating func set(_ name: String, to text: String) { members[name] = JSONValue(.string(text)) }
+
+    /// Refuses other members, since a misspelled condition, expiry or password must not be ignored.
+    func allowOnly(_ known: [String]) throws(HTTPError) {
+        guard let name = members.keys.filter({ !known.contains($0) }).min() else { return }
+        let list = known.map { "`\($0)`" }.joined(separator: ", ")
+        throw HTTPError(
+            status: 400, code: "bad_field",
+            message: "the field `\(name)` is unknown; the known fields are \(list)",
+            details: ["field": name])
+    }
 
     /// Also if it is null.
     func has(_ name: String) -> Bool { members[name] != nil }

@@ -53,6 +53,34 @@ struct Route: Sendable {
         names.count == asked.count
             && zip(names, asked).allSatisfy { $0.hasPrefix("{") || $0 == $1 }
     }
+
+    /// The fields of a JSON body. Nil for other bodies.
+    var bodyFields: [Field]? {
+        guard case .json(.fields(let fields)) = body else { return nil }
+        return fields
+    }
+
+    /// Refuses parameters that the handler would ignore, so that it can't do less than was asked.
+    func checkQuery(of request: Request) throws(HTTPError) {
+        // A link's parameters go with any request, and `on_conflict` with any way to save.
+        let known = query.map(\.name) + ["link", "key", "on_conflict"]
+        for item in (request.target.query ?? "").split(separator: "&") {
+            let name = String(item.prefix { $0 != "=" })
+            guard known.contains(name) else {
+                throw HTTPError(
+                    status: 400, code: "bad_query",
+                    message: "the parameter `\(name)` is unknown; "
+                        + "\(API.prefix)openapi.json lists those of \(method) \(path)")
+            }
+        }
+        for field in query {
+            guard case .flag = field.shape, let value = try request.target.queryItem(field.name),
+                value != "true", value != "false"
+            else { continue }
+            throw HTTPError(
+                status: 400, code: "bad_query", message: "`\(field.name)` has to be true or false")
+        }
+    }
 }
 
 /// A member of an object, or a parameter.

@@ -19,7 +19,7 @@ extension API {
     private static let typeField = Field(
         "mime_type", .text,
         "A symbolic link is a file of the type `inode/symlink`, whose content is its target.")
-    private static let fileFields =
+    static let fileFields =
         [
             Field("name", .text), Field("parent_folder_id", .text, "The own root if absent."),
             Field("file_id", .text, "Instead of a name and a folder: a new version of this file."),
@@ -37,7 +37,7 @@ extension API {
         .required("chunk_hashes", .list(.text), "SHA-256 in hex digits, in the order of the file."),
         Field("chunk_sizes", .list(.integer(1...16 << 20)), "If not all but the last have 4 MiB."),
     ]
-    private static let uploadFields = fileFields + chunkFields
+    static let uploadFields = fileFields + chunkFields
     private static let formShape: [Field] =
         fileFields + [
             Field("description", .text),
@@ -155,6 +155,7 @@ extension API {
             "Upload up to 10,000 small files in 8 MiB. For each: a line of JSON, then its bytes. "
                 + "The line has the fields of `files/upload/init`, without the chunks. Each result "
                 + "is a file, or a `name` and an `error` with `status`, `code` and `message`.",
+            query: [Field("sha256", .text, "Of the whole body, in hex digits; checked.")],
             takes: .bytes,
             gives: .json(
                 .fields([
