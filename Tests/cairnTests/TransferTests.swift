@@ -20,7 +20,8 @@ import Testing
     @Test func `put never skips, merges or tears a file without saying so`() throws {
         try withNode(
             invalidNamesFailAlone, collisionsAreReported, badEntriesFailAlone,
-            changesWithinOneSecondAreUploaded, changingFilesAreNotSaved,
+            changesWithinOneSecondAreUploaded, editsThatKeepTheTimeAreNoticed,
+            changingFilesAreNotSaved,
             concurrentSavesAreNotOverwritten, replacingNewerFilesIsReported)
     }
 
@@ -103,6 +104,18 @@ import Testing
         #expect(touched.code == 0 && touched.talk.contains("1 unchanged"), "\(touched)")
         let info = try shell.output("cairn info /big --json")
         #expect(info.contains(#""version":2"#) && info.contains(":21.123456789Z"), "\(info)")
+    }
+
+    private func editsThatKeepTheTimeAreNoticed(_ shell: ShellFolder) throws {
+        let output = try shell.output(
+            """
+            for amount in 100 999; do
+                (head -c 50000 /dev/zero; echo pay $amount) >vault; touch -d @1700000000.5 vault
+                cairn put vault >/dev/null; cairn get /vault copy --overwrite >/dev/null
+                cairn cat /vault | tail -c 8; tail -c 8 copy
+            done
+            """)
+        #expect(output == "pay 100\npay 100\npay 999\npay 999\n")
     }
 
     private func changingFilesAreNotSaved(_ shell: ShellFolder) throws {

@@ -219,7 +219,7 @@ extension Transfers {
     private func isNeeded(_ file: DownloadPlan.File) async throws -> Bool {
         guard let existing = file.existing else { return true }
         if existing.byteCount == file.remote.byteCount {
-            var isEqual = !options.comparesContent && file.remote.isEvidentlyEqual(to: existing)
+            var isEqual = !options.comparesContent && file.remote.isEvidentOriginal(of: existing)
             if !isEqual {
                 // Without a checksum, only the download can tell.
                 guard let checksum = file.remote.checksum else { return true }

@@ -12,6 +12,8 @@ struct RemoteFile: Sendable {
     let version: Int
     let byteCount: Int
     let modified: WallTime
+    /// When the cluster saved this version. Unlike `modified`, no client can set it.
+    private let saved: WallTime?
     let etag: String
     /// Nil if the file was uploaded in chunks by a client that stated no checksum.
     let checksum: Digest?
@@ -22,17 +24,19 @@ struct RemoteFile: Sendable {
     init(_ json: JSONValue) throws {
         try self.init(
             json, id: json["file_id"]?.string, version: json["version"]?.integer,
-            modified: json["modified_at"]?.string)
+            modified: json["modified_at"]?.string, saved: json["version_created_at"]?.string)
     }
 
     /// Reads an entry of a file's list of versions.
     init(version json: JSONValue, of id: String) throws {
         try self.init(
             json, id: id, version: json["version_id"]?.string.flatMap { Int($0) },
-            modified: json["client_modified_at"]?.string)
+            modified: json["client_modified_at"]?.string, saved: nil)
     }
 
-    private init(_ json: JSONValue, id: String?, version: Int?, modified: String?) throws {
+    private init(_ json: JSONValue, id: String?, version: Int?, modified: String?, saved: String?)
+        throws
+    {
         let hex = json["checksum"]?.string
         checksum = hex.flatMap { Digest(hex: $0) }
         guard let id, let version, let modified = modified.flatMap({ WallTime(text: $0) }),
@@ -45,14 +49,28 @@ struct RemoteFile: Sendable {
         self.version = version
         self.byteCount = byteCount
         self.modified = modified
+        self.saved = saved.flatMap { WallTime(text: $0) }
         self.etag = etag
     }
 
-    /// Whether size and time are enough to show that a local file has this content.
+    /// Whether an upload can skip the local file without reading it.
     ///
+    /// Tag editors and encrypted containers keep size and mtime, and so may a file that is renamed
+    /// into this place. The ctime reveals them: it is later than both the mtime and this version.
+    func isEvidentCopy(of local: FileStatus) -> Bool {
+        guard hasSizeAndTime(of: local) else { return false }
+        return local.changed == local.modified || saved.map { local.changed < $0 } == true
+    }
+
+    /// Whether a download can skip this version without reading the local file. A version that is
+    /// newer than the local file may differ from it in nothing but the content.
+    func isEvidentOriginal(of local: FileStatus) -> Bool {
+        hasSizeAndTime(of: local) && saved.map { $0 < local.changed } == true
+    }
+
     /// A time in whole seconds is not enough: the file may have been written twice in that second.
     /// Small files are compared by content, because many of them are written in one clock tick.
-    func isEvidentlyEqual(to local: FileStatus) -> Bool {
+    private func hasSizeAndTime(of local: FileStatus) -> Bool {
         local.byteCount == byteCount && local.modified == modified && !modified.isWholeSecond
             && byteCount > Self.alwaysComparedByteCountMax
     }

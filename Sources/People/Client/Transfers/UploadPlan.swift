@@ -242,7 +242,7 @@ extension Transfers {
             existing.byteCount == status.byteCount
         else { return (file, .differs) }
         var current = status
-        if options.comparesContent || !existing.isEvidentlyEqual(to: status) {
+        if options.comparesContent || !existing.isEvidentCopy(of: status) {
             guard let checksum = existing.checksum,
                 let read = try? await checksumAndStatus(of: file.source, isLink: file.isLink),
                 read.checksum == checksum

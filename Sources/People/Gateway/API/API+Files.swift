@@ -157,6 +157,7 @@ extension API {
                 ("mime_type", .string(entry.type ?? "application/octet-stream")),
                 ("etag", .string(entry.tag.etag)),
                 ("checksum", entry.checksum.map { .string($0.hex) } ?? .null),
+                ("version_created_at", .string(preciseTime(entry.tag.saved))),
             ]
         } else {
             members.append(("child_count", number(entry.folder?.childCount ?? 0)))

@@ -431,6 +431,7 @@ extension API {
                 .required("modified_by", .text, "An account."), Field("size", .count),
                 Field("version", .count), typeField, modeField, Field("etag", .text),
                 knownChecksum, Field("child_count", .count), Field("trashed_at", .date),
+                Field("version_created_at", .date, "When the cluster saved the current version."),
                 Field("trashed_from", .text, "The folder that it was in."),
                 Field("owner_id", .text),
                 Field("description", .optional(.text)), Field("tags", .list(.text)),
