@@ -184,6 +184,8 @@ import Testing
         #expect(get.code == 1 && get.talk.contains("--overwrite overwrites it"), "\(get)")
         let output = try shell.output("cat s; cairn get /s --overwrite; cat s; stat -c %a s")
         #expect(output == "pay 999\ns\npay 100\n600\n")
+        let piped = try shell.run("cairn get /s -")
+        #expect(piped.code == 64 && piped.talk.contains("cairn cat"), "\(piped)")
     }
 
     /// The shell's expression for the name of the partial download of `name`.

@@ -59,6 +59,11 @@ struct TransferCommands {
     }
 
     func get() async throws {
+        // `put -` reads standard input, so a pipeline would expect the bytes here, and get none.
+        guard settings[Keys.localDestination] != "-" else {
+            throw WrongUsage(
+                description: "`cairn cat` writes to standard output; for a file named -, write ./-")
+        }
         var options = options
         options.replacesLocalFiles = settings[Keys.replaces]
         var past: Past?
