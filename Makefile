@@ -19,7 +19,7 @@ TESTED_FLAGS = $(SWIFT_FLAGS) --traits Tests -c release --scratch-path .build/te
 	-Xswiftc -assert-config -Xswiftc Debug -Xswiftc -gline-tables-only \
 	-Xswiftc -no-emit-module-separately-wmo
 
-.PHONY: help deps build cairn test test-slow test-module sim-check fuzz kill sim mutants chaos trial bench up down deb \
+.PHONY: help deps build cairn test test-slow test-module sim-check fuzz kill sim mutants chaos trial bench up down deb deb-test \
 	web-deps web-test screenshots deployment-check schema schema-check format lint
 
 help: ## List the commands
@@ -160,6 +160,10 @@ down: ## Stop it; what it holds stays. `cluster/local` lists what else it does
 
 deb: cairn ## Make a Debian package, in .build
 	cluster/debian/build .build/release/cairn .build
+
+deb-test: deb ## Install that package in a container and start its service (needs root)
+	@cluster/deps $(SWIFT_VERSION_MIN) debootstrap systemd-container
+	cluster/debian/test "$$(ls -t .build/cairn_*.deb | head -n 1)" .build/debian-root
 
 deployment-check: ## Read through what cluster/ deploys, as far as this machine has readers for it
 	@cluster/check

@@ -4,7 +4,8 @@
 #   podman-compose -f cluster/container/compose.yaml run --rm --no-deps node1 init
 #   podman-compose -f cluster/container/compose.yaml up -d node1
 #   podman-compose -f cluster/container/compose.yaml exec node1 \
-#       env CAIRN_ADMIN_TOKEN=cairn-admin-… cairn token create --uses 2      (as init printed it)
+#       cairn admin user add NAME --administrator --page https://localhost:7400
+#   podman-compose -f cluster/container/compose.yaml exec node1 cairn token create --uses 2
 #   export JOIN_TOKEN=cairn-join-…
 #   podman-compose -f cluster/container/compose.yaml up -d
 #
@@ -14,6 +15,8 @@ x-node: &node
   build:
     context: ../..
     dockerfile: cluster/container/Containerfile
+  # A node that has lost its volume must not create a new cluster.
+  command: [server, --no-auto-init]
   restart: on-failure
   # Handing over what a node leads takes a moment.
   stop_grace_period: 60s

@@ -2,8 +2,8 @@
 # secret cairn-join, which you make once cairn-0 is ready:
 #
 #   kubectl apply -f cairn.yaml
-#   kubectl exec cairn-0 -- sh -c 'cat /data/made && rm /data/made'     # the administrator's token
-#   kubectl exec cairn-0 -- env CAIRN_ADMIN_TOKEN=cairn-admin-… cairn token create --uses 2
+#   kubectl exec cairn-0 -- cairn admin user add NAME --administrator --page https://HOST
+#   kubectl exec cairn-0 -- cairn token create --uses 2
 #   kubectl create secret generic cairn-join --from-literal=token=cairn-join-…
 #   kubectl scale statefulset cairn --replicas=3
 #
@@ -12,6 +12,9 @@
 #
 #   kubectl create secret generic cairn-join --from-literal=token=cairn-join-… \
 #       --dry-run=client -o yaml | kubectl apply -f -
+#
+# Keep that secret, even when its token has expired: without it, cairn-0 creates a new cluster if
+# it loses its volume.
 #
 # Removing one for good: `cairn admin node remove`, then scale down, then delete its claim. Scaling
 # down always takes the pod with the highest number, so that is the only one to remove this way.
@@ -96,7 +99,7 @@ spec:
               # Only the first pod, and only before there is a token to join with: if it loses its
               # volume later, it joins again, once the lost node is removed.
               [ "$HOSTNAME" != cairn-0 ] || [ -e /data/node/node.json ] || [ -n "$CAIRN_TOKEN" ] ||
-                  { umask 077; exec cairn init --data /data/node --name cairn-0 > /data/made; }
+                  exec cairn init --data /data/node --name cairn-0 > /dev/null
           env: &token
             - name: CAIRN_TOKEN
               valueFrom:
@@ -120,7 +123,7 @@ spec:
                   [ "$HOSTNAME" != cairn-0 ] || door=cairn-1
                   export CAIRN_JOIN="$door.cairn-nodes:7402" CAIRN_NAME="$HOSTNAME"
               fi
-              exec cairn server --advertise "$HOSTNAME.cairn-nodes"
+              exec cairn server --no-auto-init --advertise "$HOSTNAME.cairn-nodes"
           env: *token
           ports:
             - { name: https, containerPort: 7400 }

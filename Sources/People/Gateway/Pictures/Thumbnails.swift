@@ -88,12 +88,14 @@ package final class Thumbnails: Sendable {
     }
 
     /// (1). `folder` is the only one that the program can write to.
+    ///
+    /// The sandbox has no `/proc`: the kernel refuses that mount under a hardened systemd unit.
     private static func boxed(_ words: [String], in folder: String) -> [String] {
         [
             box, "--unshare-all", "--die-with-parent", "--new-session", "--ro-bind", "/usr", "/usr",
             "--symlink", "usr/lib", "/lib", "--symlink", "usr/lib64", "/lib64", "--ro-bind-try",
             "/etc/fonts", "/etc/fonts", "--ro-bind-try", "/etc/alternatives", "/etc/alternatives",
-            "--proc", "/proc", "--dev", "/dev", "--tmpfs", "/tmp", "--bind", folder, "/work",
+            "--dev", "/dev", "--tmpfs", "/tmp", "--bind", folder, "/work",
             "--chdir", "/work", "/usr/bin/prlimit", "--as=4000000000", "--cpu=20",
             "--fsize=20000000",
         ] + words

@@ -6,9 +6,9 @@ internal import World
 /// The link that sets the first administrator's password in a cluster that `cairn server` created.
 ///
 /// Each start replaces the link, until the password was changed in any other way. The file
-/// `setup-pending` lists the password hashes for which that hasn't happened yet: that of the latest
-/// link, and the one before it, in case the node crashes while it replaces the link. So a temporary
-/// password that an administrator sets later never brings the link back.
+/// `setup-pending` has the password hashes of the latest link and of the link before it, in case
+/// the node crashes while it replaces the link. Any other hash means that setup is complete. So a
+/// temporary password that an administrator sets later never brings the link back.
 package struct SetupLink: Sendable {
     static let fileName = "setup-pending"
     /// Stands in the file for an account without a password.
