@@ -19,13 +19,15 @@ import World
         let simulator = Simulator(seed: 1)
         let machine: VirtualWorld.Machine
         let members: Membership
+        private let segmentCountMax: Int
         private let network: VirtualNetwork
         private var writer: LogWriter?
         private var lane: VirtualLane?
         private var number = WriteNumber(0)
         private var begun: Restart?
 
-        init() throws {
+        init(segmentCountMax: Int = 4) throws {
+            self.segmentCountMax = segmentCountMax
             machine = VirtualWorld.Machine(name: "a", simulator: simulator)
             network = VirtualNetwork(simulator: simulator)
             members = try Membership(
@@ -43,7 +45,7 @@ import World
                     isNew: isNew)
                 setup.journal.segmentByteCount = 256 << 10
                 setup.journal.batchByteCountMax = 64 << 10
-                setup.journal.segmentCountMax = 4
+                setup.journal.segmentCountMax = self.segmentCountMax
                 let world = process.world(on: network)
                 let lane = process.makeLane("journal", mayBlock: true)
                 self.lane = lane
@@ -134,6 +136,30 @@ import World
         }
         write.hardState = state
         return GroupWrite(group: group, incarnation: 1, loss: Loss(), write: write)
+    }
+
+    @Test func `a start finds a decision to skip behind more entries than one read returns`() throws
+    {
+        let subject = try Subject(segmentCountMax: 16)
+        _ = subject.begin()
+        subject.enter { log in
+            let state = Raft.HardState(term: 1, vote: nil, commit: .zero)
+            for index in 1...30 as ClosedRange<UInt64> {
+                _ = try log.write([Self.write(index, index, state)])
+            }
+            let skip = Command(kind: .skip, number: 1).bytes
+            let entry = Raft.Entry(index: 31, term: 1, payload: .command(skip))
+            let write = Write(number: WriteNumber(31), entries: [entry])
+            _ = try log.write([
+                GroupWrite(group: Self.group, incarnation: 1, loss: Loss(), write: write)
+            ])
+        }
+        let restart = try #require(subject.restart())
+        try #require(restart.lastIndex == 31)
+        subject.enter { log in
+            let decisions = try log.decisions(of: Self.group, restart)
+            #expect(decisions.map(\.target) == [1])
+        }
     }
 
     @Test(arguments: [false, true])
