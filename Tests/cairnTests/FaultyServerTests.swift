@@ -1,4 +1,6 @@
 import Crypto
+import Foundation  // Files.
+import Synchronization
 import TestSupport
 import Testing
 
@@ -110,6 +112,22 @@ import Testing
             #expect(interrupted.code == 1, "\(interrupted)")
             #expect(try shell.output("cairn get /f >/dev/null; ls -A; cat f") == "f\n0123456789")
             #expect(gateway.requests.last?.headers["range"] == "bytes=4-")
+        }
+    }
+
+    @Test func `a local file that is edited during its download is kept`() throws {
+        let path = Mutex("")
+        try withGateway(answering: { request, _ in
+            if request.target.hasPrefix("files?") { return Answer(body: Self.file("f")) }
+            // The edit keeps the inode and the size of the file.
+            try? "new".write(toFile: path.withLock { $0 }, atomically: false, encoding: .utf8)
+            return Answer(body: Self.content)
+        }) { shell, _ in
+            path.withLock { $0 = shell.folder + "/f" }
+            let get = try shell.run(
+                "printf old >f; touch -d 2020-01-01 f; cairn get /f --overwrite")
+            #expect(get.code == 1 && get.talk.contains("changed during the download"), "\(get)")
+            #expect(try shell.output("ls -A; cat f") == "f\nnew")
         }
     }
 

@@ -76,21 +76,33 @@ import Testing
             let anna = try Person("anna", of: server)
             #expect(try server.cairn(create + ["--new"]).code == 0)
             _ = try Self.save([UInt8](repeating: 1, count: 50_000), as: "photo", anna.client())
+            for byte in [2, 3] as [UInt8] {
+                _ = try Self.save(
+                    [UInt8](repeating: byte, count: 50_000), as: "draft", anna.client())
+            }
+            #expect(try anna.cairn("rm", "/draft").code == 0)
             let moment = BackupTime.name(of: UInt64(Date().timeIntervalSince1970 * 1e9))
             #expect(try anna.cairn("rm", "/photo", "--permanent").code == 0)
+            try anna.client().ask("DELETE", "trash")
             server = try Self.emptied(server)
             // The drive lets go of the chunk a moment after the deletion.
             var backup = try server.cairn(create + ["--log-only"])
             for _ in 0..<10 where backup.code != 0 {
                 backup = try server.cairn(create + ["--log-only"])
             }
-            #expect(backup.output.contains("1 chunks are not in it"), "\(backup.talk)")
+            #expect(backup.output.contains("3 chunks are not in it"), "\(backup.talk)")
             #expect(server.stop() == 0)
 
             let restore = ["admin", "backup", "restore", "--backups", backups, "--data"]
             let earlier = try Run(restore + [folder + "/earlier", "--at", moment])
             #expect(earlier.code == 1 && earlier.output.contains("but files are lost"))
-            #expect(earlier.talk.hasPrefix("lost: anna: /photo\nThe backup"), "\(earlier.talk)")
+            let lost = """
+                lost: anna: /photo
+                lost: anna: /draft (in the trash)
+                lost: anna: /draft (earlier version 1) (in the trash)
+                The backup
+                """
+            #expect(earlier.talk.hasPrefix(lost), "\(earlier.talk)")
             let newest = try Run(restore + [folder + "/newest"])
             #expect(newest.code == 0, "\(newest.talk)")
         }
