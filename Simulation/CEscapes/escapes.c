@@ -6,8 +6,9 @@
 #include <sys/syscall.h>
 #include <time.h>
 
-// The Swift runtime asks these before it enqueues a job anywhere but on a custom executor. They
-// and what they call have Swift's calling convention, which Swift code cannot declare; hence C.
+// The Swift runtime calls these hooks before it enqueues a job anywhere but on a custom executor.
+// The hooks and their callbacks use Swift's calling convention, which Swift code cannot declare;
+// hence C.
 #define SWIFT_CALL __attribute__((swiftcall))
 
 typedef SWIFT_CALL void (*enqueue)(void *job);
@@ -45,19 +46,20 @@ static SWIFT_CALL void note_or_pass_at(
     else original(seconds, nanoseconds, leeway_seconds, leeway_nanoseconds, clock, job);
 }
 
-// These two stand before the ones of the libraries: what a program defines itself, its libraries use
-// too. What asks gets its answer, but the run is void.
+// The next two functions interpose on libc's: libraries use the definitions in the executable. The
+// caller gets a real result, but the run is invalid.
 
 typedef long (*caller)(long number, ...);
 typedef int (*clock_reader)(clockid_t clock, struct timespec *time);
 
-/// Swift's SystemRandomNumberGenerator asks the kernel through this.
+/// Swift's SystemRandomNumberGenerator calls getrandom through this function.
 long syscall(long number, ...) {
     static caller original;
     if (is_watched && number == SYS_getrandom) escape_count++;
-    // Several threads may look it up at once, but all find the same.
+    // Several threads may look up the symbol at once, but all find the same address.
     if (!original) original = (caller)dlsym(RTLD_NEXT, "syscall");
-    // No call of the kernel takes more than six words; what a caller did not pass is not looked at.
+    // No system call takes more than six arguments, and the kernel ignores any that the caller did
+    // not pass.
     long words[6];
     va_list list;
     va_start(list, number);
@@ -66,7 +68,7 @@ long syscall(long number, ...) {
     return original(number, words[0], words[1], words[2], words[3], words[4], words[5]);
 }
 
-/// What all clocks but the simulator's are read with.
+/// All clocks except the simulator's are read through this function.
 int clock_gettime(clockid_t clock, struct timespec *time) {
     static clock_reader original;
     if (is_watched) escape_count++;
@@ -75,7 +77,7 @@ int clock_gettime(clockid_t clock, struct timespec *time) {
 }
 
 void escapes_begin(void) {
-    // Several threads may set them at once, but all to the same.
+    // Several threads may set the hooks at once, but all set the same values.
     swift_task_enqueueGlobal_hook = note_or_pass;
     swift_task_enqueueGlobalWithDelay_hook = note_or_pass_after;
     swift_task_enqueueGlobalWithDeadline_hook = note_or_pass_at;

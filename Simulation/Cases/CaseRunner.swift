@@ -1,10 +1,10 @@
 package import Scripts
 
 /// Answers the commands of etcd's scripts for quorums and configuration changes with Cairn's own
-/// functions, in etcd's words.
+/// functions, in etcd's output format.
 ///
 /// - `committed cfg=(1,2) cfgj=(2,3) idx=(10,_,12)`: the index that these voters have committed.
-/// - `vote cfg=(1,2) cfgj=(2,3) votes=(y,_,n)`: what these votes decide.
+/// - `vote cfg=(1,2) cfgj=(2,3) votes=(y,_,n)`: the result of these votes.
 /// - `simple`, `enter-joint autoleave=true`, `leave-joint`: change the script's configuration, which
 ///   starts empty, by `v1` (add voter 1), `l1` (add learner), `r1` (remove), `u1` (update).
 ///

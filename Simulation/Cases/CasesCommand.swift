@@ -1,6 +1,6 @@
 package import Scripts
 
-/// `cairn-sim cases PATH…`: runs scripts that others wrote.
+/// `cairn-sim cases PATH…`: runs data-driven scripts, including those of other projects.
 package enum CasesCommand {
     /// Runs the scripts in these files and folders and prints a line for each case that differs,
     /// then the count.
@@ -16,8 +16,8 @@ package enum CasesCommand {
         return summary
     }
 
-    /// Writes what each command answers into these scripts as what is expected: read the
-    /// difference before you keep it. Returns whether all of them are scripts.
+    /// Rewrites the expected outputs of these scripts with the actual outputs. Review the diff
+    /// before you keep it. Returns whether all files are valid scripts.
     package static func rewrite(
         _ paths: [String], print: (String) -> Void
     ) throws(TextFileError) -> Bool {

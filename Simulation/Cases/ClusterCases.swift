@@ -2,25 +2,27 @@ internal import Raft
 internal import RaftCluster
 internal import Scripts
 
-/// A cluster of Raft cores, driven by a script. Nothing happens that no command says: no time
-/// passes, no packet arrives, no write becomes durable by itself.
+/// A cluster of Raft cores, driven by a script. Nothing happens without a command: no time passes,
+/// no packet arrives, no write becomes durable by itself.
 ///
-/// A script begins with `members count=3`, which makes and starts that many voters; `spares=(4,5)`
-/// are started without a membership. Settings follow by name, as in `election=5`.
+/// A script begins with `members count=3`, which creates and starts that many voters;
+/// `spares=(4,5)` are started without a membership. Settings follow by name, as in `election=5`.
 ///
-/// Who acts is the first word after the command, as in `propose 1 commands=(a,b)`; `all` is
-/// everyone. What happens is the output, input by input with its effects. `silent` leaves it out.
+/// The first word after the command names the member that acts, as in `propose 1 commands=(a,b)`;
+/// `all` means every member. The output lists each input with its effects. `silent` suppresses the
+/// output.
 ///
 /// - `tick 1 count=3`, `campaign 1`, `propose 1 commands=(a,b)` or `size=100 count=3`, `read 1`,
 ///   `change 1 voters=(1,2) learners=(4) on=7`, `transfer 1 to=2`, `recover 1 voters=(1,2) epoch=1`,
 ///   `disk 1 age=3 full`, `unreachable 1 of=2`, `wake 1`: inputs.
 /// - `deliver from=1 to=2 kind=append count=1`, `double …`, `drop …`: the packets that match, in
-///   the order in which they were sent; those that are sent meanwhile wait.
-/// - `persist 1 count=1`, `apply 1`, `flush 1`, `read-log 1`, `build 1`: work under way.
-/// - `settle`: all of this until nothing is under way; `settle only=(1,2)` between these alone.
+///   the order in which they were sent; packets that are sent meanwhile wait.
+/// - `persist 1 count=1`, `apply 1`, `flush 1`, `read-log 1`, `build 1`: complete pending work.
+/// - `settle`: delivers packets and completes work until nothing is pending; `settle only=(1,2)`
+///   does so for these members only.
 /// - `crash 1 keep=1`, `restart 1`, `wipe 1`, `copy 1`, `rollback 1`, `damage 1 from=4`,
 ///   `cut from=1 to=2`, `isolate 1`, `heal`: faults.
-/// - `status 1`, `log 1`, `packets`, `history`: a look.
+/// - `status 1`, `log 1`, `packets`, `history`: print the state.
 struct ClusterCases {
     private var cluster: Cluster?
     private var nextID: UInt64 = 1
@@ -96,7 +98,7 @@ struct ClusterCases {
         "quiescence": \.quiescenceTicks,
     ]
 
-    // MARK: What happens
+    // MARK: Actions
 
     private mutating func perform(
         _ command: Command, _ cluster: inout Cluster
@@ -263,7 +265,7 @@ struct ClusterCases {
         return [NodeID(number)]
     }
 
-    // MARK: A look
+    // MARK: Inspection
 
     private func look(_ command: Command, _ cluster: Cluster) throws(CaseError) -> String? {
         switch command.name {
@@ -303,7 +305,7 @@ struct ClusterCases {
         return String(decoding: bytes, as: UTF8.self)
     }
 
-    /// Leaves out what changed nothing and is of no interest.
+    /// Removes the lines of routine inputs that had no effects.
     private static func withoutSilence(_ lines: [String]) -> [String] {
         var kept: [String] = []
         for (place, line) in lines.enumerated() {

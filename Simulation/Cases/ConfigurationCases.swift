@@ -1,10 +1,11 @@
 internal import Raft
 internal import Scripts
 
-/// `simple`, `enter-joint` and `leave-joint`, on a configuration that starts empty.
+/// Runs the commands `simple`, `enter-joint` and `leave-joint` on a configuration that starts
+/// empty.
 struct ConfigurationCases {
     private var configuration = Configuration.empty
-    /// For each member, the first entry it would be sent. Shows when its progress was begun, and
+    /// For each member, the first entry it would be sent. Shows when its progress was created, and
     /// that promotion and demotion keep it.
     private var nextIndexes: [NodeID: Int] = [:]
     /// Commands so far; stands for the leader's last index.
@@ -51,8 +52,8 @@ struct ConfigurationCases {
         }
     }
 
-    /// Nil for no input. Updates change nothing here, and etcd marks by the number 0 a change that
-    /// was called off.
+    /// Parses the changes; nil if there is no input. Updates change nothing here, and etcd marks a
+    /// cancelled change with the ID 0.
     private static func changes(_ input: String) throws(CaseError) -> [MemberChange]? {
         guard !input.isEmpty else { return nil }
         var changes: [MemberChange] = []

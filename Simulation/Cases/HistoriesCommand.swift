@@ -1,7 +1,7 @@
 internal import Histories
 package import Scripts
 
-/// `cairn-sim histories PATH…`: checks histories that others recorded.
+/// `cairn-sim histories PATH…`: checks histories from recorded files for linearizability.
 package enum HistoriesCommand {
     /// Checks these files, and the files in these folders. Prints a line for each file whose
     /// verdict differs from its name, and then the count.
@@ -23,7 +23,7 @@ package enum HistoriesCommand {
         return summary
     }
 
-    /// What is not as the name says, if anything.
+    /// Describes how the verdict differs from the one in the file's name; nil if they agree.
     private static func difference(of text: String, named name: String) -> String? {
         let words = name.split(separator: ".")
         let isExpected: Bool

@@ -1,7 +1,7 @@
 internal import Raft
 internal import Scripts
 
-/// `committed` and `vote`.
+/// Runs the script commands `committed` and `vote`.
 enum QuorumCases {
     static func committed(_ command: Command) throws(CaseError) -> String {
         let voters = try Voters(command, input: "idx")
@@ -45,7 +45,7 @@ enum QuorumCases {
         }
     }
 
-    /// A bar for each voter, as long as there are voters behind it.
+    /// Draws a bar for each voter. Its length is the number of voters with a lower index.
     private static func chart(of voters: NodeSet, _ indexes: [NodeID: LogIndex]) -> String {
         guard !voters.isEmpty else { return "<empty majority quorum>" }
         let width = voters.count
@@ -63,12 +63,13 @@ enum QuorumCases {
     }
 }
 
-/// The voters that a command names in `cfg` and `cfgj`, and what it says about each.
+/// The voters that a command names in `cfg` and `cfgj`, and the command's input for each voter.
 private struct Voters {
     let quorum: JointMajority
-    /// `cfgj` is given, be it as `zero`.
+    /// Whether `cfgj` is given, even as `zero`.
     let isJoint: Bool
-    /// In the order of the command; who stands in both halves only once. Inputs have this order.
+    /// The voters in the order of the command, which is also the order of the inputs. A voter in
+    /// both halves appears once.
     private var order: [NodeID] = []
     private let texts: [String]
 
@@ -97,7 +98,7 @@ private struct Voters {
         return ids
     }
 
-    /// What each voter has said; nothing for `_`.
+    /// Parses each voter's input. A voter whose input is `_` is omitted.
     func inputs<Value>(
         _ parse: (String) throws(CaseError) -> Value?, describe: (Value?) -> String
     ) throws(CaseError) -> [NodeID: Value] {

@@ -1,5 +1,4 @@
-/// How many of the cases that a command went through were as expected. Its text is the last line
-/// that the command prints.
+/// The numbers of passed and failed cases. The description is the last line that a command prints.
 package struct Summary: Sendable, CustomStringConvertible {
     package var passedCount = 0
     package var failedCount = 0

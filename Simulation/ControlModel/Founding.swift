@@ -1,6 +1,7 @@
 package import Schema
 
-/// How a cluster begins that tests and runs work on: with node 1, and its administrator, account 1.
+/// The initial state of a cluster in tests and simulations: node 1, and an administrator, account
+/// 1.
 package enum Founding {
     package static let second: UInt64 = 1_000_000_000
     package static let hour = 3_600 * second
@@ -14,7 +15,7 @@ package enum Founding {
 
     package static let all = NodeRoles(metadata: true, storage: true, gateway: true)
 
-    /// A placement in which neighbours hold neighbouring partitions.
+    /// A placement in which adjacent nodes hold adjacent partitions.
     package static func table(of members: [PlacementMember], turnedBy turn: Int = 0) -> [UInt8] {
         (0..<4_096 * 3).flatMap { place -> [UInt8] in
             guard place % 3 < members.count else { return [255, 255] }
@@ -40,7 +41,7 @@ package enum Founding {
     }
 }
 
-// Short words for commands.
+// Shorthands for commands.
 extension ControlCommandBody {
     package static func state(
         _ node: UInt64, _ state: NodeState, isForced: Bool = false

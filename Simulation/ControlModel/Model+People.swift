@@ -113,7 +113,7 @@ extension Model {
         if let expires = create.expires, expires <= time { throw Refusal(.tokenTime) }
         var expires = create.expires
         if create.kind == .session {
-            expires = min(expires ?? .max, time + number("account.session-time"))
+            expires = min(expires ?? .max, time + number("account.session-lifetime"))
         }
         if account.tokens.count >= limits.accountTokenCountMax {
             let sessions = account.tokens.filter { $0.value.kind == .session }.keys
@@ -161,7 +161,7 @@ extension Model {
 
     mutating func record(_ attempt: RecordLogin) throws(Refusal) -> ControlAnswer {
         var account = try usable(attempt.account)
-        let lockTime = number("account.lock-time")
+        let lockTime = number("account.lockout-duration")
         account.lockedUntil = nil
         if attempt.hasSucceeded || account.failures.last.map({ $0 + lockTime <= time }) ?? false {
             account.failures = []

@@ -1,7 +1,7 @@
 internal import Control
 package import Schema
 
-// Every question and its right answer, told naively.
+// The model's queries and their expected answers.
 extension Model {
     package struct Exchange {
         package let question: ControlQueryQuestion
@@ -13,7 +13,7 @@ extension Model {
         }
     }
 
-    /// Questions that together show every row. Lists are read in pages of `countMax` items.
+    /// Queries that together show every row. Lists are read in pages of `countMax` items.
     package func exchanges(countMax: UInt32) -> [Exchange] {
         [
             Exchange(.cluster(ClusterQuery()), .cluster(clusterAnswer)),
@@ -25,7 +25,7 @@ extension Model {
             + groupExchanges(countMax) + trailExchanges(countMax)
     }
 
-    /// Each question names the last item of the page before.
+    /// Each query names the last item of the previous page.
     private func pages<Item>(
         _ items: [Item], _ countMax: UInt32, _ question: (_ last: Item?) -> ControlQueryQuestion,
         _ answer: (_ page: [Item], _ hasMore: Bool) -> ControlQueryAnswerAnswer
@@ -241,7 +241,7 @@ extension Model {
 
     private func answer(about account: Account, _ number: UInt64) -> AccountAnswer {
         let domain = account.domain.flatMap { domains[$0] == nil ? nil : $0 }
-        let isFactorWanted = settings["account.second-factor"]?.value.flag == true
+        let isFactorWanted = settings["account.require-two-factor"]?.value.flag == true
         return AccountAnswer(
             account: AccountItem(account: number, row: account.row),
             groups: account.groups.sorted().map {

@@ -131,7 +131,7 @@ extension Model {
         }
         let way: [MoveState] = [.planned, .begun, .frozen, .copied, .switched, .done]
         guard let place = way.firstIndex(of: move.state) else {
-            // On its way back.
+            // The move is being aborted.
             if advance.state == .aborted { return over(number, .aborted) }
             if advance.state == .aborting { throw Refusal(.moveStep) }
             return ControlAnswer(number: number, moveState: .aborting)
@@ -140,7 +140,7 @@ extension Model {
         if wanted <= place { return ControlAnswer(number: number, moveState: move.state) }
         if wanted > place + 1 { throw Refusal(.moveStep) }
         if advance.state == .done { return over(number, .done) }
-        if advance.state == .begun, activeMoveCount >= number_("slot.moves-at-once") {
+        if advance.state == .begun, activeMoveCount >= number_("slot.max-concurrent-moves") {
             throw Refusal(.tooManyMoves)
         }
         var epoch: UInt64?
@@ -250,7 +250,7 @@ extension Model {
 }
 
 extension PlacementRow {
-    /// Nil where there are fewer than three nodes.
+    /// Nil if there are fewer than three nodes.
     fileprivate func owner(_ place: Int) -> UInt64? {
         let member = Int(table[2 * place]) | Int(table[2 * place + 1]) << 8
         return member < members.count ? members[member].node : nil

@@ -1,9 +1,9 @@
 package import Control
 package import Schema
 
-/// What a control group should do, told naively: everything in dictionaries, searched from end to
-/// end. Shares nothing with what it is to check but the messages, the limits and the table of
-/// settings.
+/// A naive reference model of the control group, which keeps everything in dictionaries and
+/// searches them linearly. It shares only the messages, the limits and the table of settings with
+/// the real implementation.
 package struct Model {
     struct Refusal: Error {
         let code: ControlErrorCode
@@ -29,7 +29,7 @@ package struct Model {
     package var actor: UInt64 = 0
     package var origin: String? = "test"
     package var request: ControlRequest?
-    /// Answers that are kept, the oldest first.
+    /// The stored answers, oldest first.
     var requests: [(actor: UInt64, request: ControlRequest, time: UInt64, answer: ControlAnswer)] =
         []
     package var version: UInt32 = 1
@@ -40,28 +40,28 @@ package struct Model {
     package var slots: [UInt64] = []
     package var slotChanges: [SlotChangeRow] = []
     package var moves: [UInt64: SlotMoveRow] = [:]
-    /// By their epochs, from 1 on. While `isChanging`, the last one is next.
+    /// The placements by epoch, starting at 1. While `isChanging`, the last placement is pending.
     package var placements: [PlacementRow] = []
     package var isChanging = false
-    /// The current one; 0 if there is none.
+    /// The current epoch; 0 if there is none.
     package var placementEpoch: UInt64 = 0
     package var confirmed: Set<Int> = []
     package var accounts: [UInt64: Account] = [:]
     package var groups: [UInt64: AccountGroupRow] = [:]
     package var domains: [String: DomainRow] = [:]
     package var settings: [String: SettingRow] = [:]
-    /// Of all changes. The group has trimmed the first `trimmedCount`.
+    /// The audit rows of all changes. The group has trimmed the first `trimmedCount`.
     package var audit: [AuditRow] = []
     var trimmedCount = 0
-    /// The highest of each kind that was given.
+    /// The highest allocated number of each kind.
     package var last: (node: UInt64, token: UInt64, shard: UInt64, move: UInt64) = (0, 0, 1, 0)
-    /// All numbers that were ever given, in order.
+    /// All numbers that were ever allocated, in order.
     package var given: (accounts: [UInt64], groups: [UInt64], tokens: [UInt64]) = ([], [], [])
 
     var revision: UInt64 { UInt64(audit.count) + 1 }
 
-    /// With what `Founding` makes first: the administrator at `time`, and the cluster a second earlier if
-    /// no other time is given.
+    /// Starts with the state that `Founding` creates. The administrator is created at `time`, and
+    /// the cluster a second earlier by default.
     package init(
         limits: ControlLimits, time: UInt64, initial: InitCluster = Founding.initial,
         founded: UInt64? = nil
@@ -82,7 +82,7 @@ package struct Model {
         _ = apply(Founding.administrator, time: time)
     }
 
-    /// The answer that the group has to give.
+    /// Applies a command, and returns the answer that the group must give.
     package mutating func apply(_ body: ControlCommandBody, time: UInt64) -> ControlAnswer {
         let before = self
         self.time = time
@@ -164,7 +164,7 @@ package struct Model {
     private mutating func carryOut(_ body: ControlCommandBody) throws(Refusal) -> ControlAnswer {
         switch body {
         case .initCluster: throw Refusal(.clusterExists)
-        case .restoreCluster: throw Refusal(.forbidden)  // nobody asks for it here
+        case .restoreCluster: throw Refusal(.forbidden)  // never sent here
         case .raiseVersion(let command): try raise(command)
         case .putSetting(let command): try put(command)
         case .resetSetting(let command): try reset(command)
@@ -314,11 +314,11 @@ package struct Model {
         }
     }
 
-    /// When the oldest record is too old, or one too many.
+    /// The time at which the oldest audit row is due for removal, by age or by count.
     private var trimDue: UInt64? {
         guard trimmedCount < audit.count else { return nil }
-        if audit.count - trimmedCount > number("audit.kept-count") { return 0 }
-        return audit[trimmedCount].time + number("audit.kept-time")
+        if audit.count - trimmedCount > number("audit.max-entries") { return 0 }
+        return audit[trimmedCount].time + number("audit.retention")
     }
 
     /// When the first token or audit record expires.

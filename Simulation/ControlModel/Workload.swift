@@ -2,8 +2,8 @@ internal import Control
 package import RandomDraws
 package import Schema
 
-/// Random commands over few names, keys and numbers, so that they meet: most make sense, some do
-/// not.
+/// Generates random commands over a few names, keys and numbers, so that they interact. Most
+/// commands are valid.
 package struct Workload {
     package var draws: Draws
 
@@ -54,8 +54,8 @@ package struct Workload {
                     revision: revision(model.settings[setting.name])))
         default:
             return draws.pick([
-                .set("account.login-failures", 2), .set("slot.moves-at-once", 3),
-                .set("account.lock-time", 20 * Founding.second),
+                .set("account.login-failures", 2), .set("slot.max-concurrent-moves", 3),
+                .set("account.lockout-duration", 20 * Founding.second),
             ])
         }
     }
@@ -231,7 +231,7 @@ package struct Workload {
         return lastMove
     }
 
-    /// Mostly the one that is next.
+    /// Picks a move state, usually the next one.
     private mutating func step(_ model: Model) -> MoveState {
         guard draws.chance(80), let state = model.moves[lastMove]?.state else {
             return draws.pick(MoveState.allCases)

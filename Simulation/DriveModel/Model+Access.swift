@@ -1,11 +1,11 @@
 internal import Drive
 package import Schema
 
-// Who may do what, told naively.
+// The model's permission checks.
 extension Model {
     struct Right {
         let role: AccessRole
-        /// The end of time for ever.
+        /// The expiry, or the maximum time if the right never expires.
         let expires: UInt64
     }
 
@@ -36,7 +36,7 @@ extension Model {
         }
     }
 
-    /// No more than there would be without the grants of originals that are gone.
+    /// The actor's right, capped at its value without the grants of deleted originals.
     func right(along way: [UInt64], exceptOwnOn except: UInt64? = nil) -> Right? {
         guard actor.user != 0 else { return nil }
         let all = withOriginals(way)
@@ -50,8 +50,8 @@ extension Model {
                 : one.role.rawValue < other.role.rawValue ? one.expires : other.expires)
     }
 
-    /// The highest of what owners gave each principal of the actor nearest, up to where the way ends,
-    /// and of what editors gave.
+    /// The highest right from the nearest owner grant to each of the actor's principals, up to the
+    /// end of the search, and from editor grants.
     private func right(by numbers: [UInt64], exceptOwnOn except: UInt64?) -> Right? {
         var counting: [GrantRow] = []
         var countingBelowFirm: [GrantRow] = []
@@ -106,7 +106,7 @@ extension Model {
     private func role(of link: LinkRow, along way: [UInt64]) -> AccessRole? {
         guard let place = way.firstIndex(of: link.node) else { return nil }
         let isFirm = link.isFirm == true
-        // What was said of an original counts where the link comes from above its copy.
+        // An original's denial applies if the link is on an ancestor of the copy.
         let originals = (isFirm ? way[..<place] : way[...]).compactMap { nodes[$0]?.accessOf }
         let isClosed = ((isFirm ? way[...place] : way[...]) + originals)
             .contains { live($0).contains { $0.principal.kind == .link } }
@@ -212,7 +212,7 @@ extension Model {
         return own
     }
 
-    /// Returns whether an owner does.
+    /// Returns whether the grant is made by an owner.
     private func requireMayLetIn(
         _ principal: Principal, _ role: AccessRole, until expires: UInt64?, at number: UInt64
     ) throws(Refusal) -> Bool {
@@ -288,7 +288,7 @@ extension Model {
         return accessChanged(number, revoke.principal)
     }
 
-    // MARK: What drives tell each other
+    // MARK: Deliveries between drives
 
     package var waitingCount: UInt64 {
         toldCounts.values.reduce(0, +) - clearedCounts.values.reduce(0, +)
@@ -396,7 +396,8 @@ extension Model.Unmade {
 }
 
 extension [UInt64: DeliveryPlace] {
-    /// Each once, and in order; and whatever comes behind the last by that one's name.
+    /// Accepts each delivery once and in order, or any delivery that names the last accepted one as
+    /// its predecessor.
     fileprivate mutating func hear(
         _ delivery: DeliverToDrive
     ) -> (isNew: Bool, refused: DriveErrorCode?) {

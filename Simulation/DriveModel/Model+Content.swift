@@ -1,14 +1,14 @@
 internal import Drive
 internal import Schema
 
-// Versions, uploads, quota and trash, told naively.
+// The model's versions, uploads, quota and trash.
 extension Model {
     mutating func takeNumber() -> UInt64 {
         numberNext = max(numberNext, time / 1_000) + 1
         return numberNext - 1
     }
 
-    /// Of all versions there are.
+    /// The total size of all versions.
     package var byteCountUsed: UInt64 {
         (nodes.values.map { $0 } + deleted.values).flatMap(\.versions)
             .reduce(0) { $0 + $1.byteCount }
@@ -16,7 +16,7 @@ extension Model {
 
     package var byteCountReserved: UInt64 { uploads.values.reduce(0) { $0 + $1.reserved } }
 
-    /// All chunks that anything refers to.
+    /// All referenced chunks.
     package var chunks: Set<[UInt8]> {
         var chunks: Set<[UInt8]> = []
         for node in nodes.values { chunks.formUnion(node.versions.flatMap(\.chunks)) }
@@ -188,7 +188,7 @@ extension Model {
         return try set(number, node, version)
     }
 
-    /// Of the Gregorian calendar, in UTC: counted from 1970, one year after the other.
+    /// The Gregorian date in UTC, computed by counting years from 1970.
     private var day: String {
         var (year, days) = (1970, Int(time / 86_400_000_000_000))
         func isLeap(_ year: Int) -> Bool { year % 4 == 0 && year % 100 != 0 || year % 400 == 0 }
@@ -283,7 +283,7 @@ extension Model {
         guard var node = nodes[number], let mark = node.trashed else {
             throw Refusal(code: .notInTrash)
         }
-        // Who sees it here may edit it.
+        // An actor who sees the item in the trash may edit it.
         if let parent = restore.parent {
             node.parent = try folder(parent)
         } else {
@@ -333,7 +333,7 @@ extension Model {
         return result
     }
 
-    /// What all sweeps together do that are due.
+    /// Applies the combined effect of all due sweeps.
     package mutating func sweep(time: UInt64) {
         self.time = time
         actor = Actor(user: 0)
@@ -370,14 +370,14 @@ extension Model {
         return replaced + (isOneOfMany ? limits.versionAge : limits.versionAgeMax)
     }
 
-    /// The earliest time at which something expires or was deleted that no sweep has taken away yet.
+    /// The earliest expiry or deletion that no sweep has handled yet.
     package var sweepDue: UInt64? {
         var times = uploads.values.map(\.expires)
         times += children(of: 2).compactMap { $0.node.trashed.map { $0.time + limits.trashTime } }
         for node in nodes.values {
             times += node.versions.filter { !$0.isKept }.compactMap { end(of: $0, of: node) }
         }
-        // What is below a deleted folder was deleted with it.
+        // The descendants of a deleted folder were deleted with it.
         times += deleted.values.filter { $0.parent == 3 }.map { changes[Int($0.revision) - 1].time }
         return times.min()
     }

@@ -1,7 +1,7 @@
 internal import Drive
 internal import Schema
 
-// Comments, devices, search and what the feed shows to whom, told naively.
+// The model's comments, devices, search and feed visibility.
 extension Model {
     private func commentable(_ reference: NodeReference) throws(Refusal) -> UInt64 {
         let number = try inTree(reference, as: .commenter)
@@ -65,9 +65,9 @@ extension Model {
         return DriveResult()
     }
 
-    // MARK: What others see
+    // MARK: Visibility to other users
 
-    /// All that has words beginning with those of the text, and the tag, and is let through.
+    /// The items that match the query's word prefixes, tag and filters.
     func found(_ query: SearchQuery) -> Set<UInt64> {
         let (text, tag) = (query.text, query.tag)
         func words(_ text: String) -> [Substring] {
@@ -88,7 +88,7 @@ extension Model {
         return Set(found.keys)
     }
 
-    /// Only the owner sees earlier names and other people's access.
+    /// Only the owner sees earlier names and other users' access.
     func shown(_ change: ChangeRow) -> ChangeRow {
         guard actor.user != owner, let node = nodes[change.node] else { return change }
         var change = change
@@ -99,7 +99,7 @@ extension Model {
         return change
     }
 
-    /// The feed as the actor sees it, of the changes that are kept.
+    /// The stored changes of the feed, as the actor sees them.
     func visibleChanges() -> [ChangeRow] {
         changes.suffix(Int(limits.changeCountMax)).compactMap { change in
             if actor.user == owner || role(at: change.node) != nil { return shown(change) }
@@ -132,7 +132,7 @@ extension Model {
         }
     }
 
-    /// The node has some grant or denial of its own that is about the actor.
+    /// Whether the item has a grant or denial of its own that applies to the actor.
     private func hasAnything(for number: UInt64) -> Bool {
         let grants = nodes[number]?.grants ?? deleted[number]?.grants ?? []
         return grants.contains { grant in

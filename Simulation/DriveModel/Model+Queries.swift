@@ -1,9 +1,9 @@
 internal import Drive
 package import Schema
 
-// What anybody is shown, told naively.
+// The model's checks of query answers.
 extension Model {
-    /// Whether the drive may answer so, as it is now. Pages have to be whole lists, in one piece.
+    /// Whether the answer is valid for the current state. Each list must fit in a single page.
     package func agrees(
         with answer: DriveQueryAnswerAnswer, to query: DriveQuery
     ) -> Bool {
@@ -98,7 +98,7 @@ extension Model {
             .map { SharedItem(drive: $0.key.drive, node: $0.key.node, shared: $0.value) }
     }
 
-    /// Throws if the actor is not to know of it.
+    /// Throws if the actor may not see the item.
     private func node(_ number: UInt64) throws(Refusal) -> Node {
         guard role(at: number) != nil, let node = nodes[number] else {
             throw Refusal(code: .noNode)
@@ -128,14 +128,14 @@ extension Model {
             && (query.wantsChanges != true || isUpToDate(told.item))
     }
 
-    /// Names with slashes between, from the root. Nil in the trash.
+    /// The slash-separated path from the root. Nil for an item in the trash.
     package func path(of number: UInt64) -> String? {
         let way = way(up: number)
         guard way.last == 1 else { return nil }
         return way.dropLast().reversed().compactMap { nodes[$0]?.name }.joined(separator: "/")
     }
 
-    /// 0 where there is nothing.
+    /// Returns 0 if the path doesn't exist.
     private func number(at path: String, below start: UInt64) -> UInt64 {
         path.split(separator: "/").reduce(start) { folder, name in
             children(of: folder).first { Array($0.node.name.utf8) == Array(name.utf8) }?.number ?? 0
@@ -155,13 +155,13 @@ extension Model {
                 == (!node.grants.isEmpty || links.values.contains { $0.node == number })
     }
 
-    /// With the changes below folders.
+    /// Whether a folder's entry includes the latest change below it.
     private func isUpToDate(_ item: Item) -> Bool {
         item.entry.kind != .folder
             || item.entry.folder?.changeLast == nodes[item.entry.node]?.changeLast
     }
 
-    /// The trash is sorted by what only the drive knows.
+    /// The order of the trash isn't checked, because only the drive knows its sort keys.
     private func isRight(
         _ answer: DriveQueryAnswerAnswer, to query: ListQuery
     ) throws(Refusal) -> Bool {
@@ -264,7 +264,7 @@ extension Model {
             }
     }
 
-    /// In one page: what is in the tree and open to anybody else.
+    /// Checks that a single page lists all shared items that are in the tree.
     private func isRight(_ told: SharesAnswer) -> Bool {
         let shared = nodes.keys.sorted(by: >).filter { way(up: $0).contains(1) }
             .map { number in

@@ -1,8 +1,8 @@
 internal import Drive
 package import Schema
 
-// What is written down for later, told naively: by what an operation asked for, what came of it, and
-// how things were before.
+// The model's audit rows, notifications and activity. They are derived from each operation, its
+// result and the previous state.
 extension Model {
     mutating func note(
         _ operation: DriveOperation, _ result: DriveResult, since before: Model
@@ -70,13 +70,14 @@ extension Model {
         audits.append(row)
     }
 
-    /// The last that are kept, the latest first: of downloads by links, or of all else.
+    /// The stored audit rows, newest first: either downloads through links, or all other events.
     package func keptAudits(ofDownloads: Bool = false) -> [DriveAuditRow] {
         audits.filter { ($0.kind == .linkUsed) == ofDownloads }
             .suffix(Int(limits.auditCountMax)).reversed()
     }
 
-    /// Compares the drive's notices. Those about the quota and requests for access aren't modelled.
+    /// Compares the drive's notifications. Those about the quota and requests for access aren't
+    /// modelled.
     package func agrees(with told: [NoticeRow]) -> Bool {
         let others = told.filter { $0.kind != .quota && $0.kind != .accessRequested }
         let isWhole = told.count < Int(limits.noticeCountMax)
@@ -85,7 +86,7 @@ extension Model {
             && (!isWhole || others.count == notices.count)
     }
 
-    /// What happened to a node or by somebody, the latest first, as the actor sees it.
+    /// The activity of an item or a user, newest first, as the actor sees it.
     func activity(_ query: ActivityQuery) -> [ChangeRow] {
         changes.suffix(Int(limits.changeCountMax)).reversed().filter { change in
             (query.node == nil || change.node == query.node || change.parent == query.node)

@@ -1,6 +1,6 @@
 internal import Schema
 
-// Conditional saves, told naively: a write is a create or a save.
+// The model's conditional saves. A write is either a create or a save.
 extension Model {
     mutating func write(_ write: WriteFile) throws(Refusal) -> DriveResult {
         let found = try occupant(of: write.node, write.name)
@@ -34,7 +34,7 @@ extension Model {
         return result
     }
 
-    /// The file or folder that is where a write goes. An upload-only link finds none.
+    /// The file or folder at a write's destination. An upload-only link finds none.
     func occupant(of reference: NodeReference, _ name: String?) throws(Refusal) -> UInt64? {
         guard let name else { return try file(reference).0 }
         if hasUploadLink(to: reference) {

@@ -1,9 +1,9 @@
 package import Drive
 package import Schema
 
-/// What a drive should do, told naively: everything in one dictionary, searched from end to end.
-/// Shares nothing with what it is to check but the messages and the limits. Tests compare it with a
-/// drive, the simulator with all drives of a run.
+/// A naive reference model of a drive, which keeps everything in one dictionary and searches it
+/// linearly. It shares only the messages and the limits with the real implementation. Tests compare
+/// it with one drive, and the simulator with all drives of a run.
 package struct Model {
     package struct Node: Equatable {
         package var parent: UInt64
@@ -16,18 +16,18 @@ package struct Model {
         package var type: String?
         package var mode: UInt32?
         package var blurHash: String?
-        /// The longest way down there ever was since it was empty.
+        /// The greatest depth of the folder's subtree since it was last empty.
         package var height = 0
         package var details = DetailsRow()
         package var stars: Set<UInt64> = []
-        /// The last is current.
+        /// The last version is current.
         package var versions: [ModelVersion] = []
         package var versionLast: UInt64 = 0
         package var trashed: TrashMark?
         package var grants: [GrantRow] = []
-        /// Of a conflicted copy: the original.
+        /// For a conflicted copy: the original.
         package var accessOf: UInt64?
-        /// Of a folder: the latest change below it.
+        /// For a folder: the latest change below it.
         package var changeLast: UInt64?
         package var comments: [UInt64: CommentRow] = [:]
 
@@ -38,7 +38,7 @@ package struct Model {
         package var number: UInt64
         package var byteCount: UInt64
         package var chunks: [[UInt8]]
-        /// Of a small file.
+        /// The bytes of a small file.
         package var data: [UInt8]?
         package var created: UInt64
         package var modified: UInt64
@@ -46,7 +46,7 @@ package struct Model {
         package var checksum: FixedBytes<32>?
     }
 
-    /// What a drive was told before it was made.
+    /// The deliveries that a drive received before it was created.
     package struct Unmade {
         package var heard: [UInt64: DeliveryPlace] = [:]
         package var told: [Place: DeliveryRow] = [:]
@@ -76,7 +76,7 @@ package struct Model {
         let code: DriveErrorCode
     }
 
-    /// Something of another drive's.
+    /// Identifies an item of another drive.
     package struct Place: Hashable {
         package let drive: UInt64
         package let node: UInt64
@@ -92,33 +92,33 @@ package struct Model {
     package var nodes: [UInt64: Node] = [:]
     package var changes: [ChangeRow] = []
     package var audits: [DriveAuditRow] = []
-    /// Without those about the quota.
+    /// The notifications, except those about the quota.
     package var notices: [NoticeRow] = []
     package var uploads: [UInt64: Upload] = [:]
-    /// Answers that are kept, the oldest first.
+    /// The stored answers, oldest first.
     package var requests:
         [(request: Request, digest: FixedBytes<32>?, time: UInt64, answer: DriveAnswer)] = []
     package var links: [FixedBytes<32>: LinkRow] = [:]
     package var devices: [UInt64: DeviceRow] = [:]
-    /// How much each other drive was told, and how much of it was cleared.
+    /// The number of deliveries sent to each other drive, and the number that were cleared.
     package var toldCounts: [UInt64: UInt64] = [:]
     package var clearedCounts: [UInt64: UInt64] = [:]
     /// The last delivery from each other drive, and the shared items that are in force.
     package var heard: [UInt64: DeliveryPlace] = [:]
     package var shared: [Place: SharedRow] = [:]
     package var byteCountMax: UInt64
-    /// Nodes that are deleted, though not swept yet: they count and they weigh.
+    /// Deleted items that aren't swept yet. They still count towards the item limit and the quota.
     package var deleted: [UInt64: Node] = [:]
-    /// Grants of originals that are gone, while conflicted copies are there.
+    /// The grants of deleted originals that still have conflicted copies.
     var leftGrants: [UInt64: [GrantRow]] = [:]
     var numberNext: UInt64 = 16
     package var actor = Actor(user: 0)
     package var time: UInt64 = 0
     var checked: UInt64?
     var made: [UInt64?] = []
-    /// Names in form C, by somebody else's code.
+    /// Normalises names to form C with an independent implementation.
     let normalised: @Sendable (String) -> String
-    /// What the drive answered, for names that it may choose.
+    /// The drive's results, which supply the names that the drive is free to choose.
     var answered: [DriveResult] = []
 
     package init(
@@ -139,7 +139,7 @@ package struct Model {
         for (place, delivery) in told { take(delivery, from: place.drive, time: time) }
     }
 
-    /// The answer that the drive has to give.
+    /// Applies a transaction, and returns the answer that the drive must give.
     package mutating func apply(
         _ transaction: DriveTransaction, time: UInt64, answered: DriveAnswer
     ) -> DriveAnswer {
@@ -337,10 +337,10 @@ package struct Model {
     ) throws(Refusal) -> String {
         if isFree(name, in: folder, for: number) { return name }
         if onClash == .refuse { throw Refusal(code: .nameTaken) }
-        // Any free name that says where it comes from.
+        // Accept any free name that is derived from the original name.
         guard made.count < answered.count, let chosen = answered[made.count].name else {
             // A refused transaction answers with no names. The drive doubles the number until it is
-            // free and then bisects, and so may arrive at the name that the node has already.
+            // free and then bisects, and so may arrive at the name that the item has already.
             func isTaken(_ count: Int) -> Bool {
                 !isFree(Self.marked(name, "\(count)"), in: folder, for: number)
             }
@@ -356,7 +356,7 @@ package struct Model {
         return isNumbered && isFree(chosen, in: folder, for: number) ? chosen : name
     }
 
-    /// With a mark before its extension.
+    /// Inserts a mark before the name's extension.
     static func marked(_ name: String, _ mark: String) -> String {
         let dot = name.lastIndex(of: ".") ?? name.endIndex
         let tail = " (\(mark))" + name[dot...]
@@ -475,7 +475,8 @@ package struct Model {
         return try copyTree(original, number, to: parent, name)
     }
 
-    /// Numbers are given folder by folder, the last seen folder first, children by their names.
+    /// Numbers are allocated folder by folder, starting with the last folder seen. Children are
+    /// numbered in name order.
     private mutating func copyTree(
         _ original: Node, _ number: UInt64, to parent: UInt64, _ name: String
     ) throws(Refusal) -> DriveResult {

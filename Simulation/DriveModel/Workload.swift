@@ -1,12 +1,13 @@
 package import RandomDraws
 package import Schema
 
-/// Random transactions over few names and few nodes, so that they meet: most make sense, some don't.
+/// Generates random transactions over a few names and items, so that they interact. Most
+/// transactions are valid.
 package struct Workload {
     package var draws: Draws
-    /// By account: the drive that is told what is shared with them.
+    /// For each account, the drive that is notified of shares with it.
     package var told: [UInt64: UInt64] = [:]
-    /// One that no other drive has.
+    /// A chunk that no other drive has.
     package var ownChunk: [UInt8]?
     private var made = 0
 
@@ -17,8 +18,8 @@ package struct Workload {
     private static let names = [
         "a", "A", "b", "c", "é", "e\u{301}", "É", "x.txt", "ab", "Ab", "日本", "a b",
     ]
-    /// In form C, one of these names: equal strings may be spelled differently, and the composed
-    /// spelling comes first.
+    /// Returns one of the workload's names in form C. Equal strings may be spelled differently, and
+    /// the composed spelling comes first.
     package static let composed: @Sendable (String) -> String = { name in
         names.first { $0 == name } ?? name
     }
@@ -86,7 +87,7 @@ package struct Workload {
         return DriveTransaction(drive: drive, actor: actor, operations: operations)
     }
 
-    /// Who is not the owner; the last ones have nothing but a link, or that besides.
+    /// Actors other than the owner. The last few have a link, with or without an account.
     package static let others: [Actor] = {
         let linked = ActorLink(token: tokens[0])
         return [
@@ -142,7 +143,7 @@ package struct Workload {
         return modified.flatMap { modes[Int($0 % 4)] }
     }
 
-    /// By name or by number, and often where a file is already.
+    /// A write by name or by number, often to an existing file.
     private mutating func write(_ model: Model) -> WriteFile {
         let number = node(model)
         var write = WriteFile(
@@ -190,7 +191,7 @@ package struct Workload {
             }
             return .grantAccess(grant)
         case 20..<29:
-            // Mostly where there is something to take back.
+            // Prefer items that have grants to revoke.
             let granted = model.nodes.filter { !$0.value.grants.isEmpty }.keys.sorted()
             guard !granted.isEmpty, draws.chance(90) else {
                 return .revokeAccess(RevokeAccess(node: reference(model), principal: principal()))
@@ -318,7 +319,7 @@ package struct Workload {
         }
     }
 
-    /// Several of nobody's may be under way, each by one link.
+    /// Several guest uploads may be in progress, each through one link.
     private mutating func uploadByLink(_ model: Model) -> DriveOperationAction {
         let uploads = model.uploads.filter { $0.value.user == 0 }.keys.sorted()
         guard !uploads.isEmpty, draws.chance(70) else {
@@ -406,7 +407,7 @@ package struct Workload {
 
     private mutating func node(_ model: Model) -> UInt64 {
         if draws.chance(95) { return draws.pick(model.nodes.keys.sorted()) }
-        // A reserved number, or that of a deleted node, of an upload or of nothing yet.
+        // Pick a reserved or unallocated number, or that of a deleted item or an upload.
         let others = Array(model.deleted.keys) + model.uploads.keys + model.changes.map(\.node)
         return draws.pick(others.sorted() + [0, 3, 15, model.numberNext - 1, model.numberNext])
     }
@@ -424,7 +425,7 @@ package struct Workload {
 
 extension NodeReference {
     package static func node(_ number: UInt64) -> NodeReference { NodeReference(number: number) }
-    /// What an earlier operation of the transaction made.
+    /// Refers to the item that an earlier operation of the transaction created.
     package static func made(_ operation: UInt32) -> NodeReference {
         NodeReference(operation: operation)
     }

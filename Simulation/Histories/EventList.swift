@@ -1,6 +1,6 @@
-/// Calls and answers in the order of their times, linked, so that an operation's two events can be
-/// taken out at once and put back at once, the last taken out first. Events are named by their
-/// place in the full order.
+/// A doubly linked list of calls and answers, sorted by time. An operation's two events can be
+/// removed and restored in constant time, in last-out, first-in order. An event is identified by
+/// its position in the full list.
 struct EventList {
     struct Event {
         let time: UInt64
@@ -9,14 +9,15 @@ struct EventList {
     }
 
     private let sorted: [Event]
-    /// For each call the place of its answer, if it has one.
+    /// For each call, the position of its answer, if it has one.
     private var answers: [Int?]
-    /// Links by place + 1; 0 is before the first, `sorted.count + 1` after the last.
+    /// The links, indexed by position + 1. Index 0 is before the first event, and
+    /// `sorted.count + 1` is after the last.
     private var after: [Int]
     private var before: [Int]
 
     init(_ events: [Event] = []) {
-        // Of what happened at the same time, calls come first: such operations overlap.
+        // Calls sort before answers with the same time, because such operations overlap.
         sorted = events.sorted {
             ($0.time, $0.isCall ? 0 : 1, $0.operation) < ($1.time, $1.isCall ? 0 : 1, $1.operation)
         }

@@ -1,9 +1,9 @@
 extension History {
-    /// The values are the texts that gets have seen, the beginnings of these texts, and one value
-    /// for all other texts.
+    /// Builds a history of text operations. The values are the texts that gets have seen, their
+    /// prefixes, and one value for all other texts.
     ///
-    /// A text that was seen shows what was appended to what. If an appended piece was written once,
-    /// its append requires the beginning before the piece.
+    /// A text that was seen shows the order of its appends. If an appended piece was written once,
+    /// its append requires the prefix before that piece.
     init(_ observations: [Observation<TextOperation>]) {
         let texts = SeenTexts(observations)
         let operations = observations.enumerated().map { index, observation in
@@ -31,17 +31,17 @@ private typealias Bytes = ArraySlice<UInt8>
 
 private func bytes(_ text: String) -> Bytes { Array(text.utf8)[...] }
 
-/// The texts that gets have seen, cut into the pieces that were put and appended.
+/// The texts that gets have seen, split into the pieces that were put and appended.
 private struct SeenTexts {
-    /// Of all texts that were seen, and of their beginnings.
+    /// The value number of each text that was seen, and of each of its prefixes.
     private(set) var numbers: [Bytes: Int] = [[]: 0]
-    /// By piece: the texts after it was appended, by those before.
+    /// For each piece, maps the text before the piece was appended to the text afterwards.
     private(set) var successors: [Bytes: [Int: Int]] = [:]
     private var writerCounts: [Bytes: Int] = [:]
-    /// True if a text can be cut into pieces in more than one way.
+    /// True if a text can be split into pieces in more than one way.
     private var isAmbiguous = false
 
-    /// The number of all other texts.
+    /// The value number that stands for all other texts.
     var unseen: Int { numbers.count }
 
     init(_ observations: [Observation<TextOperation>]) {
@@ -53,14 +53,14 @@ private struct SeenTexts {
             }
         }
         let byteCounts = Set(writerCounts.keys.map(\.count)).sorted()
-        // The longest first, since others are beginnings of it.
+        // Split the longest texts first, because shorter texts may be their prefixes.
         for text in seen.sorted(by: { $0.count > $1.count }) {
             if numbers[text] == nil || text.isEmpty { cut(text, into: byteCounts) }
         }
     }
 
     private mutating func cut(_ text: Bytes, into byteCounts: [Int]) {
-        /// Of the beginnings that consist of pieces, by their lengths.
+        /// The value numbers of the prefixes that consist of whole pieces, indexed by length.
         var beginnings: [Int?] = [0] + Array(repeating: nil, count: text.count)
         for start in beginnings.indices {
             guard let beginning = beginnings[start] else { continue }

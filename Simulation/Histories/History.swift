@@ -1,9 +1,10 @@
-/// What the operations on a register or a text require of its value, and what they write.
+/// The operations on a register or a text, each reduced to the value that it requires and the value
+/// that it writes.
 ///
 /// Values are numbered; 0 is the initial one.
 struct History {
     struct Operation {
-        /// In the history as it was observed.
+        /// The operation's index in the observed history.
         let index: Int
         let calledAt: UInt64
         let answeredAt: UInt64?
@@ -11,11 +12,12 @@ struct History {
         var required: Int?
         /// A value that was not there before the operation: a compare-and-set failed.
         var excluded: Int?
-        /// The value after the operation; nil if it stays as it is.
+        /// The value after the operation; nil if the value is unchanged.
         var written: Int?
-        /// Exceptions from `written`: values after the operation, by those before it.
+        /// Exceptions to `written`: maps the value before the operation to the value after it.
         var successors: [Int: Int] = [:]
-        /// True if there was an answer, or if nothing else can have written a value that was seen.
+        /// Whether the operation certainly took effect: it was answered, or only it can have
+        /// written a value that was seen.
         var hasHappened: Bool
 
         init<Observed>(_ observation: Observation<Observed>, index: Int) {
@@ -26,16 +28,16 @@ struct History {
         }
     }
 
-    /// In the order of their calls.
+    /// The operations, in the order of their calls.
     private(set) var operations: [Operation]
     let valueCount: Int
-    /// By value: true if nobody knows which operation wrote it.
+    /// For each value, whether it is unknown which operation wrote it.
     private var isUncertain: [Bool]
 
     init(_ operations: [Operation], valueCount: Int) {
         self.operations =
             operations
-            // What writes nothing and has no answer tells nothing.
+            // An unanswered operation that writes nothing carries no information.
             .filter { $0.hasHappened || $0.written != nil }
             .sorted { $0.calledAt < $1.calledAt }
         self.valueCount = valueCount
@@ -62,7 +64,7 @@ struct History {
         }
     }
 
-    /// True if the relaxed history has as much to explain as this one.
+    /// Whether `relaxed` has the same constraints as this history.
     var isRelaxed: Bool {
         operations.allSatisfy {
             !$0.hasHappened
@@ -71,9 +73,9 @@ struct History {
         }
     }
 
-    /// The same history with less to explain: without failed compare-and-sets, and without the need
-    /// for values that more than one operation may have written. An order that explains the history
-    /// explains the relaxed one too.
+    /// The same history with fewer constraints: without failed compare-and-sets, and without the
+    /// need for values that more than one operation may have written. An order that explains the
+    /// history explains the relaxed one too.
     var relaxed: History {
         var relaxed = self
         relaxed.operations = operations.compactMap { operation in

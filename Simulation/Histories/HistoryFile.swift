@@ -1,13 +1,14 @@
-/// A history that was written down, a line for each call and each answer, in one of two forms:
+/// A recorded history, with a line for each call and each answer, in one of two formats:
 ///
 ///     INFO  jepsen.util - 3   :invoke   :cas   [3 0]
 ///     {:process 0, :type :invoke, :f :append, :key "5", :value "x 0 0 y"}
 ///
-/// The first is of one register, the second of a map of texts. Times are line numbers. `:fail`
-/// says that the operation did not happen or, of a compare-and-set, that the register held
-/// something else; `:info`, or no answer, that nobody knows.
+/// The first format describes one register, the second a map of texts. Times are line numbers.
+/// `:fail` says that the operation did not happen or, for a compare-and-set, that the register held
+/// another value. `:info`, or no answer, means that the outcome is unknown.
 package struct HistoryFile {
-    /// By key; a register has none. Operations on different keys don't bear on each other.
+    /// The operations by key; a single register has the empty key. Operations on different keys are
+    /// independent.
     package private(set) var registers: [String: [Observation<RegisterOperation>]] = [:]
     package private(set) var texts: [String: [Observation<TextOperation>]] = [:]
 
@@ -24,7 +25,7 @@ package struct HistoryFile {
             lineNumber += 1
             guard let event = try Event(line, number: lineNumber) else { continue }
             if event.type == "invoke" {
-                // A process that calls again has given up on what it called before.
+                // A process that makes a new call has abandoned its previous call.
                 if let (line, call) = pending[event.process] {
                     try add(call, calledAt: line, answer: nil, answeredAt: nil)
                 }
@@ -41,7 +42,8 @@ package struct HistoryFile {
         }
     }
 
-    /// Of all keys together. One key that is not linearizable decides, even if others are undecided.
+    /// Returns the verdict for all keys together. One key that is not linearizable decides it, even
+    /// if other keys are undecided.
     package func check(by checker: LinearizabilityChecker = LinearizabilityChecker()) -> Verdict {
         var sum = Verdict.linearizable
         for key in Set(registers.keys).union(texts.keys).sorted() {
@@ -74,7 +76,7 @@ package struct HistoryFile {
 
         switch call.function {
         case "read":
-            // A read without an answer says nothing.
+            // A read without an answer carries no information.
             guard let answer, isKnown, !failed else { return }
             guard let seen = Self.register(answer.value) else { throw flaw }
             addRegister(.read(seen: seen))
@@ -96,7 +98,8 @@ package struct HistoryFile {
         }
     }
 
-    /// Nil if it is no register's value; `nil` in the file is "never written".
+    /// Parses a register's value; nil if the text is invalid. `nil` in the file means "never
+    /// written".
     private static func register(_ text: String) -> Int?? {
         text == "nil" ? .some(nil) : Int(text).map { .some($0) }
     }
@@ -108,7 +111,7 @@ package struct HistoryFile {
         let key: String
         let value: String
 
-        /// Nil for a line that is no event.
+        /// Parses a line; nil if the line is not an event.
         init?(_ line: Substring, number: Int) throws(Flaw) {
             if line.hasPrefix("{") {
                 let fields = Self.fields(line)
@@ -129,7 +132,8 @@ package struct HistoryFile {
             value = words[6...].joined(separator: " ")
         }
 
-        /// `{:process 0, :f :get, :key "5", :value nil}` without its colons and quotes.
+        /// Parses the fields of `{:process 0, :f :get, :key "5", :value nil}`, without colons and
+        /// quotes.
         private static func fields(_ line: Substring) -> [String: String] {
             var fields: [String: String] = [:]
             var rest = line.dropFirst()

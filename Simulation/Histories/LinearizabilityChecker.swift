@@ -1,9 +1,9 @@
 package enum Verdict: Equatable, Sendable {
     case linearizable
-    /// No order explains all answers. At best so many could be explained before the one with the
-    /// given index in the history.
+    /// No order explains all answers. The best order explained `explained` operations, and then
+    /// failed at the operation with the index `stuckAt`.
     case notLinearizable(explained: Int, stuckAt: Int)
-    /// The search was given up after this many steps.
+    /// The search was abandoned after this many steps.
     case undecided(stepCount: Int)
 }
 
@@ -11,7 +11,7 @@ package enum Verdict: Equatable, Sendable {
 /// other that was called after its answer.
 ///
 /// The relaxed history is checked first. It takes few steps, however many callers there were, and
-/// shows most of what can be wrong.
+/// finds most violations.
 package struct LinearizabilityChecker {
     private let stepCountMax: Int
 

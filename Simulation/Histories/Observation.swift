@@ -2,8 +2,8 @@
 package struct Observation<Operation> {
     package let operation: Operation
     package let calledAt: UInt64
-    /// Nil if no answer came, or one that leaves it open: the operation may have happened at any
-    /// time after the call, or never.
+    /// The time of the answer; nil if no answer came or the outcome is unknown. The operation may
+    /// then have happened at any time after the call, or never.
     package let answeredAt: UInt64?
 
     package init(_ operation: Operation, calledAt: UInt64, answeredAt: UInt64?) {
@@ -15,7 +15,7 @@ package struct Observation<Operation> {
 
 /// An operation on one value. Nil is "never written".
 package enum RegisterOperation: Equatable, Sendable {
-    /// `seen` is the answer.
+    /// A read that returned `seen`.
     case read(seen: Int?)
     case write(Int)
     /// `succeeded` is nil if there was no answer.
@@ -24,7 +24,7 @@ package enum RegisterOperation: Equatable, Sendable {
 
 /// An operation on one text. The text is empty at first.
 package enum TextOperation: Equatable, Sendable {
-    /// `seen` is the answer.
+    /// A get that returned `seen`.
     case get(seen: String)
     case put(String)
     case append(String)

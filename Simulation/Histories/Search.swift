@@ -1,19 +1,20 @@
-/// Looks for an order that explains a history.
+/// Searches for an order that explains a history.
 ///
-/// This is the search of Wing and Gong (1993) with the memory of Lowe (2017). It appends pending
-/// operations to the order, the first that was called first. When an answer came before all that
-/// could be appended, it takes back the last operation and tries another. It never tries the same
-/// set of operations with the same value twice. An operation without an answer may stay pending.
+/// This is the search of Wing and Gong (1993) with the memoization of Lowe (2017). It appends
+/// pending operations to the order, earliest call first. When it reaches an answer before any call
+/// that it can append, it undoes the last operation and tries another. It never tries the same set
+/// of operations with the same value twice. An operation without an answer may stay pending.
 ///
 /// Three rules keep the search short:
 ///
-/// 1. An operation that fits and keeps the value is appended at once, without an alternative. A valid
-///    order in which it comes later stays valid when it moves to this place.
-/// 2. A value is not overwritten for good while a pending operation that has happened requires it.
+/// 1. An operation that fits and keeps the value is appended at once, without an alternative. A
+///    valid order in which it comes later stays valid when it moves to this position.
+/// 2. A value is not permanently overwritten while a pending operation that has happened requires
+///    it.
 /// 3. In a relaxed history, the order is final once no pending operation requires the current
-///    value. By (2), none requires an earlier value either. In a valid order, pending operations
-///    therefore depend on each other alone. The order stays valid when all other operations move
-///    before these.
+///    value. By rule 2, no operation requires an earlier value either. In a valid order, pending
+///    operations therefore depend on each other alone. The order stays valid when all other
+///    operations move before these.
 struct Search {
     private struct Attempt: Hashable {
         let ordered: UInt128
@@ -32,13 +33,13 @@ struct Search {
     private var orderedCount = 0
     private var tried: Set<Attempt> = []
     private var pendingAnswerCount = 0
-    /// By value: pending operations that have happened and require it.
+    /// For each value, the number of pending operations that have happened and require it.
     private var pendingReaderCounts: [Int]
-    /// By value: pending operations that may write it.
+    /// For each value, the number of pending operations that may write it.
     private var pendingWriterCounts: [Int]
-    /// By value: the last operation that requires it.
+    /// For each value, the last operation that requires it.
     private var lastReaders: [Int]
-    /// The most operations that were in the order, and the one that did not fit after them.
+    /// The length of the longest order so far, and the operation that did not fit after it.
     private var farthest = (orderedCount: 0, obstacle: 0)
 
     init(_ history: History) {
@@ -75,7 +76,7 @@ struct Search {
                     continue
                 }
                 appendReaders()
-                if isRelaxed, pendingReaderCounts[value] == 0 {  // (3)
+                if isRelaxed, pendingReaderCounts[value] == 0 {  // Rule 3: the order is final.
                     order.removeAll(keepingCapacity: true)
                     tried.removeAll(keepingCapacity: true)
                 }
@@ -95,7 +96,7 @@ struct Search {
         return .linearizable
     }
 
-    /// Appends all that can come next and keeps the value: (1).
+    /// Rule 1: appends all operations that can come next and leave the value unchanged.
     private mutating func appendReaders() {
         var position = events.first
         while let event = position, events.isCall(event) {
@@ -113,7 +114,8 @@ struct Search {
         operation.excluded != value && (operation.required ?? value) == value
     }
 
-    /// False if the operation writes nothing, doesn't fit, or leads nowhere.
+    /// Tries to append a write. Returns false if the operation writes nothing, doesn't fit, or
+    /// leads to a dead end.
     private mutating func appendWriter(_ call: Int) -> Bool {
         let operation = operations[events.operation(call)]
         guard let written = operation.successors[value] ?? operation.written, fits(operation)
@@ -121,7 +123,7 @@ struct Search {
         let overwritten = value
         append(call)
         value = written
-        // An append in the wrong place can be the last one that could write a required text.
+        // An append in the wrong position can be the last one that could write a required text.
         if let lost = ([overwritten] + operation.successors.values.sorted()).first(where: isLost) {
             if orderedCount > farthest.orderedCount {
                 farthest = (orderedCount, lastReaders[lost])
@@ -133,7 +135,7 @@ struct Search {
         return false
     }
 
-    /// True if the value is required, and was overwritten for good: (2).
+    /// Rule 2: whether the value is still required, but was permanently overwritten.
     private func isLost(_ value: Int) -> Bool {
         value != self.value && pendingReaderCounts[value] > 0 && pendingWriterCounts[value] == 0
     }
@@ -147,7 +149,7 @@ struct Search {
         count(operations[number], -1)
     }
 
-    /// Takes back the last operation that wrote, and all after it. Returns its call.
+    /// Undoes the last write and all operations after it. Returns the write's call.
     private mutating func takeBackWriter() -> Int? {
         while let last = order.popLast() {
             let number = events.operation(last.call)
@@ -171,7 +173,7 @@ struct Search {
         for value in operation.successors.values { pendingWriterCounts[value] += change }
     }
 
-    /// Always the same for the same operation: SplitMix64, twice.
+    /// A pseudorandom number that is always the same for an operation: two outputs of SplitMix64.
     private static func random(_ number: Int) -> UInt128 {
         func mixed(_ number: Int) -> UInt128 {
             var bits = UInt64(number + 1) &* 0x9E37_79B9_7F4A_7C15

@@ -3,7 +3,8 @@ package import Raft
 /// A member's state machine: its position in the log, and a digest of all applied entries.
 package struct AppliedState: Hashable, Sendable {
     package private(set) var base: LogBase
-    /// Equal for equal histories. Not cryptographic: nobody here cheats.
+    /// A hash that is equal for equal histories. It need not be cryptographic, because there is no
+    /// adversary.
     package private(set) var digest: UInt64 = 0
 
     package var index: LogIndex { base.index }

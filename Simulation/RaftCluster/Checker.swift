@@ -3,7 +3,7 @@ internal import VirtualWorld
 
 /// Records all events of a cluster, and names the rule that a step has broken.
 ///
-/// 1. Election safety: a term has one leader, in one life.
+/// 1. Election safety: a term has one leader, which doesn't lead it again after a restart.
 /// 2. A store votes once in a term, and a vote is sent only when it is durable.
 /// 3. Log matching: index and term name one entry, and one entry before it.
 /// 4. A leader commits what a quorum of each half has had on disk, and only up to an entry of its
@@ -12,7 +12,7 @@ internal import VirtualWorld
 /// 6. State-machine safety: all members commit and apply the same entry at an index, and equal
 ///    indexes mean equal states.
 /// 7. An acknowledgement covers durable entries only.
-/// 8. A read reflects everything that was committed anywhere when it was asked.
+/// 8. A read reflects everything that was committed anywhere when it was requested.
 /// 9. A refused command is never applied, and an appended one is where the answer says.
 /// 10. Voters change by way of a joint configuration, one change at a time, planned by a leader
 ///     that has committed in its own term. The latest configuration in the log is in force.
@@ -20,7 +20,7 @@ internal import VirtualWorld
 /// 12. A member enters a new term as a candidate only after a pre-vote, or when its leader hands
 ///     over to it. That leader has to know that the member has the whole log on disk.
 package struct Checker: Sendable {
-    /// From index 1 on.
+    /// The committed entries, starting at index 1.
     package private(set) var committed: [Committed] = []
     package private(set) var coverage = Coverage()
     /// The latest outcome of each answered proposal.
@@ -30,7 +30,7 @@ package struct Checker: Sendable {
     package struct Committed: Hashable, Sendable {
         package let term: Term
         package let payload: Payload
-        /// The term of the leader that committed it.
+        /// The term of the leader that committed the entry.
         let leaderTerm: Term
     }
 
@@ -89,7 +89,7 @@ package struct Checker: Sendable {
 
     private var commitMax: LogIndex { LogIndex(UInt64(committed.count)) }
 
-    // MARK: What happens
+    // MARK: Cluster events
 
     mutating func founded(_ membership: Membership) { self.membership = membership }
 
@@ -151,7 +151,7 @@ package struct Checker: Sendable {
         coverage.note(keepsTail ? .snapshotKeepsTail : .snapshotOverLongerLog)
     }
 
-    // MARK: What a step puts out
+    // MARK: A step's effects
 
     mutating func took(
         _ effects: Effects, _ member: ClusterMember, _ settings: Settings
@@ -251,7 +251,8 @@ package struct Checker: Sendable {
         return nil
     }
 
-    /// `latest` still holds the sender's state from before the step.
+    /// Checks rule 12: a campaign follows a pre-vote or a transfer. `latest` still holds the
+    /// sender's state from before the step.
     private func seeCampaign(_ message: Message, _ replica: Replica) -> String? {
         switch message.body {
         case .voteRequest(let request) where !request.isPreVote && !request.isTransfer:
@@ -350,7 +351,7 @@ package struct Checker: Sendable {
         }
     }
 
-    // MARK: What a step leaves behind
+    // MARK: The state after a step
 
     private mutating func look(at member: ClusterMember, _ settings: Settings) -> String? {
         guard let replica = member.replica, var before = latest[member.id] else { return nil }

@@ -7,12 +7,13 @@ package import Raft
 /// A `Checker` checks every step. The first broken rule is `failure`.
 package struct Cluster: Sendable {
     package private(set) var members: [ClusterMember] = []
-    /// In the order in which they were sent; may be delivered in any.
+    /// The packets in flight, in the order in which they were sent. They may be delivered in any
+    /// order.
     package internal(set) var packets: [Packet] = []
     package private(set) var checker = Checker()
     /// The first rule that was broken.
     package private(set) var failure: String?
-    /// A line for each event, unless nil. Recording costs more than the run itself.
+    /// A log with a line for each event; nil disables it. Recording costs more than the run itself.
     package var journal: [String]?
 
     package var settings: Settings
@@ -22,7 +23,7 @@ package struct Cluster: Sendable {
     /// Whether the network drops all heartbeats, and whether it merges identical packets.
     package var losesHeartbeats = false
     package var mergesCopies = false
-    /// Reused from step to step.
+    /// The effects buffer, which is reused from step to step.
     private var effects = Effects()
 
     private struct Link: Hashable, Sendable {
@@ -90,7 +91,7 @@ package struct Cluster: Sendable {
         checker.stopped(members[place])
     }
 
-    // Disk faults. The member is down while they happen.
+    // Wipes a member's disk. This and the following disk faults require the member to be down.
 
     package mutating func wipe(_ id: NodeID, incarnation: Incarnation) {
         guard let place = place(of: id), members[place].replica == nil else { return }
@@ -173,7 +174,7 @@ package struct Cluster: Sendable {
         step(piece.to, .snapshotStored(piece.id, byteCount: byteCount))
     }
 
-    // MARK: Work under way
+    // MARK: Pending work
 
     /// Makes the first `count` writes durable.
     package mutating func persist(_ id: NodeID, count: Int = .max) {
@@ -327,7 +328,8 @@ package struct Cluster: Sendable {
         packets.append(packet)
     }
 
-    /// Equal for clusters that will behave equally, whatever the order of packets.
+    /// Hashes the cluster so that clusters with the same future behaviour are equal, whatever the
+    /// order of packets.
     package func hash(into hasher: inout Hasher) {
         for member in members {
             hasher.combine(member.replica)
@@ -344,7 +346,7 @@ package struct Cluster: Sendable {
 
     private mutating func noteRepair(_ place: Int) {
         if members[place].store.loss.through > .zero, members[place].replica?.abstains == false {
-            members[place].store.loss = Loss()  // it has everything again
+            members[place].store.loss = Loss()  // the lost entries are restored
         }
     }
 

@@ -1,14 +1,14 @@
 package import Raft
 
-/// A member: its core, its store, and the work that is under way.
+/// A member of the simulated cluster: its Raft core, its store, and its pending work.
 package struct ClusterMember: Sendable {
     package let id: NodeID
-    /// Nil while it is down.
+    /// The Raft core; nil while the member is down.
     package internal(set) var replica: Replica?
     package internal(set) var store: Store
-    /// Written and not yet durable, in order.
+    /// The writes that are not yet durable, in order.
     package internal(set) var writes: [Write] = []
-    /// To be applied, in order.
+    /// The work that waits to be applied, in order.
     package internal(set) var applies: [Apply] = []
     package internal(set) var state: AppliedState
     package internal(set) var logReads: [LogRead] = []
@@ -38,7 +38,7 @@ package struct ClusterMember: Sendable {
         state = store.state
     }
 
-    /// Loses everything that is not in the store.
+    /// Discards all volatile state, as a crash does.
     mutating func lose() {
         replica = nil
         writes = []
@@ -51,7 +51,7 @@ package struct ClusterMember: Sendable {
     }
 }
 
-/// A message under way between two members.
+/// A message or snapshot piece in flight between two members.
 package enum Packet: Hashable, Sendable {
     case message(Message)
     case piece(SnapshotPiece)

@@ -1,12 +1,12 @@
 package import Raft
 
-/// Walks through every order of events in a small cluster, within a scope: deliveries, losses,
+/// Explores every order of events in a small cluster, within a scope: deliveries, losses,
 /// campaigns, crashes with any part of the pending writes, and followers that give up on their
-/// leader. Runs the production core depth first, and turns back at known states.
+/// leader. Runs the production core depth first, and backtracks at known states.
 ///
 /// Applies run at once and no heartbeat is lost, since neither affects the rules. All counters are
-/// part of a state, so the walk ends, and a complete walk without a finding is a proof within the
-/// scope.
+/// part of a state, so the search ends, and a complete search without a violation is a proof within
+/// the scope.
 package struct Exploration {
     package struct Scope: Sendable {
         package var memberCount = 3
@@ -23,14 +23,14 @@ package struct Exploration {
     }
 
     package enum Start: String, CaseIterable, Sendable {
-        /// Nothing has happened.
+        /// A new group, before its first election.
         case fresh
-        /// The start of figure 8 in the Raft paper. Member 1 has led and holds an entry that nobody
-        /// else has. Member 3 leads after it and holds another.
+        /// The start of figure 8 in the Raft paper. Member 1 has led and holds an entry that no
+        /// other member has. Member 3 leads after it and holds another.
         case conflict
     }
 
-    /// How a rule is broken.
+    /// A sequence of steps that breaks a rule.
     package struct Counterexample: Equatable, Sendable, CustomStringConvertible {
         package let rule: String
         package let steps: [Step]
@@ -93,7 +93,7 @@ package struct Exploration {
 
     package init(_ scope: Scope) { self.scope = scope }
 
-    /// Walks until all states were seen, `stateCountMax` is reached, or a rule is broken.
+    /// Searches until all states were seen, `stateCountMax` is reached, or a rule is broken.
     package mutating func run(stateCountMax: Int = .max) -> Counterexample? {
         let root = State(
             cluster: Self.cluster(scope), campaignCount: scope.campaignCount,
@@ -187,7 +187,7 @@ package struct Exploration {
         while state.cluster.packets.count > scope.packetCountMax { state.cluster.drop(0) }
     }
 
-    // MARK: Where it begins
+    // MARK: Initial states
 
     /// A command that fills a message, so that each entry travels alone.
     private static func command(_ mark: UInt8) -> [UInt8] {
@@ -261,7 +261,7 @@ package struct Exploration {
     }
 }
 
-/// `cairn-sim explore`
+/// The `cairn-sim explore` command.
 package enum ExploreCommand {
     /// Returns whether every rule held.
     package static func run(

@@ -1,8 +1,9 @@
 internal import Raft
 internal import VirtualWorld
 
-/// How one random run behaves. Each run leaves out some kinds of events and stresses others, since
-/// a mixture of everything reaches few of the states that need many events of one kind.
+/// The mix of events and settings for one random run. Each run leaves out some kinds of events and
+/// stresses others, since a mixture of everything reaches few of the states that need many events
+/// of one kind.
 struct Profile: Sendable {
     enum Action: Sendable {
         case deliver, double, drop, persist, apply, tick, tickOne, propose, read, logRead, build
@@ -46,7 +47,7 @@ struct Profile: Sendable {
             (.campaign, unrest * sometimes(0.4, 1...10)),
             (.unreachable, faults * sometimes(0.4, 1...10)),
             (.fill, faults * sometimes(0.1, 1...4)),
-            // A lease trusts clocks; without one, they may run as they like.
+            // Leases rely on clocks. Without leases, the members' clocks may drift freely.
             (.tickOne, usesLeases ? 0 : unrest * sometimes(0.5, 5...60)),
         ]
         self.weights = weights

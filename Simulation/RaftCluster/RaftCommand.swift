@@ -2,8 +2,8 @@ internal import VirtualWorld
 
 /// `cairn-sim raft --seeds 1..1000`: runs many seeds.
 package enum RaftCommand {
-    /// Runs the seeds, with 3, 5 and 7 members in turn unless told otherwise. Returns whether all
-    /// of them held.
+    /// Runs the seeds, with 3, 5 and 7 members in turn unless `memberCount` is given. Returns
+    /// whether all runs passed.
     package static func run(
         seeds: ClosedRange<UInt64>, memberCount: Int?, print: (String) -> Void
     ) -> Bool {

@@ -36,7 +36,7 @@ package struct RandomRun: Sendable {
         package let seed: UInt64
         package let memberCount: Int
         package let rule: String
-        /// The latest events, the failure last.
+        /// The latest events, ending with the failure.
         package let timeline: [String]
         package var lineCountMax = 80
 
@@ -47,7 +47,7 @@ package struct RandomRun: Sendable {
         }
     }
 
-    /// Runs a seed; if it fails, runs it again to tell what happened.
+    /// Runs a seed. If it fails, runs it again to record the timeline.
     package static func check(
         seed: UInt64, memberCount: Int, stepCount: Int = 1_200
     ) throws(Failure) -> RandomRun {
@@ -92,7 +92,7 @@ package struct RandomRun: Sendable {
         }
     }
 
-    /// Writes down what happens in `cluster.journal`.
+    /// Turns on the recording of events in `cluster.journal`.
     package mutating func record() { cluster.journal = [] }
 
     package mutating func run(stepCount: Int) {
@@ -167,7 +167,8 @@ package struct RandomRun: Sendable {
         cluster.members[Int.random(in: cluster.members.indices, using: &draws)].id
     }
 
-    /// The member may be a deposed leader that does not know it yet. That is intended.
+    /// Picks a member that believes it leads. It may be a deposed leader that does not know it yet,
+    /// which is intended.
     private mutating func anyLeader() -> NodeID? {
         cluster.members.filter { $0.replica?.role == .leader }.randomElement(using: &draws)?.id
     }
@@ -271,7 +272,7 @@ package struct RandomRun: Sendable {
         let voters = leader.membership.configuration.voters
         let lostCount = voters.count { impaired.contains($0) }
         guard !voters.contains(id) || lostCount < (voters.count - 1) / 2 else { return }
-        // What a witness has acknowledged may be on one other disk only.
+        // An entry that a witness has acknowledged may exist on only one other disk.
         guard voters.allSatisfy({ leader.membership[$0]?.isWitness == false }) else { return }
         cluster.crash(id)
         impaired.insert(id)
@@ -288,7 +289,7 @@ package struct RandomRun: Sendable {
         noteRepairs()
         guard let leader = settledLeader, impaired.isEmpty else { return }
         let known = leader.membership
-        // A witness can be left as the only voter with an entry, and then nobody can lead.
+        // A witness can be left as the only voter with an entry, and then no member can lead.
         guard known.members.allSatisfy({ !$0.isWitness }) else { return }
         var voters: [Member] = []
         var learners: [Member] = []
@@ -307,9 +308,10 @@ package struct RandomRun: Sendable {
         cluster.step(leader.id, .changeMembership(ProposalID(fresh()), plan))
     }
 
-    // MARK: Peace
+    // MARK: The fault-free phase
 
-    /// Faults end. A leader must come, commit something new, and bring everybody up to date.
+    /// Ends all faults. A leader must then be elected, commit a new entry, and bring all members up
+    /// to date.
     private mutating func comeToRest() {
         cluster.note("peace")
         cluster.heal()
@@ -360,7 +362,7 @@ package struct RandomRun: Sendable {
         return (index, term)
     }
 
-    /// A leader without connections has to step down by itself, unless its group is quiet.
+    /// A leader without connections has to step down by itself, unless its group is quiescent.
     private mutating func leaveLeaderAlone() {
         guard profile.settings.quiescenceTicks == 0, let leader = cluster.leader,
             let replica = cluster[leader]?.replica,

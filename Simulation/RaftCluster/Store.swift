@@ -37,7 +37,8 @@ package struct Store: Hashable, Sendable {
         index == base.index ? base.term : entry(at: index)?.term
     }
 
-    /// Carries out a write as a whole. Returns what the core did wrong, or nil.
+    /// Applies a write atomically. Returns a description of the core's mistake, or nil if the write
+    /// is valid.
     mutating func carryOut(_ write: Write) -> String? {
         if let newBase = write.base {
             guard newBase.index >= base.index else { return "\(write) takes the base back" }
@@ -60,7 +61,7 @@ package struct Store: Hashable, Sendable {
         return nil
     }
 
-    /// Keeps term and vote of a write whose entries find no room.
+    /// Stores only the term and vote of a write whose entries don't fit on the disk.
     mutating func promise(_ state: HardState) {
         hardState = HardState(term: state.term, vote: state.vote, commit: hardState.commit)
     }
@@ -72,7 +73,8 @@ package struct Store: Hashable, Sendable {
         entries.removeSubrange((first - base.index - 1)...)
     }
 
-    /// From `first` on, as many as fit, but at least one; none if they are gone.
+    /// Returns as many of the requested entries as fit, but at least one; none if they were
+    /// compacted.
     func entries(_ read: LogRead) -> Entries {
         guard entry(at: read.first) != nil else { return [] }
         let start = read.first - base.index - 1
@@ -86,7 +88,7 @@ package struct Store: Hashable, Sendable {
         return entries[start..<end]
     }
 
-    /// What a core starts with.
+    /// The initial state of a core that starts from this store.
     func restart(_ id: NodeID, _ settings: Settings, seed: UInt64) -> Restart {
         var restart = Restart(id: id, incarnation: incarnation, seed: seed)
         restart.settings = settings

@@ -1,5 +1,5 @@
-/// Random numbers that a seed decides: the same on every machine and in every process. A test that
-/// fails names its seed. (SplitMix64: Steele, Lea and Flood, 2014.)
+/// A seeded random generator that gives the same numbers on every machine and in every process. A
+/// test that fails names its seed. (SplitMix64: Steele, Lea and Flood, 2014.)
 package struct Draws: RandomNumberGenerator, Sendable {
     private var state: UInt64
 

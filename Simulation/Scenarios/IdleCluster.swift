@@ -9,7 +9,7 @@ internal import World
 package final class IdleCluster: @unchecked Sendable {
     /// Statistics that the nodes report.
     package struct Figures: Equatable, Sendable {
-        /// How many groups each node leads.
+        /// The number of groups that each node leads.
         package fileprivate(set) var leaderCounts: [Int] = []
         package fileprivate(set) var quietReplicaCount = 0
         /// The frames sent to peers since the nodes started, and the group messages in them.

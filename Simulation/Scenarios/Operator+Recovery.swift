@@ -22,7 +22,7 @@ extension Operator {
         var missing = 0
 
         init(_ nodes: [SimulatedCluster.Node], _ choice: Int) {
-            // Rotated, so that any of them may be lost.
+            // Rotate the nodes, so that any of them may be lost.
             let rotated = nodes.indices.map { nodes[(choice + $0) % nodes.count] }
             lost = Array(rotated[..<(nodes.count / 2 + 1)])
             left = rotated[(nodes.count / 2 + 1)...].sorted { $0.id < $1.id }

@@ -4,7 +4,7 @@ internal import Replication
 internal import VirtualWorld
 internal import World
 
-/// Changes a cluster while it works, as people and the control plane do. Chooses a target state,
+/// Changes a cluster while it runs, as operators and the control plane do. Chooses a target state,
 /// and then asks one node after another until the cluster has reached it.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.

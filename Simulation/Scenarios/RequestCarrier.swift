@@ -5,8 +5,8 @@ internal import Schema
 internal import VirtualWorld
 internal import World
 
-/// Carries a caller's requests to nodes, and their answers back, over a network that loses some.
-/// `GroupClient` decides what is sent, as it does everywhere.
+/// Carries a caller's requests to nodes, and their answers back, over a network that loses some of
+/// them. `GroupClient` decides what is sent, as it does in production.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class RequestCarrier: RequestClient, @unchecked Sendable {
@@ -98,7 +98,7 @@ final class RequestCarrier: RequestClient, @unchecked Sendable {
         return .notDone(.refused, "the group was removed")
     }
 
-    /// On the host's lane; the answer travels back.
+    /// Called on the host's lane. Sends the answer back to the caller.
     func answered(_ ticket: UInt64, _ answer: Answer) {
         guard !random.chance(lossProbability) else { return }
         let answer = cluster.distort(answer)

@@ -12,7 +12,7 @@ internal import World
 package struct Run {
     package struct Report: Sendable {
         package let plan: Plan
-        /// The first thing that was wrong.
+        /// The first check that failed.
         package internal(set) var flaw: Flaw?
         package internal(set) var digest: UInt64 = 0
         package internal(set) var eventCount = 0
@@ -20,7 +20,7 @@ package struct Run {
         package internal(set) var operationCount = 0
         package internal(set) var faults: [String: Int] = [:]
         package internal(set) var coverage = Coverage()
-        /// The longest that a caller waited after all was mended.
+        /// The longest wait of a caller after all faults ended.
         package internal(set) var longestWait: Duration = .zero
         /// The disks' random crashes, as faults of a plan.
         package internal(set) var crashes: [Fault] = []
@@ -45,7 +45,7 @@ package struct Run {
     private let auditor: SimulatedClient
 
     /// How soon a caller has to be answered after healing. Nodes come back within 3 seconds, and
-    /// dead links are noticed within that time.
+    /// dead connections are noticed within that time.
     private static let patience: Duration = .seconds(10)
     /// The audit starts this long before the end, so that it finishes in time.
     private static let auditDuration: Duration = .seconds(4)
@@ -54,7 +54,7 @@ package struct Run {
         report(of: plan, keepsTimeline: keepsTimeline) { _ in }
     }
 
-    /// `prepare` changes the cluster in ways that no plan would. For tests of the checkers.
+    /// `prepare` changes the cluster in ways that no plan would, for tests of the checkers.
     static func report(
         of plan: Plan, keepsTimeline: Bool = false, after prepare: (SimulatedCluster) -> Void
     ) -> Report {
@@ -159,7 +159,7 @@ package struct Run {
             ?? sweepsFlaw ?? backupsFlaw
     }
 
-    /// Finds copies that are still missing after a rest, and leftover garbage.
+    /// Finds chunk replicas that are still missing after an idle period, and leftover garbage.
     private var storageFlaw: Flaw? {
         guard let files = cluster.files else { return nil }
         var flaw: String?
@@ -168,7 +168,7 @@ package struct Run {
             let inFiles = shards.chunksOfFiles
             let referenced = shards.referencedChunks.compactMap { name in
                 let id = Digest(bytes: .init { name[$0] })
-                // An abandoned upload may name chunks that it has never sent.
+                // An abandoned upload may declare chunks that it has never sent.
                 let isSent = machines.holders(of: id).contains { !machines.lost.contains($0) }
                 return inFiles.contains(name) || isSent ? id : nil
             }

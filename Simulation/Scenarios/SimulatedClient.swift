@@ -77,7 +77,7 @@ final class SimulatedClient: @unchecked Sendable {
     private var done: [UInt64: [Done]] = [:]
     /// The command that was sent last.
     private var command: ClientCommand?
-    /// By session.
+    /// The highest request number of each session.
     private var numberHighest: [UInt64: UInt64] = [:]
     private var operationCount = 0
     private var valueCount = 0
@@ -92,7 +92,7 @@ final class SimulatedClient: @unchecked Sendable {
 
     private var simulator: Simulator { cluster.simulator }
 
-    /// The caller with that number, from 1.
+    /// Creates the caller with this number, counted from 1.
     init(_ number: Int, of plan: Plan, cluster: SimulatedCluster) {
         self.number = number
         name = "client \(number)"

@@ -4,7 +4,7 @@ internal import Replication
 internal import VirtualWorld
 internal import World
 
-// What a plan does to nodes and their disks.
+// The faults that a plan injects into nodes and their disks.
 extension SimulatedCluster {
     /// A process that is already down keeps its planned restart time.
     func crash(_ node: Node, for downtime: Duration) {
@@ -69,7 +69,8 @@ extension SimulatedCluster {
     }
 
     /// The machine later returns with its disks as they are now. Before that, its peers have to
-    /// hear of later writes, and in a blackout have to store that. Otherwise nobody could notice.
+    /// learn of later writes, and in a blackout have to store that. Otherwise no node could detect
+    /// the rollback.
     func rollBack(_ node: Node, for downtime: Duration, isBlackout: Bool = false) {
         guard let host = node.host, !node.isNew else { return }
         let copy = Copy(node, isBlackout: isBlackout)

@@ -7,8 +7,8 @@ internal import Requests
 internal import VirtualWorld
 internal import World
 
-/// Nodes of the real code on virtual machines. The first of them found the groups together; the
-/// others are spare, and belong to none until somebody makes them members.
+/// Nodes that run the production code on virtual machines. The first of them found the groups
+/// together; the others are spare, and belong to no group until an operator makes them members.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class SimulatedCluster: @unchecked Sendable {
@@ -24,7 +24,7 @@ final class SimulatedCluster: @unchecked Sendable {
     var isHeld = false
     var pausedUntil = Instant(nanoseconds: 0)
     var isPaused: Bool { isHeld || simulator.now < pausedUntil }
-    /// How many callers wait for an answer.
+    /// The number of callers that are waiting for an answer.
     var callersWaiting = 0
     private(set) lazy var admin = Operator(self)
     private(set) lazy var backups = Backups(self)
@@ -102,7 +102,7 @@ final class SimulatedCluster: @unchecked Sendable {
         var endpoint: Endpoint { Endpoint(host: machine.name, port: 7000) }
     }
 
-    /// When a store's damage shows.
+    /// The operation at which a store's damage becomes visible.
     enum StoreDamage {
         case whenOpened
         /// The store opens, but fails all writes.
@@ -206,7 +206,7 @@ final class SimulatedCluster: @unchecked Sendable {
 
     func node(_ id: NodeID) -> Node? { nodes.first { $0.id == id } }
 
-    /// Ascending, because the order of a dictionary must decide nothing.
+    /// The group numbers, sorted so that dictionary order can't affect a run.
     var groupNumbers: [UInt64] { groups.keys.sorted() }
 
     /// Sets the nodes that callers ask about a group. Nil removes the group.
@@ -391,7 +391,7 @@ final class SimulatedCluster: @unchecked Sendable {
         }
     }
 
-    /// Small limits, so that logs are cut, snapshots sent and segments used again within seconds.
+    /// Small limits, so that logs are compacted, snapshots sent and segments reused within seconds.
     private static var settings: HostSettings {
         var settings = HostSettings()
         settings.raft.keptByteCount = 4 << 10

@@ -48,7 +48,7 @@ final class Traps: @unchecked Sendable {
         if choice % 2 == 1, absentee == nil { absence = duration }
     }
 
-    /// The state machine for one life of a node.
+    /// The state machine for one process of a node.
     func machine(of node: SimulatedCluster.Node) -> any StateMachine {
         // A backup of a replica that is about to be rebuilt could not be restored.
         if let (id, poison) = absentee, id == node.id, !cluster.hasBackups,

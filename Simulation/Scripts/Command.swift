@@ -3,17 +3,17 @@ package struct Command: Equatable, Sendable {
     /// `flag`, `key=value` or `list=(a, b)`.
     package struct Argument: Equatable, Sendable {
         package let name: String
-        /// Empty for a flag.
+        /// The argument's values; empty for a flag.
         package let values: [String]
     }
 
-    /// Where it stands in the script, from 1.
+    /// The command's line number in the script, counted from 1.
     package let line: Int
     package let name: String
     package let arguments: [Argument]
-    /// The lines between the command and its `----`, without blanks around them.
+    /// The lines between the command and its `----`, without surrounding whitespace.
     package internal(set) var input = ""
-    /// Empty, or ends with a newline.
+    /// The expected output. It is empty, or ends with a newline.
     package internal(set) var expected = ""
 
     /// The values of the argument of this name; nil if it is not given.
@@ -58,7 +58,7 @@ extension Command.Argument {
         self.values = values
     }
 
-    /// Values up to the closing parenthesis, cut at the commas that are not inside inner ones.
+    /// Parses values up to the closing parenthesis, split at the commas outside nested parentheses.
     private static func list(cutFrom rest: inout Substring) -> [String]? {
         var values: [String] = []
         var value = ""
@@ -86,7 +86,7 @@ extension Command.Argument {
 }
 
 extension Substring {
-    /// Removes and returns what stands before the first character that `ends` it.
+    /// Removes and returns the prefix before the first character for which `ends` is true.
     fileprivate mutating func cut(_ ends: (Character) -> Bool) -> Substring {
         let head = prefix { !ends($0) }
         self = self[head.endIndex...]

@@ -1,4 +1,4 @@
-/// Walks a script's lines and cuts them into commands, inputs and expectations.
+/// Splits a script's lines into commands, inputs and expected outputs.
 struct LineReader {
     private let lines: [Substring]
     /// The next line to read, from 0.
@@ -8,7 +8,7 @@ struct LineReader {
         self.lines = lines
     }
 
-    /// The next line that is neither blank nor a comment, with the lines it is continued in.
+    /// The next line that is neither blank nor a comment, joined with its continuation lines.
     /// `number` counts from 1.
     mutating func nextCommandLine() -> (number: Int, text: String)? {
         while let line = next() {
@@ -23,7 +23,7 @@ struct LineReader {
         return nil
     }
 
-    /// What stands between the command and its `----`.
+    /// Reads the lines between the command and its `----`.
     mutating func input() throws(SyntaxError) -> String {
         var input: [Substring] = []
         while let line = next() {
@@ -33,8 +33,8 @@ struct LineReader {
         throw SyntaxError(reason: "no ---- follows this command; add one before its output")
     }
 
-    /// What follows the `----`: to the next blank line, or to the closing pair of `----` if a
-    /// second one opens the output.
+    /// Reads the expected output after the `----`. It ends at the next blank line, or at the
+    /// closing pair of `----` if a second `----` opens the output.
     mutating func expectation() throws(SyntaxError) -> String {
         var expected = ""
         guard position < lines.count, lines[position] == "----" else {

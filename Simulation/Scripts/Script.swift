@@ -1,4 +1,4 @@
-/// A test as a text: commands, each with the output it must have.
+/// A data-driven test: a text of commands, each with its expected output.
 ///
 ///     # A comment.
 ///     command key=value list=(1,2) flag
@@ -6,15 +6,15 @@
 ///     ----
 ///     expected output, to the next blank line
 ///
-/// Output that has blank lines itself stands between two lines of `----` above and two below. A
-/// command that ends in `\` goes on in the next line. The format is that of the Go library
+/// Output that contains blank lines is enclosed by two lines of `----` above and two below. A
+/// command that ends in `\` continues on the next line. The format is that of the Go library
 /// `datadriven`, so that scripts of systems that use it run here.
 package struct Script: Sendable {
     package let name: String
     package private(set) var commands: [Command] = []
 
     private let lines: [Substring]
-    /// For each command, the lines from its first `----` to the end of what is expected.
+    /// For each command, the lines from its first `----` to the end of its expected output.
     private var expectations: [Range<Int>] = []
 
     package init(name: String, text: String) throws(ScriptError) {
@@ -45,7 +45,8 @@ package struct Script: Sendable {
         }
     }
 
-    /// The same script, expecting what `answer` says. Comments and layout stay.
+    /// The same script, with the results of `answer` as its expected outputs. Comments and layout
+    /// are kept.
     package func rewritten(_ answer: (Command) -> String) -> String {
         var result: [Substring] = []
         var copied = 0
@@ -75,13 +76,13 @@ package struct Difference: Equatable, Sendable, CustomStringConvertible {
     package let expected: String
     package let got: String
 
-    /// One line, whatever the outputs contain.
+    /// The difference in one line, even if the outputs contain newlines.
     package var description: String {
         "\(script):\(line): expected \(expected.debugDescription), got \(got.debugDescription)"
     }
 }
 
-/// A text that is no script.
+/// A syntax error in a script, with its location.
 package struct ScriptError: Error, Equatable, CustomStringConvertible {
     package let script: String
     package let line: Int
@@ -90,7 +91,7 @@ package struct ScriptError: Error, Equatable, CustomStringConvertible {
     package var description: String { "\(script):\(line): \(reason)" }
 }
 
-/// What is wrong with a command, before it is known where.
+/// A syntax error in a command, before its location is known.
 struct SyntaxError: Error {
     let reason: String
 }

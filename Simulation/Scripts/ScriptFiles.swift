@@ -1,18 +1,19 @@
-// FoundationEssentials, not Foundation: reading a text file and listing a folder is all it is for,
-// and the tools that read scripts are no place for ICU.
+// FoundationEssentials is enough to read a text file and list a folder. Foundation would add ICU to
+// the tools that read scripts.
 internal import FoundationEssentials
 
 extension Script {
-    /// The file itself, or every `.txt` file in a folder and the folders below.
+    /// Returns the path itself if it is a file, or else every `.txt` file in the folder and its
+    /// subfolders.
     package static func files(at path: String) throws(TextFileError) -> [String] {
         try TextFile.paths(at: path, endings: [".txt"])
     }
 }
 
-/// Texts that a tool is pointed at.
+/// Finds, reads and writes the text files that are passed to a tool.
 package enum TextFile {
-    /// The file itself, or every file in a folder and the folders below whose name has one of the
-    /// endings, in the order of their paths.
+    /// Returns the path itself if it is a file, or else every file in the folder and its subfolders
+    /// whose name has one of the endings, sorted by path.
     package static func paths(
         at path: String, endings: [String]
     ) throws(TextFileError) -> [String] {
@@ -61,9 +62,9 @@ package enum TextFileError: Error, Equatable, CustomStringConvertible {
         case .nothingThere(let path, let endings):
             "\(path): nothing to read in this folder "
                 + "(files named \(endings.map { "*" + $0 }.joined(separator: " or ")))"
-        case .unwritable(let path): "\(path): can't be written; check the file's rights"
+        case .unwritable(let path): "\(path): can't be written; check the file's permissions"
         case .unreadable(let path):
-            "\(path): can't be read; it must be a text in UTF-8 that you have the right to read"
+            "\(path): can't be read; it must be UTF-8 text that you have permission to read"
         }
     }
 }

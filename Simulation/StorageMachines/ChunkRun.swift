@@ -7,26 +7,29 @@ internal import Storage
 package import VirtualWorld
 internal import World
 
-/// Storage nodes under faults, and people whose files share few chunks. Each chunk is stored, deleted,
-/// condemned and stored again all the time, so the rules of the collection meet their hardest cases within
-/// seconds. The shards are a naive model. The scenario `files` runs the real ones.
+/// Runs storage nodes under faults, with users whose files share a small set of chunks. Each chunk
+/// is repeatedly stored, deleted, condemned and stored again, so garbage collection meets its
+/// hardest cases within seconds. The shards are a naive model; the scenario `files` runs the real
+/// ones.
 ///
-/// 1. Every chunk of a saved file is there in the end, on all of its owners, and nothing else is.
-/// 2. Without faults, every read succeeds, also while the placement changes.
-/// 3. No chunk of a saved file is ever deleted, though its bytes would be kept for a while. Files that come
-///    back may find theirs deleted.
-/// 4. Unless disks are damaged, a chunk has two copies when it is acknowledged.
-/// 5. Unless disks are damaged, a new owner that confirms a partition has its chunks of all older files.
-/// 6. In the end, a disk has no more records than stored and deleted chunks.
+/// 1. At the end, every chunk of a saved file is on all of its owners, and no other chunk is
+///    stored.
+/// 2. Without faults, every read succeeds, even while the placement changes.
+/// 3. No chunk of a saved file is ever deleted, though its bytes would be kept for a while. The
+///    chunks of restored files may have been deleted.
+/// 4. Unless disks are damaged, a chunk has two replicas when it is acknowledged.
+/// 5. Unless disks are damaged, a new owner that confirms a partition has that partition's chunks
+///    of all older files.
+/// 6. At the end, a disk has no more records than stored and deleted chunks.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 package final class ChunkRun: @unchecked Sendable {
     private struct File {
         let shard: Int
         let chunks: [Digest]
-        /// Some files outlive a collection.
+        /// Some files outlive a garbage collection cycle.
         var isKept = false
-        /// Nil for a copy or a file that has come back, whose chunks weren't checked.
+        /// The time of the save. Nil for a copied or restored file, whose chunks weren't checked.
         var saved: Instant?
     }
 
@@ -38,33 +41,33 @@ package final class ChunkRun: @unchecked Sendable {
     private let faults: StorageFaults
     private let isCalm: Bool
     private let hasDamage: Bool
-    /// Whether upkeep gives way to people, and so reads and writes in slices.
+    /// Whether maintenance yields to foreground load, and so reads and writes in slices.
     private let isBusy: Bool
     private var random: SeededGenerator
     private let contents: [Digest: [UInt8]]
     private let names: [Digest]
     private var files: [Int: File] = [:]
-    /// Chunks that are named and may still be under way.
+    /// Uploads whose chunks are declared and may still be in flight.
     private var uploads: [Int: File] = [:]
     private var deleted: [(file: File, time: Instant)] = []
-    /// How often people save chunks again that are garbage by now.
+    /// The probability that a user saves chunks again that have become garbage.
     private let returnProbability: Double
-    /// How often the collector has found each chunk without a file.
+    /// The number of times that the garbage collector has found each chunk unreferenced.
     private var searchCounts: [Digest: Int] = [:]
-    /// Chunks of files that have come back, which (3) leaves out.
+    /// Chunks of restored files, which are exempt from invariant 3.
     private var returned: Set<Digest> = []
     private var numberLast = 0
-    /// By which the shards' clocks are ahead.
+    /// The offsets by which the shards' clocks are ahead.
     private let skews: [Duration]
     private let fileCountUsual: Int
-    /// Between two things that people do.
+    /// The longest pause between two user actions.
     private let pauseMax: Duration
     private var isOver = false
 
-    /// As `Drive.Limits` has it, in proportion to the time for which chunks stay condemned.
+    /// The limit from `Drive.Limits`, scaled to the time for which chunks stay condemned.
     private static let checkTimeMax = StorageMachines.upkeep.condemnedTime / 2
     private static let skewMax = StorageMachines.upkeep.condemnedTime / 8
-    /// Whoever goes further back in time finds no bytes any more.
+    /// The retention of deleted chunks. A restore to an earlier time finds no bytes.
     private static let keptTime =
         StorageMachines.upkeep.condemnedTime + StorageMachines.upkeep.deletedTime - .seconds(2)
     fileprivate static let answerTime = Duration.seconds(5)
@@ -83,7 +86,7 @@ package final class ChunkRun: @unchecked Sendable {
         machines = StorageMachines(
             nodes: 1...3, in: simulator, VirtualNetwork(simulator: simulator, settings: network))
         var contents: [Digest: [UInt8]] = [:]
-        // Of few chunks, each is saved again before it is deleted.
+        // With few chunks, each is saved again before it is deleted.
         let counts = random.chance(0.4) ? 10...60 : 200...500
         for _ in 0..<Int.random(in: counts, using: &random) {
             let byteCount = Int.random(in: 1...6_000, using: &random)
@@ -109,10 +112,10 @@ package final class ChunkRun: @unchecked Sendable {
         machines.whenConfirmed = { [weak self] in self?.checkConfirmation(by: $0, of: $1) }
     }
 
-    /// Faults by kind.
+    /// The number of faults of each kind.
     package var counts: [String: Int] { faults.counts }
 
-    /// What happened, as far as the simulator has kept it.
+    /// The part of the run's trace that the simulator has kept.
     package var lines: [String] { simulator.trace.lines }
 
     package func run() {
@@ -136,7 +139,7 @@ package final class ChunkRun: @unchecked Sendable {
         isOver = true
         machines.network.settings = NetworkSettings()
         faults.heal()
-        // Uploads end, chunks get their copies, garbage goes.
+        // Let uploads finish, chunks replicate, and garbage be collected.
         simulator.run(for: .seconds(60))
         let referenced = chunksOfFiles
         for number in files.keys.sorted() { read(number, isLast: true) }
@@ -148,7 +151,7 @@ package final class ChunkRun: @unchecked Sendable {
         simulator.end()
     }
 
-    /// A first round of reading everything may find damage, and mends it. A second one finds none.
+    /// A first scrub may find damage, and repairs it. A second scrub must find none.
     private var damageLeft: String? {
         let counts = (0..<2).map { _ in
             for node in machines.numbers { machines.host(node)?.run { await $0.upkeep?.verify() } }
@@ -200,14 +203,14 @@ package final class ChunkRun: @unchecked Sendable {
         let number = numberLast
         files[number] = file
         files[number]?.saved = saved
-        // People look at what they have just saved.
+        // Users read the files that they have just saved.
         guard isCalm else { return }
         simulator.schedule(after: random.duration(in: .zero...(.seconds(2)))) { [self] in
             read(number)
         }
     }
 
-    /// A restored backup or snapshot has files that were deleted since.
+    /// Revives a deleted file, as restoring a backup or a snapshot does.
     private func bringBack() {
         deleted.removeAll { simulator.now - $0.time > Self.keptTime }
         guard
@@ -222,7 +225,7 @@ package final class ChunkRun: @unchecked Sendable {
         coverage.note(.broughtBack)
     }
 
-    /// The process of a random node that is up does it, and may die meanwhile.
+    /// Runs the work in the process of a random running node, which may die meanwhile.
     private func runSomewhere(
         _ body: @escaping @Sendable (ChunkRun, StorageHost, StorageClient) async throws -> Void
     ) {
@@ -260,7 +263,7 @@ package final class ChunkRun: @unchecked Sendable {
         }
     }
 
-    /// The shard knows the chunks first, and says which of them need not be sent.
+    /// Declares the chunks to the shard first, which answers which of them need not be sent.
     private func saveNamed(_ file: File) {
         numberLast += 1
         let number = numberLast
@@ -305,7 +308,7 @@ package final class ChunkRun: @unchecked Sendable {
         }
     }
 
-    /// (5).
+    /// Checks invariant 5: a new owner that confirms a partition has its chunks of all older files.
     private func checkConfirmation(by node: UInt64, of partitions: [UInt8]) {
         guard !hasDamage else { return }
         let older = files.values.filter { $0.saved.map { $0 < machines.changeBegan } == true }
@@ -340,7 +343,7 @@ package final class ChunkRun: @unchecked Sendable {
         }
     }
 
-    /// (3).
+    /// Checks invariant 3: no chunk of a saved file is ever deleted.
     private func lookForDeleted() {
         let nodes = machines.view.addresses.keys.sorted()
         let saved = chunksOfFiles
@@ -443,7 +446,7 @@ extension StorageHost {
     fileprivate nonisolated var deadline: Instant { lane.clock.now() + ChunkRun.answerTime }
 }
 
-/// Events that runs should have now and then.
+/// Events that runs should reach occasionally.
 package enum ChunkLandmark: Int, CaseIterable, Sendable {
     case savedShort
     case savedNamed

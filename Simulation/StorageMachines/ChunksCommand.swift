@@ -2,7 +2,7 @@ internal import VirtualWorld
 
 /// `cairn-sim chunks --seeds 1..1000`: runs many seeds.
 package enum ChunksCommand {
-    /// Returns whether all of them held. A single seed shows what happened in it.
+    /// Returns whether all seeds passed. For a single seed, also prints its trace.
     package static func run(seeds: ClosedRange<UInt64>, print: (String) -> Void) -> Bool {
         let clock = ContinuousClock()
         let start = clock.now

@@ -4,16 +4,16 @@ internal import Storage
 internal import VirtualWorld
 internal import World
 
-/// What goes wrong with storage nodes during a run.
+/// Injects faults into storage nodes during a run.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 package final class StorageFaults: @unchecked Sendable {
     package struct Plan {
-        /// Machines whose links to storage nodes are cut.
+        /// Machines whose connections to storage nodes may be cut.
         package var peers: [String]
-        /// Without changes of the placement, garbage is deleted while people save files.
+        /// Whether the placement never changes. Garbage is then deleted while users save files.
         package var isPlacementFixed: Bool
-        /// Nothing goes wrong, and only the placement changes.
+        /// Whether the run has no faults, only placement changes.
         package var isCalm = false
         /// Whether disks lose their contents or flip bits.
         package var hasDamage = false
@@ -29,12 +29,12 @@ package final class StorageFaults: @unchecked Sendable {
     private let plan: Plan
     private var random: SeededGenerator
     private var isOver = false
-    /// The only node whose disk may be damaged or lost, until the others have made up for it. A new chunk
-    /// has two copies, so it survives that.
+    /// The only node whose disk may be damaged or lost, until the other nodes have repaired the
+    /// loss. A new chunk has two replicas, so it survives that.
     private var victim: UInt64
-    /// By the nodes' clocks.
+    /// The time of the last damage, by the nodes' clocks.
     private var damaged: UInt64 = 0
-    /// A disk with flipped bits has to be read before anybody can say that its copies are good.
+    /// A disk with flipped bits has to be scrubbed before its replicas can be trusted.
     private var isToBeVerified = false
     private static let nodeCountMax: UInt64 = 6
     private static let lostCountMax = 2
@@ -57,8 +57,8 @@ package final class StorageFaults: @unchecked Sendable {
         }
     }
 
-    /// Lets another disk fail once the nodes report that all chunks have all copies: an operator would not
-    /// remove a second disk earlier.
+    /// Lets another disk fail once the nodes report that all chunks are fully replicated: an
+    /// operator would not remove a second disk earlier.
     package func look(at reports: [UInt64: StorageReport]) {
         let countedCount = reports.values.reduce(0) { $0 + Int($1.partitionCount) }
         guard machines.isPlaced, reports.count == machines.numbers.count,
@@ -111,7 +111,7 @@ package final class StorageFaults: @unchecked Sendable {
             machines.network.cut(from: name, to: other)
             if random.chance(0.5) { machines.network.cut(from: other, to: name) }
         case 8:
-            // Whatever only memory has is gone.
+            // All state that is only in memory is lost.
             note("blackout") { [machines] in machines.numbers.forEach { machines.start($0) } }
             for node in machines.numbers { machines.stop(node) }
         case 9:

@@ -15,27 +15,28 @@ package final class StorageMachines: @unchecked Sendable {
     package let simulator: Simulator
     package let network: VirtualNetwork
     package private(set) var view: PlacementView
-    /// When the latest change of the placement began.
+    /// The time at which the latest placement change began.
     private(set) var changeBegan = Instant(nanoseconds: 0)
     private var machines: [UInt64: Machine] = [:]
-    /// Where the index of each node's chunks is.
+    /// The device that holds each node's chunk index.
     private var devices: [UInt64: MemoryDevice] = [:]
     private var random: SeededGenerator
     private var hosts: [UInt64: StorageHost] = [:]
-    /// What each node has, or had when it went down.
+    /// The chunks that each node has, or had when it went down.
     fileprivate var inventories: [UInt64: ChunkInventory] = [:]
-    /// Called when a new owner confirms partitions of the next placement, a bit for each.
+    /// Called when a new owner confirms partitions of the next placement, with one bit per
+    /// partition.
     var whenConfirmed: (_ node: UInt64, _ partitions: [UInt8]) -> Void = { _, _ in }
-    /// Clients on other machines, which hear of the placement as well.
+    /// Clients on other machines, which also receive placement changes.
     private var followers: [any StorageFollower] = []
-    /// Of the next placement, the partitions that each node has confirmed.
+    /// The partitions of the next placement that each node has confirmed.
     private var confirmed: [UInt64: [UInt8]] = [:]
-    /// Why a node could not start.
+    /// The reason why a node could not start.
     package private(set) var flaw: String?
     private let disk: DiskSettings
-    /// For nodes that start from now on.
+    /// The slice size for nodes that start from now on.
     var sliceByteCount = ChunkStore.Settings().sliceByteCount
-    /// Nil where no files exist; then nothing is ever deleted.
+    /// Nil in runs without files, in which no chunk is ever deleted.
     package weak var references: (any ChunkReferences)?
 
     package init(
@@ -57,7 +58,7 @@ package final class StorageMachines: @unchecked Sendable {
         return PlacementTable(for: members, after: old)
     }
 
-    /// A run lasts for some seconds.
+    /// Maintenance settings that suit a run of a few seconds.
     static let upkeep: StorageUpkeep.Settings = {
         var settings = StorageUpkeep.Settings()
         settings.comparisonInterval = .seconds(5)
@@ -79,7 +80,7 @@ package final class StorageMachines: @unchecked Sendable {
 
     package func machine(_ node: UInt64) -> Machine? { machines[node] }
 
-    /// Nil while it is down.
+    /// Returns nil while the node is down.
     package func host(_ node: UInt64) -> StorageHost? { hosts[node] }
 
     package func start(_ node: UInt64) {
@@ -121,13 +122,13 @@ package final class StorageMachines: @unchecked Sendable {
         start(node)
     }
 
-    /// Storage nodes only answer from now on.
+    /// Stops background maintenance. From now on, storage nodes only answer requests.
     package func endUpkeep() {
         for node in hosts.keys.sorted() { hosts[node]?.run { await $0.upkeep?.end() } }
         simulator.run(for: .seconds(2))
     }
 
-    /// What all nodes that are up have. Takes a moment of virtual time.
+    /// Returns the chunks of all running nodes. Takes a moment of virtual time.
     package func inventory() -> [UInt64: Set<Digest>] {
         gather { host in
             guard let storage = host.storage else { return nil }
@@ -140,7 +141,7 @@ package final class StorageMachines: @unchecked Sendable {
         inventories.filter { $0.value.byteCounts(of: [id], at: .max) != [nil] }.keys.sorted()
     }
 
-    /// Of all nodes that are up. Takes a moment of virtual time.
+    /// Returns the reports of all running nodes. Takes a moment of virtual time.
     package func reports() -> [UInt64: StorageReport] { gather { await $0.upkeep?.report() } }
 
     private func gather<Answer: Sendable>(
@@ -157,7 +158,7 @@ package final class StorageMachines: @unchecked Sendable {
         return answers.withLock { $0 }
     }
 
-    /// What is still wrong with the copies, long after all was mended. `referenced` are the chunks that files
+    /// Checks the replicas long after all faults have ended. `referenced` are the chunks that files
     /// refer to.
     package func flaw(_ referenced: Set<Digest>) -> String? {
         let stored = inventory()
@@ -175,8 +176,8 @@ package final class StorageMachines: @unchecked Sendable {
         return nil
     }
 
-    /// A disk that has more records than stored and deleted chunks never frees the others. Call this
-    /// when nothing is written any more.
+    /// Finds leaked records: a disk with more records than stored and deleted chunks never frees
+    /// the excess. Call this after all writes have ended.
     package func leak() -> String? {
         for (node, report) in reports().sorted(by: { $0.key < $1.key }) {
             guard let disk = machines[node]?.disk, let volumes = try? disk.list(".") else {
@@ -205,7 +206,7 @@ package final class StorageMachines: @unchecked Sendable {
         }
     }
 
-    /// Nil where no files exist.
+    /// Answers nil in runs without files.
     fileprivate func ask<Answer: Sendable>(
         _ ask: (any ChunkReferences, @escaping @Sendable (Answer?) -> Void) -> Void
     ) async -> Answer? {
@@ -217,7 +218,7 @@ package final class StorageMachines: @unchecked Sendable {
 
     package private(set) var lost: Set<UInt64> = []
 
-    /// Its disk is gone for good, and so is the node.
+    /// Permanently removes a node and its disk.
     package func lose(_ node: UInt64) {
         lost.insert(node)
         machines.removeValue(forKey: node)?.crash()
@@ -226,11 +227,11 @@ package final class StorageMachines: @unchecked Sendable {
         view.addresses[node] = nil
     }
 
-    /// Cuts its power.
+    /// Cuts the node's power.
     package func stop(_ node: UInt64) { machines[node]?.crash() }
 
     fileprivate func failed(_ node: UInt64, _ error: any Error) {
-        // A process that has ended fails in its own way.
+        // Errors of a process that has already ended are expected.
         if hosts[node] != nil { flaw = flaw ?? "storage node \(node): \(error)" }
     }
 
@@ -243,8 +244,8 @@ package final class StorageMachines: @unchecked Sendable {
 
     package func remove(_ follower: any StorageFollower) { followers.removeAll { $0 === follower } }
 
-    /// Begins a change to these nodes, as the control group does, and gives up an unfinished one. The old
-    /// table counts until the new owners have confirmed all partitions.
+    /// Starts a placement change to these nodes, as the control group does, and abandons an
+    /// unfinished change. The old table applies until the new owners have confirmed all partitions.
     package func place(on nodes: [UInt64]) {
         for node in nodes where machines[node] == nil { start(node) }
         guard nodes != (view.next ?? view.current).members.map(\.node) else { return }
@@ -268,7 +269,7 @@ package final class StorageMachines: @unchecked Sendable {
         finishPlacement()
     }
 
-    /// If all new owners have confirmed all partitions.
+    /// Finishes the placement change if all new owners have confirmed all partitions.
     private func finishPlacement() {
         guard let next = view.next else { return }
         for partition in 0..<PlacementTable.partitionCount {
@@ -284,7 +285,7 @@ package final class StorageMachines: @unchecked Sendable {
         tellView()
     }
 
-    /// Each node hears of it at another moment.
+    /// Sends the placement to each node, at a different moment for each.
     private func tellView() {
         for node in hosts.keys.sorted() {
             simulator.schedule(after: newsDelay) { [self] in hosts[node]?.follow(view) }
@@ -299,17 +300,18 @@ package final class StorageMachines: @unchecked Sendable {
     }
 }
 
-/// Hears of each change of the placement.
+/// A receiver of placement changes.
 package protocol StorageFollower: AnyObject {
     func follow(_ view: PlacementView)
 }
 
-/// Knows which chunks files refer to. Answers nil if that isn't known now; always, and once.
+/// Reports which chunks files refer to. Each query is answered exactly once, with nil if the result
+/// isn't known now.
 package protocol ChunkReferences: AnyObject {
-    /// With `isOfFiles`, uploads under way don't count.
+    /// With `isOfFiles`, uploads in progress don't count.
     func areReferenced(
         _ chunks: [Digest], isOfFiles: Bool, _ answer: @escaping @Sendable ([Bool]?) -> Void)
-    /// Some chunks after `last` that are referenced, in the order of their names.
+    /// Lists some referenced chunks after `last`, sorted by hash.
     func chunks(after last: Digest?, _ answer: @escaping @Sendable ([Digest]?) -> Void)
     func times(_ answer: @escaping @Sendable (ClosedRange<UInt64>?) -> Void)
 }

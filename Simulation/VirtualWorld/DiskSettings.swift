@@ -1,6 +1,6 @@
 package import World
 
-/// How a virtual disk behaves, and how it misbehaves. Each run draws its own mix.
+/// The timing and the fault rates of a virtual disk. Each run draws its own mix.
 package struct DiskSettings: Equatable, Sendable {
     package var byteCountMax = 1 << 30
     /// The duration of a call that only touches the page cache.
@@ -22,7 +22,7 @@ package struct DiskSettings: Equatable, Sendable {
     package var writeErrorProbability = 0.0
     /// How often the power fails within an operation or right after it.
     package var crashProbability = 0.0
-    /// How often a bit is flipped in a file when the machine comes up again.
+    /// How often a bit is flipped in a file when the machine restarts.
     package var rotProbability = 0.0
 
     package init() {}

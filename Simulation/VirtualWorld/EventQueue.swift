@@ -15,7 +15,7 @@ struct EventQueue {
         }
     }
 
-    /// A binary heap, the next event first.
+    /// A binary heap with the next event at its root.
     private var entries: [Entry] = []
     private var actions: [(() -> Void)?] = []
     private var freePlaces: [Int] = []
@@ -41,7 +41,7 @@ struct EventQueue {
         entries[index] = entry
     }
 
-    /// Nil if nothing happens up to `end`.
+    /// Removes and returns the next event; nil if no event is due by `end`.
     mutating func removeFirst(until end: Instant) -> (time: Instant, action: () -> Void)? {
         guard let first = entries.first, first.time <= end.nanoseconds,
             let last = entries.popLast()

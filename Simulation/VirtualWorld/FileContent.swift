@@ -33,7 +33,7 @@ final class FileContent {
     /// The file's sizes since it was last durable, starting with the durable size.
     private var sizes = [Size(setAt: Instant(nanoseconds: 0), byteCount: 0)]
     private var syncs: [Sync] = []
-    /// Nothing writes into a hole again, and holes don't overlap.
+    /// The punched holes. Nothing writes into a hole again, and holes don't overlap.
     private var holes: Set<Range<Int>> = []
     private var holeByteCount = 0
 
@@ -46,7 +46,7 @@ final class FileContent {
 
     init() {}
 
-    /// A file that is durable as it is.
+    /// Creates a file whose content is already durable.
     init(_ bytes: [UInt8], time: Instant) {
         self.bytes = bytes
         sizes = [Size(setAt: time, byteCount: bytes.count)]
@@ -83,7 +83,7 @@ final class FileContent {
     /// A sync that reports an error. The kernel marks the pages clean anyway, and the disk keeps
     /// the version of each that `choose` picks. So the page cache can't be trusted any more.
     func failSync(at time: Instant, keeps choose: (_ count: Int) -> Int) {
-        // What an earlier sync of the same job covered stays durable.
+        // Data that an earlier sync of the same job covered stays durable.
         let synced = syncs.last { $0.endedAt <= time }?.beganAt
         for sector in dirty.keys.sorted() {
             guard var versions = dirty[sector] else { continue }
@@ -126,9 +126,9 @@ final class FileContent {
         sizes = [Size(setAt: time, byteCount: bytes.count)]
     }
 
-    /// The process ends at `time`, and the kernel goes on. Programs see all writes, but a power cut
-    /// may still undo those that weren't synced. After a failed sync, `dropsPages` decides whether
-    /// the kernel rereads the disk.
+    /// The process ends at `time`, and the kernel keeps running. Programs see all writes, but a
+    /// power cut may still undo those that weren't synced. After a failed sync, `dropsPages`
+    /// decides whether the kernel rereads the disk.
     func loseProcess(at time: Instant, dropsPages: () -> Bool) {
         goBack(to: time)
         resize(to: sizes[sizes.count - 1].byteCount)

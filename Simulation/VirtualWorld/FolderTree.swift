@@ -1,7 +1,7 @@
 internal import World
 
-/// The names on a disk: as programs see them, and what a power cut may leave of them. Changes of
-/// one folder reach the disk in order, those of different folders in any.
+/// The file names on a disk, both as programs see them and as a power cut may leave them. Changes
+/// to one folder reach the disk in order; changes to different folders reach it in any order.
 struct FolderTree {
     enum Node {
         case folder
@@ -85,7 +85,7 @@ struct FolderTree {
         pending = []
     }
 
-    /// The process ends at `time`, and the kernel goes on: see `FileContent`.
+    /// The process ends at `time`, and the kernel keeps running: see `FileContent`.
     mutating func loseProcess(at time: Instant) {
         goBack(to: time)
         nodes = durable
@@ -113,9 +113,9 @@ struct FolderTree {
         return copy
     }
 
-    /// Makes durable what was covered by syncs that ended by `time`. Must not be called for a time
-    /// after which a crash may still be scheduled. A sync that stalls doesn't delay those of other
-    /// threads.
+    /// Makes durable the changes covered by syncs that ended by `time`. Must not be called for a
+    /// time after which a crash may still be scheduled. A sync that stalls doesn't delay those of
+    /// other threads.
     mutating func settle(at time: Instant) {
         let ended = syncs.filter { $0.endedAt <= time }
         syncs.removeAll { $0.endedAt <= time }

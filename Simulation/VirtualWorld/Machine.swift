@@ -3,7 +3,7 @@ package import World
 /// A computer of the virtual world: a disk and clocks that outlive its processes, and at most one
 /// process at a time.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
 package final class Machine: @unchecked Sendable {
     package let name: String
     package let simulator: Simulator
@@ -15,9 +15,9 @@ package final class Machine: @unchecked Sendable {
     package var whenDown: () -> Void = {}
     /// Called when a random disk fault is about to cut the power.
     package var whenDiceCrash: () -> Void = {}
-    /// How many times as long everything takes here.
+    /// The factor by which every operation on this machine is slowed down.
     package var slowness = 1.0
-    /// Until this time nothing runs here, though clocks go on and messages arrive.
+    /// Until this time no job runs on this machine, though clocks advance and messages arrive.
     package private(set) var frozenUntil = Instant(nanoseconds: 0)
 
     package init(name: String, simulator: Simulator, disk: DiskSettings = DiskSettings()) {
@@ -84,22 +84,22 @@ package final class Machine: @unchecked Sendable {
     }
 }
 
-/// One life of a program on a machine, from boot to crash.
+/// One run of a program on a machine, from boot to crash.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
 package final class Process: @unchecked Sendable {
     package let machine: Machine
     package private(set) var endedAt: Instant?
     private var lanes: [VirtualLane] = []
-    /// Called when the process ends, to close its links and listeners.
+    /// Called when the process ends, to close its connections and listeners.
     var whenEnded: [() -> Void] = []
 
     init(machine: Machine) {
         self.machine = machine
     }
 
-    /// A job runs in one step, though its disk operations may take until later. Operations after a
-    /// crash have not happened.
+    /// Whether the process was still alive at `time`. A job runs in one step, though its disk
+    /// operations may take until later. Operations after a crash have not happened.
     package func didDo(at time: Instant) -> Bool {
         guard let endedAt else { return true }
         return time <= endedAt
@@ -130,7 +130,7 @@ extension Process {
     }
 }
 
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
 private final class VirtualRandom: RandomSource, @unchecked Sendable {
     private var draws: SeededGenerator
 

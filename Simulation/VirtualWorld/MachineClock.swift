@@ -2,7 +2,7 @@ package import World
 
 /// A machine's clocks: the monotonic one may run fast or slow, the wall clock may be off and jump.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
 package final class MachineClock: Clock, @unchecked Sendable {
     private let simulator: Simulator
     /// Parts per million by which the monotonic clock runs fast.

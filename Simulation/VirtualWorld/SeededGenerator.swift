@@ -15,7 +15,7 @@ package struct SeededGenerator: RandomNumberGenerator, Sendable {
 
     /// A generator for one part of a run. Draws of other parts don't change its results.
     package init(seed: UInt64, for part: String) {
-        // FNV-1a over the name, and one draw that spreads it.
+        // Hash the name with FNV-1a, and mix the result with one draw.
         let hash = part.utf8.reduce(0xcbf2_9ce4_8422_2325 as UInt64) {
             ($0 ^ UInt64($1)) &* 0x100_0000_01b3
         }
@@ -23,7 +23,7 @@ package struct SeededGenerator: RandomNumberGenerator, Sendable {
         draws = Draws(seed: spread.next())
     }
 
-    /// True once in `1 / probability` draws.
+    /// Returns true with the given probability.
     package mutating func chance(_ probability: Double) -> Bool {
         Double(next() >> 11) * 0x1p-53 < probability
     }

@@ -19,8 +19,8 @@ package final class Simulator: @unchecked Sendable {
     package private(set) var eventCount = 0
     package private(set) var trace: Trace
     /// Counts escapes from the simulation: reads of the system's clocks or random source, and jobs
-    /// for a real thread. Such jobs, as of a task without a lane, aren't run. A run with any escape
-    /// can't be trusted.
+    /// for a real thread. Such jobs, for example from a task without a lane, aren't run. A run with
+    /// any escape can't be trusted.
     package private(set) var escapeCount = 0
 
     /// The lane whose job runs now.
@@ -80,7 +80,7 @@ package final class Simulator: @unchecked Sendable {
         run(until: now + duration)
     }
 
-    /// Notes what happened: part of the run's digest, and a line of its timeline.
+    /// Records an event in the run's digest, and as a line of its timeline.
     package func note(_ what: @autoclosure () -> String) {
         trace.note(at: time, what)
     }

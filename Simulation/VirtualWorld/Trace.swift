@@ -1,6 +1,6 @@
 internal import World
 
-/// What happened in a run: a hash of all of it, and on demand the lines for people to read.
+/// The record of a run: a hash of all events and, on demand, a readable line for each.
 package struct Trace {
     /// FNV-1a over every line and the time of every event. Two runs with equal digests did the same
     /// things in the same order.
@@ -34,7 +34,7 @@ package struct Trace {
         digest = (digest ^ UInt64(byte)) &* 0x100_0000_01b3
     }
 
-    /// Seconds with microseconds, as in `12.000345`.
+    /// Formats a time as seconds with microseconds, as in `12.000345`.
     private static func text(of time: Instant) -> String {
         let microseconds = time.nanoseconds / 1000
         let fraction = String(microseconds % 1_000_000)

@@ -1,11 +1,12 @@
 package import World
 
-/// A disk with a file system on it, which forgets, tears, fails, fills up and stalls as told.
+/// A disk with a file system on it, which loses data, tears writes, fails, fills up and stalls as
+/// configured.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
 package final class VirtualDisk: FileSystem, @unchecked Sendable {
     package var settings: DiskSettings
-    /// What happened to the disk, by kind: a run's report adds them up.
+    /// The number of disk faults of each kind. A run's report adds them up.
     package private(set) var faults: [String: Int] = [:]
     /// Cuts the power of the machine that this disk is in.
     var crash: () -> Void = {}
@@ -25,7 +26,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
         self.random = random
     }
 
-    // MARK: What happens to it
+    // MARK: Faults
 
     func losePower() {
         let time = simulator.now
@@ -44,7 +45,8 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
         rot()
     }
 
-    /// The kernel goes on. The next process sees what this one has written, synced or not.
+    /// Handles the end of the process while the kernel keeps running. The next process sees this
+    /// one's writes, synced or not.
     func loseProcess() {
         let time = simulator.now
         for (_, content) in tree.files {
@@ -92,7 +94,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
     /// A way in which a write fails while the disk reports success.
     package enum Trick: String, Sendable {
         case loses
-        /// Elsewhere in the same file.
+        /// The write lands elsewhere in the same file.
         case misdirects
     }
 
@@ -131,7 +133,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
         tree = image.tree.copy(at: simulator.time)
     }
 
-    /// The bytes of a file and a way to change them, for tests that damage what they like.
+    /// The bytes of a file. Tests use this and `flipBit` to damage a chosen byte.
     package func content(of path: String) -> [UInt8]? {
         guard case .file(let content) = tree.nodes[path] else { return nil }
         return content.bytes
@@ -261,7 +263,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
         content.sync(from: beganAt, to: simulator.time + settings.lieDuration)
     }
 
-    // MARK: Time and dice
+    // MARK: Time and random faults
 
     private func pass(_ range: ClosedRange<Duration>) {
         simulator.runningLane?.pass(random.duration(in: range))
@@ -313,7 +315,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
         faults[fault, default: 0] += 1
     }
 
-    // MARK: Refusals
+    // MARK: Errors
 
     private func requireFolder(_ folder: String, for operation: String, _ path: String)
         throws(FileError)
@@ -340,7 +342,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
     }
 }
 
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
 private final class VirtualFile: File, @unchecked Sendable {
     private let content: FileContent
     private let path: String
@@ -397,6 +399,6 @@ private final class VirtualFile: File, @unchecked Sendable {
     private func requireAlignment(_ number: Int) {
         precondition(
             !mode.isDirect || number % AlignedBuffer.alignment == 0,
-            "past the page cache only whole pages go")
+            "direct I/O requires whole pages")
     }
 }

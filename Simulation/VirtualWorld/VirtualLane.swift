@@ -2,7 +2,7 @@ package import World
 
 /// A virtual thread: runs its jobs one at a time, each taking as much virtual time as it asks for.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
 package final class VirtualLane: Lane, @unchecked Sendable {
     package let name: String
     package let mayBlock: Bool
@@ -116,7 +116,7 @@ package final class VirtualLane: Lane, @unchecked Sendable {
     }
 }
 
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
 private final class VirtualTimer: LaneTimer, @unchecked Sendable {
     private let lane: VirtualLane
     private let fire: @Sendable () -> Void

@@ -3,11 +3,11 @@ package import World
 /// The network between machines. It loses, duplicates, delays and reorders messages. Each direction
 /// between two machines can be cut separately.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
 package final class VirtualNetwork: @unchecked Sendable {
     package let simulator: Simulator
     package var settings: NetworkSettings
-    /// What happened to messages, by kind: a run's report adds them up.
+    /// The number of message faults of each kind. A run's report adds them up.
     package private(set) var faults: [String: Int] = [:]
 
     private struct Direction: Hashable {
@@ -26,7 +26,7 @@ package final class VirtualNetwork: @unchecked Sendable {
         random = simulator.draws(for: "network")
     }
 
-    /// What a process sees of the network.
+    /// The network as one process sees it.
     package func connection(of process: Process) -> any MessageNetwork {
         VirtualMessages(network: self, process: process)
     }
@@ -72,7 +72,7 @@ package final class VirtualNetwork: @unchecked Sendable {
         if listeners[listener.endpoint] === listener { listeners[listener.endpoint] = nil }
     }
 
-    /// Simulates a handshake of one round trip, after which both sides hold a link.
+    /// Simulates a handshake of one round trip, after which both sides hold a connection.
     fileprivate func connect(_ near: VirtualLink, to endpoint: Endpoint, settings: LinkSettings) {
         let begun = simulator.time
         simulator.schedule(after: drawDelay()) { [self] in
@@ -141,7 +141,7 @@ package final class VirtualNetwork: @unchecked Sendable {
     }
 }
 
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
 private final class VirtualMessages: MessageNetwork, @unchecked Sendable {
     private let network: VirtualNetwork
     private unowned let process: Process
@@ -176,7 +176,7 @@ private final class VirtualMessages: MessageNetwork, @unchecked Sendable {
     }
 }
 
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
 private final class VirtualListener: Listener, @unchecked Sendable {
     private(set) var endpoint: Endpoint
     let process: Process
@@ -224,9 +224,9 @@ private final class VirtualListener: Listener, @unchecked Sendable {
     }
 }
 
-/// One end of a link.
+/// One end of a connection.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
 private final class VirtualLink: MessageLink, @unchecked Sendable {
     private enum State { case connecting, open, ended }
 
@@ -338,7 +338,7 @@ private final class VirtualLink: MessageLink, @unchecked Sendable {
         if state == .connecting { letGo() }
     }
 
-    /// Ends the link without a callback, because its process is gone.
+    /// Ends the connection without a callback, because its process is gone.
     func letGo() {
         state = .ended
         other = nil
@@ -349,7 +349,7 @@ private final class VirtualLink: MessageLink, @unchecked Sendable {
         guard state != .ended else { return }
         state = .ended
         other = nil
-        // The handler may hold the link, and the link the handler.
+        // The handler may hold the connection, and the connection the handler.
         let handler = handler
         self.handler = nil
         handler?.linkClosed(self, reason: reason)

@@ -3,7 +3,7 @@ internal import CommandLine
 internal import RaftCluster
 internal import Scenarios
 
-/// What the commands of `cairn-sim` do; `main.swift` says how.
+/// The commands of `cairn-sim`. `main.swift` runs them.
 enum Job: Sendable {
     case cases
     case histories
@@ -23,7 +23,7 @@ enum SimulatorKeys {
         required: "paths", .list(of: .path), help: "Files, or folders with files.")
     static let rewrites = Key(
         "rewrite", .boolean, default: false,
-        help: "Write what each command answers into the scripts, as what is expected.",
+        help: "Rewrite the scripts' expected outputs with the actual outputs.",
         reach: .flag)
 
     static let subject = Key(
@@ -40,10 +40,10 @@ enum SimulatorKeys {
         reach: .flag)
     static let keepsGoing = Key(
         "keep-going", Kind<Bool>.boolean, default: false,
-        help: "Go on after a run that failed.", reach: .flag)
+        help: "Continue after a failed run.", reach: .flag)
     static let isBrief = Key(
         "brief", Kind<Bool>.boolean, default: false,
-        help: "Do what the seeds draw in half the time.", reach: .flag)
+        help: "Run each seed's plan in half the time.", reach: .flag)
     static let digests = Key(
         "digests", Kind<Bool>.boolean, default: false,
         help: "Print each run's hash, as `digest` does.", reach: .flag)
@@ -60,14 +60,14 @@ enum SimulatorKeys {
         "start", .choice("START"), default: Exploration.Start.fresh,
         help: "An empty group, or two members with rival logs.", reach: .flag)
     static let campaigns = bound("campaigns", 1, "Times that a member campaigns.")
-    static let silences = bound("silences", 0, "Times that a member hears nobody for long.")
+    static let silences = bound("silences", 0, "Times that a member's election timeout passes.")
     static let crashes = bound("crashes", 0, "Crashes, each with any part of the pending writes.")
     static let proposals = bound("proposals", 1, "Commands proposed.")
     static let copies = bound("copies", 0, "Messages that arrive twice.")
     static let packets = bound("packets", 4, "Messages in flight at once; older ones are lost.")
     static let states = Key(
         "states", .integer(1...1_000_000_000), default: 100_000_000,
-        help: "Distinct states after which the walk stops.", reach: .flag)
+        help: "Distinct states after which the search stops.", reach: .flag)
 
     private static func bound(_ name: String, _ standard: Int, _ help: String) -> Key<Int> {
         Key(name, .integer(0...100), default: standard, help: help, reach: .flag)
@@ -86,7 +86,7 @@ enum SimulatorKeys {
     }
 }
 
-/// Which run: what a seed does, or what a file says.
+/// Identifies a run, by a seed or by a scenario file.
 enum Subject: Hashable, Sendable {
     case seed(UInt64)
     case file(String)
@@ -110,7 +110,7 @@ extension Kind<Subject> {
 }
 
 extension Kind<ClosedRange<UInt64>> {
-    /// `1..1000`
+    /// A range of seeds, such as `1..1000`.
     fileprivate static var seeds: Kind {
         Kind(
             "FIRST..LAST", noun: "a range of seeds such as 1..1000",
@@ -126,14 +126,14 @@ extension Kind<ClosedRange<UInt64>> {
 
 let program = Program<Job>(
     "cairn-sim",
-    summary: "Tries Cairn's parts, and judges what was recorded of it.",
+    summary: "Simulates Cairn's components, and checks recorded histories.",
     variablePrefix: nil,
     commands: [
         Command(
             "cases",
             summary: "Run scripts of commands with their expected outputs.",
-            discussion: "Prints a line for each case that differs, with what was expected and "
-                + "what came. Exit codes: 0 all passed, 1 some failed, 64 wrong usage.",
+            discussion: "Prints a line for each case that differs, with the expected and "
+                + "actual output. Exit codes: 0 all passed, 1 some failed, 64 wrong usage.",
             examples: [Example("cairn-sim cases Tests/Scripts", "All scripts of a folder.")],
             arguments: [SimulatorKeys.paths],
             sections: [Section("Expectations", [SimulatorKeys.rewrites])],
@@ -152,27 +152,27 @@ let program = Program<Job>(
             summary: "Run clusters of Raft cores under faults, one for each seed.",
             discussion: "Prints the events before each broken rule, and how often the states that "
                 + "matter were reached. Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
-            examples: [Example("cairn-sim raft --seeds 1..10000", "A hunt of a few minutes.")],
+            examples: [Example("cairn-sim raft --seeds 1..10000", "Search for a few minutes.")],
             sections: [Section("Runs", [SimulatorKeys.seeds, SimulatorKeys.members])],
             action: .raft),
         Command(
             "chunks",
             summary: "Run storage nodes under faults, with files that share chunks.",
-            discussion: "Everything that keeps chunks safe and deletes garbage meets its hardest "
+            discussion: "Tests chunk repair and garbage collection in their hardest "
                 + "cases. Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
             examples: [
-                Example("cairn-sim chunks --seeds 1..1000", "A hunt of a few minutes."),
+                Example("cairn-sim chunks --seeds 1..1000", "Search for a few minutes."),
                 Example("cairn-sim chunks --seeds 17..17", "What happens in seed 17."),
             ],
             sections: [Section("Runs", [SimulatorKeys.seeds])],
             action: .chunks),
         Command(
             "explore",
-            summary: "Go through everything that can happen to three Raft cores within bounds.",
+            summary: "Explore every state of three Raft cores, within bounds.",
             discussion: "Prints the number of distinct states, or the steps that break a rule. "
                 + "Exit codes: 0 all held, 1 a rule was broken, 64 wrong usage.",
             examples: [
-                Example("cairn-sim explore --campaigns 1 --crashes 1", "A minute."),
+                Example("cairn-sim explore --campaigns 1 --crashes 1", "Takes a minute."),
                 Example("cairn-sim explore --start conflict", "Two rival logs."),
             ],
             sections: [
@@ -189,7 +189,7 @@ let program = Program<Job>(
             "run",
             summary: "Run a simulated cluster with each of many seeds.",
             discussion: "Each seed draws a plan: nodes, callers, faults. Without a scenario, the "
-                + "files of scenarios that once failed come first, then all sorts in turn. The "
+                + "files of scenarios that once failed come first, then all kinds in turn. The "
                 + "first run that fails ends it. Exit codes: 0 all runs are clean, 1 one is not, "
                 + "64 wrong usage.",
             examples: [
@@ -210,8 +210,8 @@ let program = Program<Job>(
             action: .run),
         Command(
             "scenarios",
-            summary: "List the scenarios that there are, a line each.",
-            examples: [Example("cairn-sim scenarios", "Their names, and what they are about.")],
+            summary: "List the scenarios, one per line.",
+            examples: [Example("cairn-sim scenarios", "Their names and descriptions.")],
             sections: [Section("Files", [SimulatorKeys.files])],
             action: .scenarios),
         Command(
@@ -219,7 +219,7 @@ let program = Program<Job>(
             summary: "Show what happens in a run.",
             examples: [
                 Example("cairn-sim replay 17", "The timeline of seed 17."),
-                Example("cairn-sim replay found.scenario", "That of a plan in a file."),
+                Example("cairn-sim replay found.scenario", "The timeline of a scenario file."),
             ],
             arguments: [SimulatorKeys.subject],
             sections: [
@@ -230,12 +230,12 @@ let program = Program<Job>(
             action: .replay),
         Command(
             "shrink",
-            summary: "Print the least that still fails as a run does.",
+            summary: "Print a minimal scenario that fails like a given run.",
             discussion: "Leaves out faults, callers, nodes and operations as long as the same "
-                + "checker still finds something wrong. Exit codes: 0 here it is, 1 the run is "
+                + "checker still finds something wrong. Exit codes: 0 shrunk, 1 the run is "
                 + "clean, 64 wrong usage.",
             examples: [
-                Example("cairn-sim shrink 17 > found.scenario", "What is left of seed 17.")
+                Example("cairn-sim shrink 17 > found.scenario", "Shrink seed 17.")
             ],
             arguments: [SimulatorKeys.subject],
             sections: [
@@ -262,8 +262,8 @@ let program = Program<Job>(
         Command(
             "speed",
             summary: "Measure how fast runs are on this machine.",
-            discussion: "Prints the events of a busy cluster in a second, and the simulated hours "
-                + "of a quiet one. Takes a minute.",
-            examples: [Example("cairn-sim speed", "Both figures.")],
+            discussion: "Prints the events per second of a busy cluster, and the simulated hours "
+                + "of an idle one. Takes a minute.",
+            examples: [Example("cairn-sim speed", "Both measurements.")],
             action: .speed),
     ])

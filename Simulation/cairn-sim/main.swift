@@ -39,7 +39,7 @@ do throws(TextFileError) {
     Terminal.exit(.failed)
 }
 
-/// Ends the program with what a catalog has to say about a name or a file.
+/// Prints a catalog error about a scenario name or file, and exits.
 func refuse(_ error: CatalogError) -> Never {
     Terminal.say("cairn-sim: \(error)\n")
     if case .unknown = error { Terminal.exit(.wrongUsage) }
@@ -48,7 +48,7 @@ func refuse(_ error: CatalogError) -> Never {
 
 func catalog() throws(CatalogError) -> Catalog {
     do throws(CatalogError) { return try Catalog(folder: settings[SimulatorKeys.files]) } catch {
-        // Outside the source folder there are no files unless somebody names some.
+        // Outside the source folder there are no scenario files, unless the user names a folder.
         guard case .file = error, settings.source(of: SimulatorKeys.files) == .default else {
             throw error
         }
@@ -78,7 +78,7 @@ func list() -> Bool {
     return true
 }
 
-/// The run that was asked for.
+/// The run that the command line selects.
 func subject() -> NamedPlan {
     do throws(CatalogError) {
         switch settings[SimulatorKeys.subject] {

@@ -5,7 +5,7 @@ import Testing
 import VirtualWorld
 import World
 
-/// Backups on a disk that fails.
+/// Tests for backups on a failing disk.
 @Suite struct BackupArchiveTests {
     static let state = AppliedState(
         start: LogStart(
@@ -24,7 +24,8 @@ import World
             archive = BackupArchive(FolderStore(machine.disk))
         }
 
-        /// Of one group, with an empty state, as of `index`, and a log of these entries.
+        /// Creates a backup of one group, with an empty state as of `index` and a log of these
+        /// entries.
         func make(_ time: UInt64, log entries: [[UInt8]], from index: UInt64 = 0) throws -> String {
             var state = BackupArchiveTests.state
             state.start.index = index
@@ -52,7 +53,7 @@ import World
             machine.boot { _ in }
         }
 
-        /// The names in a folder of the disk, with those in folders of two letters.
+        /// The names in a folder of the disk, including those in its two-letter subfolders.
         func files(_ folder: String) throws -> [String] {
             try machine.disk.list(folder).flatMap { name in
                 name.utf8.count == 2
@@ -61,7 +62,7 @@ import World
         }
     }
 
-    @Test func `a published backup survives a loss of power, and reads back whole`() throws {
+    @Test func `a published backup survives a power loss, and reads back intact`() throws {
         let vault = Vault()
         let name = try vault.make(10, log: [[1], [2, 3]])
         vault.crash()
@@ -70,7 +71,7 @@ import World
         #expect(verdict.findings == [] && verdict.blobCount == 1)
     }
 
-    @Test func `a damaged blob is named, set aside, and stored anew by the next backup`() throws {
+    @Test func `a damaged blob is reported, set aside, and stored again next time`() throws {
         let vault = Vault()
         let name = try vault.make(10, log: [[1]])
         vault.machine.disk.rot(in: "blobs")
@@ -79,7 +80,7 @@ import World
         #expect(findings.first?.reason.hasPrefix("blob ") == true)
         #expect(
             try vault.archive.verify(name).findings.first?.reason.hasSuffix("is missing") == true)
-        // Kept as long as there is nothing better, and somebody needs it.
+        // The damaged blob is kept while a backup needs it and there is no good copy.
         _ = try vault.archive.sweep()
         #expect(try vault.files("blobs").map { $0.hasSuffix(".damaged") } == [true])
         let again = try vault.make(11, log: [[1]])
@@ -89,7 +90,7 @@ import World
         #expect(try vault.files("blobs").map { $0.hasSuffix(".damaged") } == [false])
     }
 
-    /// What is read is damaged once.
+    /// A store whose first read of each object returns damaged data.
     private final class WrongOnce: BackupStore {
         private let store: FolderStore
         private let readNames = Mutex<Set<String>>([])
@@ -116,7 +117,7 @@ import World
         func sweep() throws(FileError) { try store.sweep() }
     }
 
-    @Test func `what is read wrong once is no damage`() throws {
+    @Test func `a single bad read does not count as damage`() throws {
         let vault = Vault()
         let name = try vault.make(10, log: [[1]])
         let archive = BackupArchive(WrongOnce(FolderStore(vault.machine.disk)))
@@ -124,7 +125,7 @@ import World
         #expect(try vault.files("blobs").map { $0.hasSuffix(".damaged") } == [false])
     }
 
-    @Test func `a log is not carried on over a blob that is missing`() throws {
+    @Test func `a log-only backup does not continue a backup with a missing blob`() throws {
         let vault = Vault()
         let name = try vault.make(10, log: [[1]])
         let cluster = FixedBytes<16> { _ in 1 }
@@ -137,7 +138,7 @@ import World
         _ = try vault.archive.next(of: cluster, [7], isLogOnly: false, made: 11)
     }
 
-    @Test func `of the newest states the first and the last backup are kept`() throws {
+    @Test func `pruning keeps the first and last backup of each of the newest states`() throws {
         let vault = Vault()
         var names: [String] = []
         for state in 0..<3 as Range<UInt64> {
@@ -154,7 +155,7 @@ import World
         #expect(try vault.archive.list().backups.map(\.name) == [4, 7, 8, 11].map { names[$0] })
         _ = try vault.archive.sweep()
         for name in [4, 7, 8, 11] { #expect(try vault.archive.verify(names[name]).findings == []) }
-        // A moment between two of which neither is there any more.
+        // This time lies between two backups that were both removed.
         #expect(try vault.archive.backup(for: 202).name == names[7])
     }
 
@@ -199,7 +200,7 @@ import World
         #expect(try vault.files("blobs").count == 1)
     }
 
-    @Test func `what no backup names is swept, half-written files too`() throws {
+    @Test func `unreferenced blobs and half-written files are swept`() throws {
         let vault = Vault()
         let first = try vault.make(10, log: [[1]])
         let second = try vault.make(11, log: [[2]])
@@ -220,7 +221,7 @@ import World
         #expect(try vault.archive.backup(for: 11).name == second)
         #expect(throws: BackupError.self) { try vault.archive.backup(for: 4) }
         #expect(throws: BackupError.self) { try vault.archive.backup(for: 21) }
-        // Written to the second: as late in it as there is something.
+        // A time in whole seconds selects the latest moment in that second that a backup covers.
         let latest = try vault.archive.backup(forSecond: 0)
         #expect(latest.0.name == second && latest.time == 20)
         #expect(throws: BackupError.self) { try vault.archive.backup(forSecond: 1_000_000_000) }

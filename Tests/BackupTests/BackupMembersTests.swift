@@ -2,9 +2,9 @@ import Backup
 import Schema
 import Testing
 
-/// Who is asked for what a backup needs.
+/// Tests for the choice of the members that a backup reads from.
 @Suite struct BackupMembersTests {
-    /// On three nodes, of which each leads as many.
+    /// Groups on three nodes. Each node leads the same number of groups.
     private static let groups: [UInt64: [(leads: Bool, member: UInt64)]] = {
         var groups: [UInt64: [(leads: Bool, member: UInt64)]] = [:]
         for group in 0..<300 as Range<UInt64> {
@@ -13,7 +13,7 @@ import Testing
         return groups
     }()
 
-    @Test func `no node holds more states than the others, and none of a group that it leads`() {
+    @Test func `exports are spread evenly, and no node exports a group that it leads`() {
         let members = BackupMembers(Self.groups, attempt: 0)
         var counts: [UInt64: Int] = [:]
         for group in Self.groups.keys {
@@ -25,7 +25,7 @@ import Testing
         #expect(counts.values.allSatisfy { 95...105 ~= $0 }, "\(counts)")
     }
 
-    @Test func `each attempt begins with another member`() {
+    @Test func `each attempt starts with a different member`() {
         for group in Self.groups.keys {
             let firsts = (0..<3).map {
                 BackupMembers(Self.groups, attempt: $0).first(of: group)
@@ -34,7 +34,7 @@ import Testing
         }
     }
 
-    @Test func `a log that one member no longer has is read at the next`() async throws {
+    @Test func `a log that one member no longer has is read from the next`() async throws {
         let members = BackupMembers(Self.groups, attempt: 0)
         let first = members.first(of: 7)
         var asked: [UInt64] = []

@@ -2,7 +2,7 @@ import Backup
 import Schema
 import Testing
 
-/// What one backup asks for, and in which order.
+/// Tests for the requests of one backup, and their order.
 @Suite struct BackupRunTests {
     private static func state(_ group: UInt64, through index: UInt64) -> ExportedState {
         var state = BackupArchiveTests.state
@@ -19,7 +19,7 @@ import Testing
 
     private static let emptyPage = ExportedPage(isAtEnd: true, digest: FixedBytes { _ in 0 })
 
-    /// Groups 0 and 7, with states through 3 and marks through 5.
+    /// A run for groups 0 and 7, with states through index 3, after the first marks.
     private func fenced() -> (BackupRun, BackupRun.Effects) {
         var run = BackupRun(
             cluster: FixedBytes { _ in 1 }, groups: [7, 0], previous: [:], stored: [], made: 1)
@@ -37,7 +37,7 @@ import Testing
         return (run, effects)
     }
 
-    /// With marks at 5, before the groups are counted.
+    /// The same run after the second marks at index 5, before the groups are listed again.
     private func counted() -> (BackupRun, BackupRun.Effects) {
         var (run, effects) = fenced()
         for group in [0, 7] as [UInt64] {
@@ -49,11 +49,11 @@ import Testing
         return (run, effects)
     }
 
-    @Test func `the cut is the latest time of all groups, and each is marked behind it`() {
+    @Test func `the cut is the latest time of all groups, and each is marked after it`() {
         var (run, effects) = fenced()
         #expect(effects.asks == [.mark(group: 0, after: 61), .mark(group: 7, after: 61)])
         effects = .init()
-        // Late, and about the first question: it says nothing about where the cut is.
+        // A late answer to the first mark says nothing about where the cut is.
         run.take(.marked(ClientMarked(index: 4, time: 40)), to: .open(group: 0), into: &effects)
         run.take(.marked(ClientMarked(index: 5, time: 61)), to: .open(group: 7), into: &effects)
         #expect(effects.asks == [])
@@ -68,7 +68,7 @@ import Testing
                 ])
     }
 
-    @Test func `it ends with a manifest of the cut, once all logs and states are there`() {
+    @Test func `a run ends with a manifest once all logs and states are copied`() {
         var (run, effects) = counted()
         run.take(.groups([7, 0]), to: .groups, into: &effects)
         effects = .init()
@@ -85,7 +85,7 @@ import Testing
         #expect(effects.blobs.count == 3)
     }
 
-    @Test func `a first backup has as many bytes as it stores`() throws {
+    @Test func `a first backup reports as many bytes as it stores`() throws {
         var (run, effects) = counted()
         run.take(.groups([0, 7]), to: .groups, into: &effects)
         var blobs: [[UInt8]] = []
@@ -106,7 +106,7 @@ import Testing
         #expect(effects.manifest?.byteCount == UInt64(byteCount))
     }
 
-    @Test func `a state that does not have its digest is not backed up`() {
+    @Test func `a state that doesn't match its digest is not backed up`() {
         var (run, effects) = counted()
         run.take(.groups([7, 0]), to: .groups, into: &effects)
         run.take(.log(Self.log(2)), to: .open(group: 0), into: &effects)
@@ -116,7 +116,7 @@ import Testing
         #expect(effects.failure == .damagedState(group: 0))
     }
 
-    @Test func `a log that was cut before it was read ends the run`() {
+    @Test func `a log that was truncated before it was read ends the run`() {
         var (run, effects) = counted()
         run.take(.groups([7, 0]), to: .groups, into: &effects)
         run.take(.log(ExportedLog(isReleased: true)), to: .open(group: 7), into: &effects)
@@ -142,7 +142,7 @@ import Testing
         return (run, effects)
     }
 
-    /// The same, up to its log.
+    /// The same run, advanced until it requests the log.
     private func continued(
         throughSum: FixedBytes<32>? = nil
     ) throws -> (BackupRun, BackupRun.Effects) {
@@ -154,7 +154,7 @@ import Testing
         return (run, effects)
     }
 
-    @Test func `a log is carried on from its last entry, if that is still the same`() throws {
+    @Test func `a log is continued from its last entry, if that is still the same`() throws {
         var (run, effects) = try continued()
         run.take(.log(Self.log(5)), to: .open(group: 7), into: &effects)
         #expect(effects.manifest?.groups.first?.through == 9)
@@ -162,8 +162,8 @@ import Testing
         #expect(effects.blobs.count == 1)
     }
 
-    /// By a node that went back in time and has written as much again since.
-    @Test func `a log that ends with another entry is not carried on`() throws {
+    /// This happens on a node that was rolled back, and has since written as many entries again.
+    @Test func `a log that ends with a different entry is not continued`() throws {
         var (run, effects) = try continued()
         run.take(.log(Self.log(5)), to: .open(group: 7), into: &effects)
         #expect(effects.manifest?.groups.first?.throughSum != nil)
@@ -172,7 +172,7 @@ import Testing
         #expect(effects.failure == .needsStates(group: 7))
     }
 
-    @Test func `a log that was rewritten by a recovery is not carried on`() throws {
+    @Test func `a log that was rewritten by a recovery is not continued`() throws {
         var (run, effects) = try continued()
         run.take(.log(Self.log(5, term: 1 << 48)), to: .open(group: 7), into: &effects)
         #expect(effects.failure == .needsStates(group: 7))
@@ -187,7 +187,7 @@ import Testing
     }
 
     @Test(arguments: [[0], [0, 7, 8], [0, 8]] as [[UInt64]])
-    func `groups that came or went before the cut was settled make it begin anew`(
+    func `adding or removing groups before the cut is settled restarts the run`(
         _ groups: [UInt64]
     ) {
         var (run, effects) = counted()
@@ -206,7 +206,7 @@ import Testing
         }
     }
 
-    @Test func `a member that does not go on ends the run, and one that is slow does not`() {
+    @Test func `a stalled member ends the run, but a slow one does not`() {
         for (count, failure) in [(199, nil), (200, BackupRun.Failure.tooSlow(group: 7))] {
             var (run, effects) = counted()
             run.take(.groups([0, 7]), to: .groups, into: &effects)
@@ -217,32 +217,32 @@ import Testing
             #expect(effects.failure == failure)
             guard failure == nil else { continue }
             #expect(effects.asks == [.log(group: 7, first: 4, through: 5)])
-            // It counts from the start whenever something came.
+            // Any progress resets the count of empty answers.
             run.take(.log(Self.log(1)), to: .open(group: 7), into: &effects)
             run.take(.log(Self.log(0)), to: .open(group: 7), into: &effects)
             #expect(effects.failure == nil)
         }
     }
 
-    @Test func `a log that a recovery shortened is not carried on`() throws {
+    @Test func `a log that a recovery shortened is not continued`() throws {
         var (run, effects) = try marked()
         run.take(.marked(ClientMarked(index: 5, time: 91)), to: .open(group: 7), into: &effects)
         #expect(effects.failure == .needsStates(group: 7) && effects.manifest == nil)
     }
 
-    @Test func `a state that a recovery has left behind makes it begin anew`() {
+    @Test func `a state from before a recovery restarts the run`() {
         var (run, effects) = fenced()
         run.take(.marked(ClientMarked(index: 3, time: 61)), to: .open(group: 0), into: &effects)
         #expect(effects.failure == .logChanged(group: 0))
 
-        // The log is long again, and another.
+        // The log has grown to the same length again, but with different entries.
         (run, effects) = counted()
         run.take(.groups([0, 7]), to: .groups, into: &effects)
         run.take(.log(Self.log(2, term: 1 << 48)), to: .open(group: 0), into: &effects)
         #expect(effects.failure == .logChanged(group: 0))
     }
 
-    @Test func `an entry that fills an answer by itself does not hold a log up`() throws {
+    @Test func `an entry that fills a whole answer does not stall the log`() throws {
         var (run, effects) = try continued()
         run.take(.log(Self.log(1)), to: .open(group: 7), into: &effects)
         #expect(effects.asks == [.log(group: 7, first: 6, through: 9)])

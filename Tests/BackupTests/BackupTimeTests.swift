@@ -21,7 +21,7 @@ import Testing
         "2026-11-21T24:15:03Z", "2026-11-21T20:15:03.Z", "2026-11-21T20:15:03.1234567890Z",
         "20261121 201503Z", "2026-11-21T20:15:0xZ",
     ])
-    func `what is no time is refused`(_ text: String) {
+    func `an invalid time is refused`(_ text: String) {
         #expect(BackupTime.parse(text) == nil)
     }
 }

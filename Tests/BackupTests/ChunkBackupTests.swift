@@ -4,7 +4,7 @@ import Schema
 import Synchronization
 import Testing
 
-/// What a backup says about chunks that it doesn't get.
+/// Tests for how a backup reports chunks that it can't get.
 @Suite struct ChunkBackupTests {
     private static let content: [UInt8] = [1, 2, 3]
     private static let id = unsafe SHA256.digest(of: content.span.bytes)

@@ -14,7 +14,7 @@ internal import TestCertificates
 internal import TestSupport
 internal import World
 
-/// Storage nodes with disks of their own below /var/tmp, and TLS between them, all in this process.
+/// Storage nodes with their own disks under /var/tmp, and TLS between them, all in this process.
 let chunksBenchmark = Benchmark(name: "chunks") { try await smallChunks() + largeChunks() }
 
 let chunkIndexBenchmark = Benchmark(name: "chunk-index") { try indexFigures() }
@@ -24,7 +24,7 @@ private func smallChunks() async throws -> [Figure] {
     let nodes = try await ChunkNodes(count: 3)
     var figures = [
         Figure(
-            name: "8 KiB chunks stored in three copies, 64 at a time",
+            name: "8 KiB chunks stored in three replicas, 64 at a time",
             value: try await rate(count) { try await nodes.store(count, byteCount: 8 << 10) },
             unit: "a second")
     ]
@@ -33,16 +33,16 @@ private func smallChunks() async throws -> [Figure] {
     let redis = try RedisSet(count: count).map { try $0.secondsPerCheck() }
     figures.append(
         Figure(
-            name: "are 512 chunks stored? asked of their owners", value: 1 / median,
+            name: "existence checks of 512 chunks at their owners", value: 1 / median,
             unit: "a second",
             peer: redis.map { (name: "SMISMEMBER of a Redis set", value: 1 / $0, ratioMin: 1) }))
     figures.append(
         Figure(
-            name: "the slowest hundredth of that", value: slowest * 1_000, unit: "ms", limit: 5))
+            name: "p99 of these checks", value: slowest * 1_000, unit: "ms", limit: 5))
     let seconds = try await nodes.secondsToReplaceNode()
     figures.append(
         Figure(
-            name: "until \(count) chunks of a lost node have their third copy", value: seconds,
+            name: "until \(count) chunks of a lost node have their third replica", value: seconds,
             unit: "seconds"))
     let deleted = try await rate(count) { try await nodes.collectAll() }
     figures.append(
@@ -63,7 +63,7 @@ private func largeChunks() async throws -> [Figure] {
     await nodes.stop()
     return [
         Figure(
-            name: "4 MiB chunks read again and verified", value: megabytes / verified,
+            name: "4 MiB chunks scrubbed", value: megabytes / verified,
             unit: "MB/s",
             peer: (name: "reading the disk", value: disk.readRate, ratioMin: nil)),
         Figure(
@@ -73,7 +73,7 @@ private func largeChunks() async throws -> [Figure] {
         Figure(
             name: "the same", value: megabytes / replaced, unit: "MB/s",
             peer: (
-                name: "one TLS link on loopback",
+                name: "one TLS connection on loopback",
                 value: try await LinkSpeed(megabytes: megabytes).rate(), ratioMin: nil
             )),
     ]
@@ -81,7 +81,8 @@ private func largeChunks() async throws -> [Figure] {
 
 // MARK: Nodes
 
-/// `@unchecked Sendable`: the benchmark changes it between its measurements.
+/// A set of storage nodes. `@unchecked Sendable`: the benchmark changes it only between
+/// measurements.
 private final class ChunkNodes: @unchecked Sendable {
     private struct Node {
         let client: StorageClient
@@ -211,7 +212,8 @@ private final class ChunkNodes: @unchecked Sendable {
         }
     }
 
-    /// Upkeep gives way for some seconds after people's requests, and as long after a peer has said so.
+    /// Waits until maintenance runs at full speed. It yields for some seconds after user requests,
+    /// and again as long after a peer has reported such requests.
     func rest() async throws { try await Task.sleep(for: .seconds(11)) }
 
     private static func chunk(_ place: Int, byteCount: Int) -> ChunkBuffer {
@@ -224,7 +226,7 @@ private final class ChunkNodes: @unchecked Sendable {
         return chunk
     }
 
-    /// For 512 chunks, by one caller that asks again and again.
+    /// Measures the time to check 512 chunks, with one caller in a closed loop.
     func secondsPerCheck() async throws -> (median: Double, slowestHundredth: Double) {
         var seconds: [Double] = []
         for _ in 0..<3_000 {
@@ -239,7 +241,7 @@ private final class ChunkNodes: @unchecked Sendable {
         return (seconds[seconds.count / 2], seconds[seconds.count / 100 * 99])
     }
 
-    /// The last node is gone, and a new one gets copies of its chunks.
+    /// Removes the last node, and measures the time until a new node has replicas of its chunks.
     func secondsToReplaceNode() async throws -> Double {
         guard var view, let old = nodes.keys.max() else { return 0 }
         await lose(old)
@@ -268,7 +270,7 @@ private final class ChunkNodes: @unchecked Sendable {
 
     func secondsToVerify() async throws -> Double {
         let node = first
-        // It has begun a slow round by itself.
+        // The node has already started a slow scrub by itself.
         try await Task.sleep(for: .seconds(1))
         let before = await node.upkeep.report()
         let start = SystemClock.shared.now()
@@ -299,13 +301,13 @@ private final class ChunkNodes: @unchecked Sendable {
             if await condition() { return }
             try await Task.sleep(for: .milliseconds(10))
         }
-        preconditionFailure("nothing came of it in ten minutes")
+        preconditionFailure("timed out after ten minutes")
     }
 }
 
-// MARK: Peers
+// MARK: Baselines
 
-/// What the disk does for a single program that writes and reads the same bytes, past the page cache.
+/// The disk's throughput for a single program that writes and reads the same bytes with direct I/O.
 private struct DiskSpeed {
     let writeRate: Double
     let readRate: Double
@@ -331,7 +333,8 @@ private struct DiskSpeed {
     }
 }
 
-/// What one link between two nodes carries, without any disk. It handles both ends.
+/// The throughput of one connection between two nodes, without any disk. This class handles both
+/// ends.
 ///
 /// `@unchecked Sendable`: each end uses only its own counter.
 private final class LinkSpeed: LinkHandler, @unchecked Sendable {
@@ -367,7 +370,7 @@ private final class LinkSpeed: LinkHandler, @unchecked Sendable {
         }
         while unreceivedCount.load(ordering: .relaxed) > 0 {
             precondition(
-                SystemClock.shared.now() - start < .seconds(60), "the link carries nothing")
+                SystemClock.shared.now() - start < .seconds(60), "the connection is stuck")
             try await Task.sleep(for: .milliseconds(10))
         }
         return megabytes / ((SystemClock.shared.now() - start) / .seconds(1))
@@ -391,13 +394,14 @@ private final class LinkSpeed: LinkHandler, @unchecked Sendable {
     func linkClosed(_ link: any MessageLink, reason: NetworkError) {}
 }
 
-/// Nil where Redis isn't installed (`apt-get install redis-server`).
+/// A Redis set as a baseline. The initializer returns nil if Redis isn't installed
+/// (`apt-get install redis-server`).
 private struct RedisSet {
     private let folder: ScratchFolder
     private let port: UInt16
     private let server: Child
     private let count: Int
-    /// With twelve digits, a member is as long as a chunk's name.
+    /// With twelve digits after this prefix, a member is as long as a chunk's hash.
     private static let prefix = String(repeating: "c", count: 20)
 
     init?(count: Int) throws {
@@ -418,7 +422,7 @@ private struct RedisSet {
         }
     }
 
-    /// For 512 random members of the set, by one caller that asks again and again.
+    /// Measures the time to check 512 random members of the set, with one caller in a closed loop.
     func secondsPerCheck() throws -> Double {
         defer { server.kill() }
         let arguments =
@@ -438,7 +442,8 @@ private struct RedisSet {
 
 // MARK: Index
 
-/// For each of CHUNKS chunks, a million if absent, whose bytes go nowhere.
+/// Measures the index's cost per chunk, for CHUNKS chunks (a million by default). The chunks' bytes
+/// are discarded.
 private func indexFigures() throws -> [Figure] {
     let count = unsafe getenv("CHUNKS").flatMap { unsafe Int(String(cString: $0)) } ?? 1_000_000
     let folder = try ScratchFolder()
@@ -469,12 +474,12 @@ private func indexFigures() throws -> [Figure] {
     return [
         Figure(
             name: "bytes of the index for each of \(count) chunks", value: byteCount, unit: "bytes"),
-        Figure(name: "bytes of memory for each", value: byteCountInMemory, unit: "bytes"),
-        Figure(name: "a start with that index", value: seconds, unit: "seconds"),
+        Figure(name: "bytes of memory for each chunk", value: byteCountInMemory, unit: "bytes"),
+        Figure(name: "startup with that index", value: seconds, unit: "seconds"),
     ]
 }
 
-/// Keeps the lengths of files, and not their bytes.
+/// A file system that keeps the lengths of files, and discards their bytes.
 private final class LostFiles: FileSystem {
     private let files = Mutex<[String: LostFile]>([:])
 

@@ -1,15 +1,15 @@
 internal import World
 
-/// Callers each of whom asks again as soon as it has an answer: who has asked when, and what is
-/// known of the answers that came while it was measured.
+/// A closed-loop load: each caller sends its next request as soon as it has an answer. Tracks the
+/// send times, and the latencies within the measured period.
 struct ClosedLoop {
     struct Result {
         var rate: Double
-        /// Nanoseconds.
+        /// The median latency. All times are in nanoseconds.
         var median: Double
         var p99: Double
         var longest: Double
-        /// Of processors, for each answer.
+        /// The CPU time per answer.
         var processorTime: Double
     }
 
@@ -22,8 +22,8 @@ struct ClosedLoop {
     private var processorTimeBefore: UInt64?
     private var processorTimeUsed: UInt64 = 0
 
-    /// Answers within the first part warm up what is measured, and don't count. `processorTime` is
-    /// what those who answer have used so far, in nanoseconds.
+    /// Answers during the warm-up don't count. `processorTime` returns the CPU time that the
+    /// servers have used so far, in nanoseconds.
     init(
         callerCount: Int, warmUp: Duration, duration: Duration, now: Instant,
         processorTime: @escaping @Sendable () -> UInt64
@@ -40,7 +40,7 @@ struct ClosedLoop {
         waitingCount += 1
     }
 
-    /// Says whether the caller goes on.
+    /// Records an answer. Returns whether the caller should send another request.
     mutating func isAnswered(_ caller: Int, at now: Instant) -> Bool {
         let now = now.nanoseconds
         waitingCount -= 1
@@ -70,7 +70,7 @@ struct ClosedLoop {
     }
 }
 
-/// What is asked: 256-byte values under 100,000 keys of 16 bytes, in no order.
+/// The workload: 256-byte values under 100,000 keys of 16 bytes, in random order.
 struct Workload {
     private static let keyCount: UInt64 = 100_000
     let value = [UInt8](repeating: 7, count: 256)

@@ -6,10 +6,10 @@ internal import TestSupport
 internal import World
 
 /// Three nodes in this process, each with a journal and RocksDB in a folder of its own on disk, and
-/// mutual TLS between them; beside three members of etcd on the same disk, also under TLS. Both
-/// sync each write at two nodes before they answer. Cairn is called from another loop of its
+/// mutual TLS between them. The baseline is three members of etcd on the same disk, also under TLS.
+/// Both sync each write at two nodes before they answer. Cairn is called from another loop of its
 /// process, as its gateways do; etcd over gRPC on plain connections, by a client that costs less
-/// than etcd's own. Each pair of figures is measured in turn, three times.
+/// than etcd's own. Each pair of results is measured in turn, three times.
 let clusterBenchmark = Benchmark(name: "cluster") {
     let folder = try ScratchFolder()
     let cluster = try await RealCluster(in: folder.path) { failure in
@@ -61,14 +61,14 @@ let clusterBenchmark = Benchmark(name: "cluster") {
         let callers = callerCount == 1 ? "1 caller" : "\(callerCount) callers"
         middle(
             "\(name), \(callers)", \.rate, "a second", scale: 1, ratioMin: ratioMin, ratioMax: nil)
-        middle("  half within", \.median, "ms", scale: 1e6, ratioMin: nil, ratioMax: nil)
-        middle("  99 % within", \.p99, "ms", scale: 1e6, ratioMin: nil, ratioMax: 0.25)
-        middle("  all within", \.longest, "ms", scale: 1e6, ratioMin: nil, ratioMax: nil)
+        middle("  p50", \.median, "ms", scale: 1e6, ratioMin: nil, ratioMax: nil)
+        middle("  p99", \.p99, "ms", scale: 1e6, ratioMin: nil, ratioMax: 0.25)
+        middle("  max", \.longest, "ms", scale: 1e6, ratioMin: nil, ratioMax: nil)
         middle(
-            "  of processors, each", \.processorTime, "µs", scale: 1e3, ratioMin: nil,
+            "  CPU time per request", \.processorTime, "µs", scale: 1e3, ratioMin: nil,
             ratioMax: nil)
     }
-    // `CALLERS=64 GETS=no`: a part of it.
+    // Environment variables such as `CALLERS=64 GETS=no` select a part of the benchmark.
     let wanted = unsafe getenv("CALLERS").flatMap { unsafe Int(String(cString: $0)) }
     let asksGets = unsafe getenv("GETS") == nil
     for (callerCount, ratioMin) in [(1, 2.0), (64, 6), (256, 8), (1000, 10)]

@@ -2,7 +2,8 @@ import Coding
 import Crypto
 import TestSupport
 
-/// The two checksums that everything carries, beside `openssl speed`, which knows of SHA-256 only.
+/// Measures the two checksums, SHA-256 and CRC-32C. The baseline is `openssl speed`, which has only
+/// SHA-256.
 let digestBenchmark = Benchmark(name: "digest") {
     var figures: [Figure] = []
     for byteCount in [4 << 10, 16 << 10, 1 << 20] {
@@ -32,13 +33,13 @@ let digestBenchmark = Benchmark(name: "digest") {
     return figures
 }
 
-/// Bytes a second by the clock on the wall, as we measure it too.
+/// OpenSSL's throughput in bytes per second of wall-clock time, as our own is measured.
 private func openSSLRate(byteCount: Int) throws -> Double {
     let text = try Run(
         "/usr/bin/openssl",
         ["speed", "-elapsed", "-seconds", "1", "-bytes", "\(byteCount)", "-evp", "sha256"]
     ).output
-    // `sha256   1768585.65k`, in thousands a second.
+    // The line reads `sha256   1768585.65k`, in thousands of bytes per second.
     let line = text.split(separator: "\n").last { $0.hasPrefix("sha256") } ?? ""
     let number = line.split(separator: " ").last?.dropLast() ?? ""
     guard let thousands = Double(number) else { throw UnreadableReport(text: text) }

@@ -6,19 +6,18 @@ internal import RocksDB
 internal import Schema
 internal import TestSupport
 
-/// The drives' state machine alone, on RocksDB and one core: with ten thousand files, and with as
-/// many as FILES says, a million if it does not. What a large drive does is held against what a
-/// small one does, with caches as large as a node's are here. Filling ten million takes a quarter of
-/// an hour: where STORE names a folder, the filled store is kept there, and the next run begins with
-/// it.
+/// Measures the drive state machine alone, on RocksDB and one core, with ten thousand files and
+/// with FILES files (a million by default). The large drive is compared with the small one, with
+/// caches as large as a node's on this machine. Creating ten million files takes a quarter of an
+/// hour. If STORE names a folder, the filled store is kept there, and the next run starts from it.
 let driveBenchmark = Benchmark(name: "drive") {
     let fileCount = unsafe getenv("FILES").flatMap { unsafe Int(String(cString: $0)) } ?? 1_000_000
     let kept = unsafe getenv("STORE").map { unsafe String(cString: $0) }
     let large = try DriveLoad(fileCount: fileCount, keptIn: kept)
     let small = try DriveLoad(fileCount: 10_000)
     var figures: [Figure] = []
-    /// A part of one after a part of the other, and of each the middle one of five, since a machine is
-    /// not always equally fast.
+    /// Alternate between the two drives and take the median of five parts, because the machine's
+    /// speed varies.
     func compare(_ measure: DriveLoad.Measure, _ few: DriveLoad.Measure) throws {
         var rates: (many: [Double], few: [Double]) = ([], [])
         for part in 0..<5 {
@@ -41,7 +40,7 @@ let driveBenchmark = Benchmark(name: "drive") {
     figures.append(
         Figure(
             name: "time of a stat, \(large.fileCount) files", value: whole, unit: "µs",
-            peer: (name: "one read of RocksDB, which is in it", value: read, ratioMin: nil)))
+            peer: (name: "the RocksDB read that it includes", value: read, ratioMin: nil)))
     for (name, milliseconds) in try large.searchTimes() {
         figures.append(
             Figure(
@@ -59,12 +58,12 @@ let driveBenchmark = Benchmark(name: "drive") {
     return figures
 }
 
-/// One drive with files that lie eight deep, a hundred in a folder, each of one version and chunk.
+/// One drive with files at depth eight, a hundred per folder, each with one version and one chunk.
 private final class DriveLoad {
     struct Measure {
         let name: String
         var target: Double?
-        /// Of the part with this number, of five.
+        /// Measures the rate of one of the five parts, given its number.
         let rate: (Int) throws -> Double
     }
 
@@ -80,13 +79,13 @@ private final class DriveLoad {
     private var rows: PendingWrites
     private var time: UInt64 = 1_700_000_000_000_000_000
     private var random: UInt64 = 0x9E37_79B9_7F4A_7C15
-    /// Of the folders that files lie in, and of the files in the last of these.
+    /// The IDs and paths of the folders that contain the files.
     private var folders: [UInt64] = []
     private var paths: [String] = []
     private var top: UInt64 = 0
 
-    /// Files whose making is measured: the last ones. As many before them bring what a node that
-    /// works has in its cache.
+    /// The number of files whose creation is measured: the last ones. The same number of files
+    /// before them warm the cache, as on a working node.
     private static let measuredCount = 50_000
     private var measuredFirst: Int { max(0, fileCount - Self.measuredCount) }
 
@@ -126,9 +125,9 @@ private final class DriveLoad {
         for place in first..<measuredFirst { try makeFile(place) }
     }
 
-    // MARK: Making it
+    // MARK: Filling the drive
 
-    /// `top/a/b/` and four levels of as many folders as it takes.
+    /// Creates `top/a/b/`, and below it four levels with as many folders as needed.
     private func makeFolders(
         _ make: (_ path: String, _ name: String, _ parent: UInt64) throws -> UInt64
     ) throws {
@@ -183,13 +182,13 @@ private final class DriveLoad {
         }
     }
 
-    /// To be measured once all files are there.
+    /// The measurements that need all files to exist.
     func others() throws -> [Measure] {
         try writeOut()
         try store.flush()
         try settle()
-        // Of people's requests most are for what they work on: nine of ten for one folder of a
-        // hundred, once each of these has been asked for.
+        // Most requests are for the files that users work on. So nine in ten go to one folder in a
+        // hundred, after each of these files was requested once.
         let busy = stride(from: 0, to: paths.count, by: 100)
         for folder in busy {
             for file in 0..<Self.childCount {
@@ -254,7 +253,7 @@ private final class DriveLoad {
         }
     }
 
-    /// Without the time in which paths are thought up.
+    /// Measures stats, excluding the time to generate the paths.
     private func measureStats(
         _ name: String, _ count: Int, target: Double? = nil, of path: @escaping () -> String
     ) -> Measure {
@@ -264,8 +263,8 @@ private final class DriveLoad {
         }
     }
 
-    /// Microseconds that a stat takes, and those of the one read of the store that it needs where
-    /// nobody has asked for the file before: evenly at random, of the same files.
+    /// Measures, in microseconds, a stat and the one store read that it needs for an uncached file.
+    /// Both pick uniformly at random from the same files.
     func statAndRead() throws -> (stat: Double, read: Double) {
         let count = 100_000
         let prefix = DriveKeys(drive: Self.drive).table(.entry)
@@ -288,7 +287,8 @@ private final class DriveLoad {
         return (1e6 / stat, 1e6 / read)
     }
 
-    /// Until somebody who types sees the first fifty, where all files have two words in common.
+    /// Measures the time to the first fifty search results, when all file names have two words in
+    /// common.
     func searchTimes() throws -> [(name: String, milliseconds: Double)] {
         _ = try make("zebra report", in: WellKnown.root)
         try apply(
@@ -299,7 +299,7 @@ private final class DriveLoad {
         let queries = [
             ("one letter", SearchQuery(text: "r", countMax: 50)),
             ("three words", SearchQuery(text: "txt report 42", countMax: 50)),
-            ("a rare word after a usual one", SearchQuery(text: "report zebra", countMax: 50)),
+            ("a rare word after a common one", SearchQuery(text: "report zebra", countMax: 50)),
             ("photos, where there is one", SearchQuery(type: "image/", countMax: 50)),
         ]
         return try queries.map { name, query in
@@ -312,7 +312,7 @@ private final class DriveLoad {
         }
     }
 
-    /// Until RocksDB rests: a node's does most of the day.
+    /// Waits until RocksDB is idle, as it is on a node for most of the day.
     private func settle() throws {
         while true {
             let figures = store.figures()
@@ -322,15 +322,15 @@ private final class DriveLoad {
         }
     }
 
-    /// A node that has worked for a while: each file was asked for once, by its path and by itself,
-    /// and lies in memory as far as that has room.
+    /// Warms the caches like a node that has run for a while. Each file is requested once by path
+    /// and once by ID, and stays in memory if there is space.
     private func warmUp(_ fileCount: Int) throws {
         for place in 0..<fileCount {
             let path = path(in: place / Self.childCount, place % Self.childCount)
             guard let item = try stat(path) else { continue }
             try ask(.stat(StatQuery(node: item.entry.node)))
         }
-        // Of what was in it.
+        // Read the files' versions too.
         let versions = DriveKeys(drive: Self.drive).table(.version)
         try store.scan(KeyRange(prefix: versions)) { _, _ in true }
     }
@@ -345,7 +345,7 @@ private final class DriveLoad {
         return Double(try store.approximateByteCount(of: .all)) / Double(fileCount)
     }
 
-    /// For somebody to whom the topmost was granted.
+    /// Measures a permission check for a user who was granted access to the topmost folder.
     func secondsPerCheck() throws -> Double {
         var node = try make("checked", in: WellKnown.root)
         try apply(
@@ -365,7 +365,8 @@ private final class DriveLoad {
         return 1 / rate
     }
 
-    /// By the time that this thread was at work: others on the machine don't count.
+    /// Measures a rate by this thread's CPU time, so that other processes on the machine don't
+    /// count.
     private static func perSecond(_ count: Int, _ body: (Int) throws -> Void) throws -> Double {
         let start = threadSeconds
         for place in 0..<count { try body(place) }
@@ -378,7 +379,7 @@ private final class DriveLoad {
         return Double(time.tv_sec) + Double(time.tv_nsec) * 1e-9
     }
 
-    // MARK: Asking
+    // MARK: Commands and queries
 
     @discardableResult
     private func apply(_ action: DriveOperationAction) throws -> DriveResult? {

@@ -4,10 +4,10 @@ internal import RealNodes
 internal import TestSupport
 internal import World
 
-/// Three members of etcd on loopback, as processes of their own: TLS between them, every write
-/// synced, as by default. Nil where etcd is not installed.
+/// Three members of etcd on loopback, as separate processes. They use TLS between them and sync
+/// every write, as by default. The initializer returns nil if etcd is not installed.
 final class Etcd {
-    /// Where clients reach each member.
+    /// The client endpoint of each member.
     let endpoints: [Endpoint]
     private var processes: [Child] = []
 
@@ -34,14 +34,15 @@ final class Etcd {
         }
     }
 
-    /// Nanoseconds that the members have used so far, from what the kernel says of each.
+    /// The CPU time that the members have used so far, in nanoseconds, read from /proc.
     var processorTime: @Sendable () -> UInt64 {
         let paths = processes.map { "/proc/\($0.number)/stat" }
         return {
             var ticks: UInt64 = 0
             for path in paths {
                 let text = (try? SmallFile.text(at: path)) ?? ""
-                // The fields follow the name in brackets; times are the 14th and the 15th.
+                // The fields follow the process name in parentheses. The CPU times are fields 14
+                // and 15.
                 let fields = text[(text.lastIndex(of: ")") ?? text.startIndex)...]
                     .split(separator: " ")
                 ticks += fields[12..<14].reduce(0) { $0 + (UInt64($1) ?? 0) }
@@ -55,7 +56,7 @@ final class Etcd {
         processes = []
     }
 
-    /// The places of the leader and of a follower among the endpoints, once they have a leader.
+    /// Waits for a leader. Returns the indexes of the leader and of a follower in `endpoints`.
     func roles(on loop: EventLoop) async throws -> (leader: Int, follower: Int) {
         for _ in 0..<500 {
             for (place, endpoint) in endpoints.enumerated() {

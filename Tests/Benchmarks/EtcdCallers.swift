@@ -2,9 +2,9 @@ internal import Platform
 internal import Synchronization
 internal import World
 
-/// Callers of etcd over its own protocol, gRPC: as little of HTTP/2 as that takes, so that the
-/// load costs the machine less than etcd's own client would. Up to 50 callers share a connection,
-/// as streams of it.
+/// Clients of etcd over gRPC. They implement only the necessary part of HTTP/2, so that the load
+/// costs the machine less than etcd's own client would. Up to 50 callers share a connection, each
+/// on its own stream.
 ///
 /// `@unchecked Sendable`: everything happens on the loop but the hand-over of the continuation.
 final class EtcdCallers: StreamHandler, @unchecked Sendable {
@@ -13,7 +13,7 @@ final class EtcdCallers: StreamHandler, @unchecked Sendable {
     private struct Connection {
         let stream: any ByteStream
         var streamNumberNext: UInt32 = 1
-        /// Bytes that etcd takes before it says that it takes more.
+        /// The flow-control window: the bytes that etcd accepts before its next window update.
         var window = 65_535
         var callers: [UInt32: Int] = [:]
         var isOpen = false
@@ -57,7 +57,7 @@ final class EtcdCallers: StreamHandler, @unchecked Sendable {
         ).run(etcd.endpoints[member])
     }
 
-    /// The member that is asked, and the leader that it knows.
+    /// Returns the ID of the queried member, and of the leader that it knows.
     static func status(
         at endpoint: Endpoint, on loop: EventLoop
     ) async throws -> (member: UInt64, leader: UInt64) {
@@ -93,12 +93,12 @@ final class EtcdCallers: StreamHandler, @unchecked Sendable {
         return place
     }
 
-    // MARK: Asking
+    // MARK: Requests
 
     func streamOpened(_ stream: any ByteStream) {
         var bytes = Array("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".utf8)
         bytes += Frame.head(.settings, byteCount: 0, stream: 0)
-        // More than a run receives, so that nothing has to be said of it again.
+        // Grant a larger window than a run needs, so that no further update is necessary.
         bytes += Frame.head(.windowUpdate, byteCount: 4, stream: 0)
         bytes += [0x7f, 0, 0, 0]
         _ = unsafe stream.write(bytes.span.bytes)
@@ -135,7 +135,8 @@ final class EtcdCallers: StreamHandler, @unchecked Sendable {
         _ = unsafe connections[place].stream.write(bytes.span.bytes)
     }
 
-    /// A request's head: by their places in HPACK's table where it has them, spelled out otherwise.
+    /// A request's headers: as indexes into HPACK's static table where possible, and as literals
+    /// otherwise.
     private lazy var head: [UInt8] = {
         func text(_ text: String) -> [UInt8] { [UInt8(text.utf8.count)] + Array(text.utf8) }
         let isPost: [UInt8] = [0x83]
@@ -216,7 +217,7 @@ final class EtcdCallers: StreamHandler, @unchecked Sendable {
     private struct Refused: Error {}
 }
 
-/// HTTP/2's envelope: length (3 bytes), kind, flags, stream (4 bytes), then the body.
+/// An HTTP/2 frame: length (3 bytes), kind, flags, stream (4 bytes), then the body.
 private struct Frame {
     enum Kind: UInt8 {
         case data, headers, priority, resetStream, settings, pushPromise, ping, goAway
@@ -225,7 +226,7 @@ private struct Frame {
 
     static let endsStream: UInt8 = 0x1
     static let endsHeaders: UInt8 = 0x4
-    /// Of settings and pings.
+    /// The ACK flag of settings and ping frames.
     static let isAnswer: UInt8 = 0x1
 
     let kind: Kind?
@@ -233,7 +234,7 @@ private struct Frame {
     let stream: UInt32
     let body: Range<Int>
 
-    /// Nil if not all of it is there.
+    /// Parses a frame; nil if it is incomplete.
     init?(_ bytes: [UInt8], at offset: Int) {
         func number(_ range: Range<Int>) -> Int {
             bytes[range].reduce(0) { $0 << 8 | Int($1) }

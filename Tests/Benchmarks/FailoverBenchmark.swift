@@ -8,9 +8,9 @@ internal import Node
 internal import TestSupport
 internal import World
 
-/// From `kill -9` of the node that leads the map's group to the acknowledgement of a write that was
-/// asked for at that moment, through a client that knows all three nodes and may have its link to any
-/// of them. Nodes are processes of the program itself, with its default settings.
+/// Measures the time from `kill -9` of the map group's leader to the acknowledgement of a write
+/// that was sent at that moment. The client knows all three nodes, and may be connected to any of
+/// them. The nodes are `cairn` processes with default settings.
 let failoverBenchmark = Benchmark(name: "failover") {
     let nodes = try await ServerProcesses(count: 3)
     defer { nodes.stop() }
@@ -59,7 +59,7 @@ private final class ServerProcesses {
         }
     }
 
-    /// That begins so, and ends with a quotation mark.
+    /// Extracts the word in the output that begins with `start` and ends before a quotation mark.
     private static func word(_ start: String, in run: Run) throws -> String {
         guard let place = run.output.firstRange(of: start) else { throw NotReady() }
         return String(run.output[place.lowerBound...].prefix { $0 != "\"" })
@@ -114,7 +114,7 @@ private final class ServerProcesses {
         throw NotReady()
     }
 
-    /// In nanoseconds. All nodes are well before and after.
+    /// Measures one failover, in nanoseconds. All nodes are healthy before and after.
     func failOver(clientFrom first: Int) async throws -> Double {
         let client = try ClusterClient(
             Array(addresses[first...] + addresses[..<first]), token: token, on: loop)

@@ -4,8 +4,9 @@ import Platform
 import Synchronization
 import World
 
-/// One loop, 64 connections that are kept, a reply of 256 bytes: beside a bare epoll loop that
-/// answers the same bytes without looking at what is asked. The load is one thread of C for both.
+/// Measures one loop with 64 keep-alive connections and a response of 256 bytes. The baseline is a
+/// bare epoll loop that returns the same bytes without parsing the request. One C thread generates
+/// the load for both.
 let httpBenchmark = Benchmark(name: "http") {
     let loop = try EventLoop(name: "http")
     defer { loop.stop() }
@@ -16,7 +17,7 @@ let httpBenchmark = Benchmark(name: "http") {
     let bare = try EventLoop(name: "bare", mayBlock: true)
     bare.run { bare_epoll_serve(listener) }
     var rates: [[Double]] = [[], [], []]
-    // In turn, so that what else the machine does is the same for all.
+    // Alternate the measurements, so that other work on the machine affects all of them equally.
     for _ in 0..<5 {
         rates[0].append(bare_epoll_load(port, 64, 1000))
         rates[1].append(bare_epoll_load(server.endpoint.port, 64, 1000))

@@ -6,10 +6,10 @@ internal import Schema
 internal import Synchronization
 internal import World
 
-/// Callers of a node, on a loop of their own as a gateway's connections are: what they ask in one
-/// turn of the loop goes to the node together, and so do the answers come back.
+/// Clients of a node that run on their own loop, like a gateway's connections. The requests of one
+/// turn of the loop go to the node as a batch, and the answers return as a batch.
 ///
-/// `@unchecked Sendable`: all but `inbox` is touched on the loop only.
+/// `@unchecked Sendable`: everything except `inbox` is accessed only on the loop.
 final class HostCallers: RequestClient, @unchecked Sendable {
     private struct Caller {
         var session: UInt64 = 0
@@ -85,7 +85,7 @@ final class HostCallers: RequestClient, @unchecked Sendable {
             encoded(MapTransaction(steps: [put])))
     }
 
-    /// On the node's lane.
+    /// Receives an answer. Called on the node's lane.
     func answered(_ ticket: UInt64, _ answer: Answer) {
         let isFirst = inbox.withLock { inbox in
             inbox.append((ticket, answer))

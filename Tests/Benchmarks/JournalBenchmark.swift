@@ -4,8 +4,8 @@ internal import Platform
 internal import TestSupport
 internal import World
 
-/// The log on a real disk, in a folder under /var/tmp, beside the least that the disk can do for
-/// anybody: overwriting a block that was written before, and syncing.
+/// Measures the journal on a real disk, in a folder under /var/tmp. The baseline is the disk's
+/// cheapest durable write: overwriting an existing block, and syncing.
 let journalBenchmark = Benchmark(name: "journal") {
     let folder = try ScratchFolder()
     let files = try SystemFiles(root: folder.path)
@@ -19,7 +19,7 @@ let journalBenchmark = Benchmark(name: "journal") {
         clock: SystemClock.shared)
     try journal.prepare()
     let writer = Writer(journal: journal)
-    // The first lap makes the files; what is measured is the steady state.
+    // The first pass creates the files. Only the steady state is measured.
     try writer.write(entryCount: 64, byteCount: 32 << 10, batchCount: 200)
     figures.append(
         Figure(
@@ -71,7 +71,7 @@ private func openings(_ files: SystemFiles) async throws -> [Figure] {
     ]
 }
 
-/// A single group that appends, and forgets what is some way behind.
+/// A single group that appends entries, and releases the older ones.
 private final class Writer {
     private let journal: Journal
     private let batch = Batch()

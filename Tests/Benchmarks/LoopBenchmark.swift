@@ -1,8 +1,8 @@
 import Platform
 import World
 
-/// Calls between actors: on one loop, where they should cost what a function call costs, and
-/// across loops, where each costs a thread's wake-up unless many are under way.
+/// Measures calls between actors. On one loop they should cost as much as a function call. Across
+/// loops each call costs a thread wake-up, unless many are in flight.
 let loopBenchmark = Benchmark(name: "loop") {
     let first = try EventLoop(name: "first")
     let second = try EventLoop(name: "second")

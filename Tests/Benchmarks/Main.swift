@@ -1,7 +1,7 @@
 internal import Glibc
 
-/// What is measured, in the order in which it is reported. Each line of a report compares with a
-/// peer measured in the same run wherever there is one, because absolute times here are noisy.
+/// All benchmarks, in the order of the report. Each line compares with a baseline from the same run
+/// if there is one, because absolute times are noisy.
 let benchmarks: [Benchmark] = [
     digestBenchmark,
     loopBenchmark,
@@ -17,7 +17,7 @@ let benchmarks: [Benchmark] = [
     failoverBenchmark,
 ]
 
-/// A group of figures that is measured together.
+/// A group of results that are measured together.
 struct Benchmark: Sendable {
     let name: String
     let run: @Sendable () async throws -> [Figure]
@@ -28,10 +28,10 @@ struct Figure {
     let name: String
     let value: Double
     let unit: String
-    /// What else was measured for comparison, and the least ratio that we hold ourselves to, if to
-    /// any.
+    /// The baseline that was measured for comparison, and the minimum ratio to it, if there is a
+    /// target.
     var peer: (name: String, value: Double, ratioMin: Double?)?
-    /// The most that we allow ourselves.
+    /// The highest acceptable value.
     var limit: Double?
 
     var isMissed: Bool {
@@ -59,7 +59,7 @@ struct Figure {
 }
 
 @main struct Benchmarks {
-    /// Runs all benchmarks, or those that are named; ends with 1 if a target was missed.
+    /// Runs all benchmarks, or the named ones. Exits with 1 if a target was missed.
     static func main() async throws {
         let wanted = CommandLine.arguments.dropFirst()
         if let unknown = wanted.first(where: { name in !benchmarks.contains { $0.name == name } }) {
@@ -74,20 +74,20 @@ struct Figure {
                 missed += figure.isMissed ? 1 : 0
             }
         }
-        // Without taking down what background threads of RocksDB still use.
+        // Exit without destructors, because RocksDB's background threads still use global state.
         fflush(nil)
         _exit(missed == 0 ? 0 : 1)
     }
 }
 
-/// The middle one of `count` measurements.
+/// The median of `count` measurements.
 func median(of count: Int = 5, _ measure: () async throws -> Double) async rethrows -> Double {
     var values: [Double] = []
     for _ in 0..<count { values.append(try await measure()) }
     return values.sorted()[count / 2]
 }
 
-/// How many times a second `body` did something, when it did it `count` times.
+/// The operations per second of `body`, which performs `count` operations.
 func rate(_ count: Int, _ body: () async throws -> Void) async rethrows -> Double {
     let clock = ContinuousClock()
     let start = clock.now

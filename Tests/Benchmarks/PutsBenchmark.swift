@@ -3,8 +3,8 @@ internal import Platform
 internal import RealNodes
 internal import TestSupport
 
-/// Puts alone, with no peer beside them: what to run under a profiler. Judge a change by the
-/// processors' time for each put, which other work on the machine hardly moves.
+/// Measures only puts, without a baseline, for use under a profiler. Judge a change by the CPU time
+/// per put, which other work on the machine hardly affects.
 let putsBenchmark = Benchmark(name: "puts") {
     let folder = try ScratchFolder()
     let cluster = try await RealCluster(in: folder.path) { failure in
@@ -30,10 +30,10 @@ let putsBenchmark = Benchmark(name: "puts") {
         }
         figures += [
             figure("puts, \(callerCount) callers", \.rate, "a second", scale: 1),
-            figure("  half within", \.median, "ms", scale: 1e6),
-            figure("  99 % within", \.p99, "ms", scale: 1e6),
-            figure("  all within", \.longest, "ms", scale: 1e6),
-            figure("  of processors, each", \.processorTime, "µs", scale: 1e3),
+            figure("  p50", \.median, "ms", scale: 1e6),
+            figure("  p99", \.p99, "ms", scale: 1e6),
+            figure("  max", \.longest, "ms", scale: 1e6),
+            figure("  CPU time per request", \.processorTime, "µs", scale: 1e3),
         ]
     }
     await cluster.stop()

@@ -1,8 +1,8 @@
 internal import AllocationCounter
 internal import Raft
 
-/// Three cores on one thread, with nothing around them: writes are durable and entries applied as
-/// soon as they are asked for. What remains is what consensus itself costs.
+/// Measures three Raft cores on one thread, without disk or network. Writes are durable and entries
+/// are applied immediately, so only the cost of consensus remains.
 let raftBenchmark = Benchmark(name: "raft") {
     var figures: [Figure] = []
     for batchCount in [1, 8, 64, 256, 1_024] {
@@ -10,7 +10,7 @@ let raftBenchmark = Benchmark(name: "raft") {
         var allocationsPerEntry = 0.0
         let entriesPerSecond = try await median(of: 3) {
             var group = try ThreeCores()
-            group.commit(entryCount / 10, batchCount: batchCount)  // grows what is reused
+            group.commit(entryCount / 10, batchCount: batchCount)  // grows the reused buffers
             let before = allocation_count()
             let measured = await rate(entryCount) {
                 group.commit(entryCount, batchCount: batchCount)
@@ -91,7 +91,7 @@ private struct ThreeCores {
         effects.removeAll()
     }
 
-    /// All but the leader's own first entry, which comes alone.
+    /// Counts the entries, except the leader's empty first entry, which arrives alone.
     private func commandCount(_ entries: Entries) -> Int {
         if let first = entries.first, case .empty = first.payload {
             entries.count - 1

@@ -4,8 +4,8 @@ import Platform
 import Synchronization
 import World
 
-/// Streams and links over loopback, one loop at each end. The bare figure is two threads that
-/// write and read one socket with plain blocking calls.
+/// Measures byte streams and message connections over loopback, with one loop at each end. The
+/// baseline is two threads that write and read one socket with plain blocking calls.
 let streamBenchmark = Benchmark(name: "streams") {
     let near = try EventLoop(name: "near")
     let far = try EventLoop(name: "far")
@@ -27,11 +27,11 @@ let streamBenchmark = Benchmark(name: "streams") {
             peer: (name: "bare sockets", value: bare / 1e9, ratioMin: 0.7)),
         Figure(name: "TLS stream", value: encrypted / 1e9, unit: "GB/s"),
         Figure(
-            name: "256-byte messages over a plain link",
+            name: "256-byte messages over a plain connection",
             value: try await median(of: 3) { try await linkRate(near, far, tls: nil) },
             unit: "a second"),
         Figure(
-            name: "256-byte messages over a TLS link",
+            name: "256-byte messages over a TLS connection",
             value: try await median(of: 3) { try await linkRate(near, far, tls: tls) },
             unit: "a second"),
         Figure(
@@ -67,7 +67,7 @@ private func benchmarkTLS() throws -> TLS {
             authority: authority.certificate.pem(), chain: certificate.pem(), key: keyText))
 }
 
-/// Says once when something is done; the loops' threads tell the benchmark's.
+/// A one-shot event, by which a loop's thread notifies the benchmark.
 private final class Signal: Sendable {
     private let waiting = Mutex<(isDone: Bool, done: CheckedContinuation<Void, Never>?)>(
         (false, nil))
@@ -93,7 +93,7 @@ private final class Signal: Sendable {
 
 // MARK: Streams
 
-/// Writes whenever there is room, until `byteCount` bytes are written; then closes.
+/// Writes whenever the stream has capacity, until `byteCount` bytes are written; then closes.
 private final class Source: StreamHandler {
     private let piece = [UInt8](repeating: 7, count: 256 << 10)
     private let rest: Mutex<Int>
@@ -183,7 +183,7 @@ private func bareRate(byteCount: Int) -> Double {
     return Double(byteCount) / (elapsed / .seconds(1))
 }
 
-// MARK: Links
+// MARK: Messages
 
 /// Sends as many messages as fit, until `count` are sent; then closes.
 private final class Chatter: LinkHandler {
@@ -241,7 +241,7 @@ private func linkRate(
 
 // MARK: Connections
 
-/// Closes as soon as it is open, then makes way for the next.
+/// Closes its connection as soon as it is open, then starts the next connection.
 private final class Visitor: StreamHandler {
     private let next: @Sendable () -> Void
     init(next: @escaping @Sendable () -> Void) { self.next = next }
@@ -278,7 +278,7 @@ private func connectRate(
             })
     }
     return await rate(count) {
-        // Eight under way at a time.
+        // Keep eight connections in flight.
         near.run { for _ in 0..<8 { visit() } }
         await done.wait()
     }

@@ -2,7 +2,7 @@ internal import Crypto
 package import Platform
 package import World
 
-/// A cluster's authority, and certificates by it.
+/// A cluster's certificate authority for tests, which issues node certificates.
 package struct Cluster {
     package let name: String
     private let authority: CertificateAuthority
@@ -14,7 +14,7 @@ package struct Cluster {
             key: .generate(.p256))
     }
 
-    /// Signs as the authority of a cluster that there is does; both in PEM.
+    /// Uses the authority of an existing cluster. The certificate and the key are in PEM format.
     package init(_ name: String, authority certificate: String, key: String) throws {
         self.name = name
         authority = try unsafe CertificateAuthority(
@@ -30,8 +30,8 @@ package struct Cluster {
 
     package func peer(_ node: String) -> PeerName { PeerName("cairn://\(name)/node/\(node)") }
 
-    /// A node's credentials, valid from and to so many days from now. `trusting` another cluster,
-    /// it plays a peer that would accept us.
+    /// A node's credentials, valid between `from` and `to` days from now. With `trusting`, they
+    /// trust that other cluster, to simulate a foreign peer that would accept our certificate.
     package func credentials(
         _ node: String, from: Int64 = -1, to: Int64 = 1, trusting other: Cluster? = nil
     ) throws -> TLSCredentials {

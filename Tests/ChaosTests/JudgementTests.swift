@@ -4,7 +4,7 @@ import Testing
 import TestSupport
 import World
 
-/// What a run is judged by, on histories and times written down by hand.
+/// Tests the checks of a chaos run, on handwritten histories and times.
 @Suite struct JudgementTests {
     struct Story: CustomTestStringConvertible, Sendable {
         let testDescription: String
@@ -43,19 +43,20 @@ import World
             record.does(.write(1), .refused)
             record.does(.read, .read(1))
         },
-        Story(testDescription: "one without an answer comes late", isFlawed: false) { record in
+        Story(testDescription: "an unanswered write takes effect late", isFlawed: false) { record in
             record.does(.write(1), .unknown)
             record.does(.read, .read(0), by: 2)
             record.does(.read, .read(1), by: 2)
         },
-        Story(testDescription: "and then goes again", isFlawed: true) { record in
+        Story(testDescription: "an unanswered write appears and vanishes", isFlawed: true) {
+            record in
             record.does(.write(1), .unknown)
             record.does(.read, .read(1), by: 2)
             record.does(.read, .read(0), by: 2)
         },
     ]
 
-    @Test(arguments: stories) func `a history is judged as its story says`(_ story: Story) {
+    @Test(arguments: stories) func `a history gets the expected verdict`(_ story: Story) {
         var record = KeyRecord("register")
         record.does(.write(0), .done)
         story.happens(&record)
@@ -72,7 +73,7 @@ import World
                 + "(needs nft)\n")
     }
 
-    @Test func `a time without writes counts while a majority is well, and no other does`() {
+    @Test func `a gap between writes counts only while a majority is healthy`() {
         let clock = ManualClock()
         let progress = Progress(by: clock)
         clock.advance(by: .seconds(60))
@@ -86,13 +87,13 @@ import World
         clock.advance(by: .seconds(60))
         progress.count(true)
         #expect(progress.gaps.map(\.time) == [.seconds(2), .seconds(1)])
-        // Nothing has to come for it to be seen.
+        // A gap is visible before the next write ends it.
         clock.advance(by: .seconds(7))
         #expect(progress.longestGap == .seconds(7))
         #expect(progress.gaps.first?.end == clock.now())
     }
 
-    /// In the place of `cairn`: makes a cluster that never is one.
+    /// A script stands in for `cairn`, and its server never becomes ready.
     @Test(arguments: [
         ("exec sleep 60", "node 1 is not ready after 1.0 seconds"),
         ("exit 3", "node 1 ended by itself, with code 3"),

@@ -10,10 +10,10 @@ import World
 @Suite struct ChunkCrashTests {
     /// `@unchecked Sendable`: a simulation runs on one thread.
     private final class Model: @unchecked Sendable {
-        /// Nil: removed.
+        /// Nil means that the chunk was removed.
         var contents: [Digest: [UInt8]?] = [:]
-        /// What came since the last start, and when it was acknowledged. Of changes whose
-        /// acknowledgement the process didn't live to see, either outcome is right.
+        /// The changes since the last start, and when each was acknowledged. If the process died
+        /// before a change was acknowledged, either outcome is correct.
         var news: [(at: Instant, id: Digest, content: [UInt8]?)] = []
         var unsure: Set<Digest> = []
         var isBroken = false

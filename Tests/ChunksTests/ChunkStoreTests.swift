@@ -8,7 +8,7 @@ import TestSupport
 import Testing
 import World
 
-/// On real files, past the page cache.
+/// Tests on real files, with direct I/O.
 @Suite struct ChunkStoreTests {
     private let folder: ScratchFolder
     private let files: SystemFiles
@@ -45,7 +45,7 @@ import World
         }
     }
 
-    @Test func `a chunk that is stored takes no more room`() throws {
+    @Test func `a chunk that is stored takes no more space`() throws {
         let store = try open()
         let content = contents(1)[0]
         try store.write([chunk(content), chunk(content)], at: 0)
@@ -68,7 +68,7 @@ import World
         for content in contents { #expect(try reader.content(of: id(of: content)) == content) }
     }
 
-    @Test func `removed chunks give their room back and stay removed`() throws {
+    @Test func `removed chunks free their space and stay removed`() throws {
         let contents = (0..<8).map { [UInt8](repeating: $0, count: 1 << 20) }
         let store = try open()
         try store.write(contents.map(chunk), at: 0)
@@ -91,7 +91,7 @@ import World
                 #expect(try reader.content(of: id(of: content)) == content)
             }
         }
-        // Stored once more, it is there, whatever is removed again after a restart.
+        // A chunk that is stored again survives the replay of its removal after a restart.
         let again = try open()
         try again.write([chunk(contents[0])], at: 0)
         #expect(try open().reader().content(of: id(of: contents[0])) == contents[0])
@@ -189,7 +189,7 @@ import World
     }
 }
 
-/// Deleting chunks that nobody needs any more.
+/// Tests of the deletion of unreferenced chunks.
 extension ChunkStoreTests {
     private static let (first, second) = (
         [UInt8](repeating: 1, count: 5_000), [2, 2, 2] as [UInt8]
@@ -206,7 +206,7 @@ extension ChunkStoreTests {
         #expect(store.inventory.byteCounts(of: [ids[0]], at: 150) == [nil])
         #expect(store.inventory.byteCounts(of: [ids[0]], at: 200) == [5_000], "it has ended")
         #expect(try reader.content(of: ids[0]) == Self.first)
-        // The second is stored again, which makes it another one.
+        // The second chunk is stored again, which invalidates its condemnation.
         try store.write([chunk(Self.second)], at: 150)
         #expect(store.inventory.byteCounts(of: [ids[1]], at: 150) == [3])
         try store.delete(Array(zip(ids, numbers)), at: 160)
@@ -218,7 +218,7 @@ extension ChunkStoreTests {
     @Test func `the inventory follows all changes, and is the same after a start`() throws {
         let index = MemoryStore(on: MemoryDevice())
         let store = try open(index)
-        // Few buckets have these, so that each has many.
+        // These hashes fall into few buckets, so that each bucket has many entries.
         let contents = (0..<40_000).map { Array("\($0)".utf8) }.filter { id(of: $0).bytes[0] < 3 }
         let ids = contents.map(id)
         try store.write(contents.map(chunk), at: 0)
@@ -253,7 +253,7 @@ extension ChunkStoreTests {
         #expect(try reader.content(of: id(of: Self.first)) == Self.first)
     }
 
-    @Test func `a start gives back the room of a chunk whose slices weren't finished`() throws {
+    @Test func `recovery frees the space of a chunk whose slices weren't finished`() throws {
         let store = try open { $0.sliceByteCount = 8 << 10 }
         #expect(try store.beginSlices(of: chunk(Self.large)))
         #expect(try store.writeSlice() == .unfinished)
@@ -263,7 +263,7 @@ extension ChunkStoreTests {
         #expect(volume.count > 20 << 10 && volume.prefix(20 << 10).allSatisfy { $0 == 0 })
     }
 
-    @Test func `slices are given up if the chunk was stored and removed meanwhile`() throws {
+    @Test func `slices are abandoned if the chunk was stored and removed meanwhile`() throws {
         let store = try open { $0.sliceByteCount = 8 << 10 }
         #expect(try store.beginSlices(of: chunk(Self.large)))
         #expect(try store.writeSlice() == .unfinished)
@@ -300,11 +300,11 @@ extension ChunkStoreTests {
         #expect(try store.deleted(before: 3).count == 0)
         let gone = try store.reader().read(id, evenIfDeleted: true) { AlignedBuffer(capacity: $0) }
         #expect(gone == nil)
-        // Not even without the index.
+        // Rebuilding the index doesn't bring the chunk back either.
         #expect(try open().reader().content(of: id) == nil)
     }
 
-    @Test func `what a volume had that is missing isn't stored any more`() throws {
+    @Test func `the chunks of a missing volume are no longer stored`() throws {
         let index = MemoryStore(on: MemoryDevice())
         let store = try open(index)
         try store.write([chunk(Self.first)], at: 0)
@@ -354,7 +354,7 @@ extension ChunkStoreTests {
         #expect(try store.reader().content(of: id(of: [3])) == [3])
     }
 
-    @Test func `a damaged copy is replaced when the chunk comes once more`() throws {
+    @Test func `a damaged replica is replaced when the chunk is written again`() throws {
         let store = try open()
         try store.write([chunk(Self.first)], at: 0)
         try damageVolume { $0[200] = 77 }

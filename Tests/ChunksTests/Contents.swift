@@ -7,7 +7,7 @@ import World
 struct Contents {
     var draws: Draws
 
-    /// No two are equal.
+    /// Every chunk is distinct.
     mutating func next(byteCountMax: Int = 20_000) -> [UInt8] {
         let head = (0..<16).map { _ in UInt8(draws.below(256)) }
         return head + [UInt8](repeating: head[0], count: draws.below(byteCountMax))

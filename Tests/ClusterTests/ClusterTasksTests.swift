@@ -12,7 +12,7 @@ import World
 /// A node that leads all of its groups, on a virtual machine.
 @Suite struct ClusterTasksTests {
     @Test(arguments: [GroupMachines.firstShard, GroupMachines.map])
-    func `a group in which nothing is to be done comes to rest`(_ group: UInt64) throws {
+    func `a group without work becomes quiescent`(_ group: UInt64) throws {
         let simulator = Simulator(seed: 1)
         let network = VirtualNetwork(simulator: simulator)
         var setup = NodeSetup(

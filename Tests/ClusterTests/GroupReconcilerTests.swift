@@ -22,7 +22,7 @@ import World
             slotCount: 0, revision: 6, founder: founder)
     }
 
-    /// Of node 1, with these tables read at this second.
+    /// The steps that node 1's reconciler takes after it reads these tables at this second.
     private func read(
         _ reconciler: inout GroupReconciler, _ shards: [UInt64: ShardRow], at time: UInt64,
         _ replicas: [UInt64: GroupReconciler.View.Replica], state: NodeState = .active
@@ -65,14 +65,14 @@ import World
 
     private let control = GroupReconciler.View.Replica(hasLeader: true, members: [1, 2, 3])
 
-    @Test func `a newcomer begins with the control group`() {
+    @Test func `a new node starts with the control group`() {
         var reconciler = reconciler
         var effects = GroupReconciler.Effects()
         reconciler.step(.look(view(1, applied: 0, [:])), into: &effects)
         #expect(effects.steps == [.create(0, isFirst: false)])
     }
 
-    @Test func `a new shard's first replica is made in the store that its row names`() {
+    @Test func `a new shard's first replica is created in the store that its row names`() {
         var reconciler = reconciler
         let shards: [UInt64: ShardRow] = [
             0: Self.shard([1, 2, 3]), 5: Self.shard([1], .starting, founder: 11),
@@ -81,7 +81,7 @@ import World
         #expect(steps == [.create(5, isFirst: true)])
     }
 
-    @Test func `and in no other of the same node`() {
+    @Test func `a different store of the same node does not found the shard`() {
         var reconciler = reconciler
         let shards: [UInt64: ShardRow] = [
             0: Self.shard([1, 2, 3]), 5: Self.shard([1], .starting, founder: 10),
@@ -90,7 +90,7 @@ import World
         #expect(steps == [.create(5, isFirst: false)])
     }
 
-    @Test func `tables that could not be read are asked for again`() {
+    @Test func `tables that could not be read are requested again`() {
         var reconciler = reconciler
         for _ in 0..<2 {
             var effects = GroupReconciler.Effects()
@@ -100,7 +100,7 @@ import World
         }
     }
 
-    @Test func `a store that the cluster knows under another name is reported`() {
+    @Test func `a node reports an incarnation that the cluster doesn't know yet`() {
         var settings = GroupReconciler.Settings(versions: 1...1)
         settings.voterCountMax = 3
         var reconciler = GroupReconciler(1, 99, settings)
@@ -125,7 +125,7 @@ import World
         #expect(read(&reconciler, [7: row], at: 30, replicas) == [.clear(7)])
     }
 
-    @Test func `a replica of a shard that is no more is cleared away after a time`() {
+    @Test func `a replica of a removed shard is deleted after a while`() {
         var reconciler = reconciler
         let shards: [UInt64: ShardRow] = [0: Self.shard([1, 2, 3])]
         let replicas: [UInt64: GroupReconciler.View.Replica] = [
@@ -137,12 +137,12 @@ import World
         }
         let cleared = read(&reconciler, shards, at: 62, replicas)
         #expect(cleared == [.clear(7)])
-        // (5).
+        // Invariant 5: a step in progress is not repeated.
         let again = read(&reconciler, shards, at: 63, replicas)
         #expect(again == [])
     }
 
-    @Test func `tables from before are not enough for a replica whose log says that it votes`() {
+    @Test func `stale tables do not remove a replica whose log says that it votes`() {
         var reconciler = reconciler
         let shards: [UInt64: ShardRow] = [0: Self.shard([1, 2, 3]), 7: Self.shard([2, 3, 4])]
         let replicas: [UInt64: GroupReconciler.View.Replica] = [
@@ -158,7 +158,7 @@ import World
         #expect(effects.ask == .nodes(NodesQuery(after: 0, countMax: 1000)))
     }
 
-    @Test func `nor is anything for one that hears a leader`() {
+    @Test func `a replica that has a leader is never removed`() {
         var reconciler = reconciler
         let shards: [UInt64: ShardRow] = [0: Self.shard([1, 2, 3]), 7: Self.shard([2, 3, 4])]
         let replicas: [UInt64: GroupReconciler.View.Replica] = [

@@ -9,12 +9,12 @@ import Testing
 import VirtualWorld
 import World
 
-/// A node on a virtual machine that leads some groups, and can't reach the others' majority.
+/// Tests with a node on a virtual machine that leads some groups, and has no quorum in the others.
 @Suite struct LocalClientTests {
     private static let led = UInt64(1)...50
     private static let leaderless = UInt64(51)...53
 
-    /// `@unchecked Sendable`, because all of it runs on the test's thread.
+    /// `@unchecked Sendable`, because the object is only used on the test's thread.
     private final class Subject: @unchecked Sendable {
         let simulator = Simulator(seed: 1)
         let machine: VirtualWorld.Machine
@@ -87,12 +87,12 @@ import World
             #expect(done.count == 5000 && subject.answers.count == 5000)
             return (done.map(\.at).max() ?? began) - began
         }
-        // 6,000 more requests cost some milliseconds of the lane. An election takes hundreds.
+        // 6,000 more requests take a few milliseconds on the lane. An election takes hundreds.
         let (alone, together) = (try time(withOthers: false), try time(withOthers: true))
         #expect(together < alone + .milliseconds(20))
     }
 
-    @Test func `who waits for a leader in vain is told that nothing was done`() throws {
+    @Test func `a request that times out without a leader is reported as not executed`() throws {
         let subject = try Subject()
         subject.put(1000, in: Self.leaderless.lowerBound, within: .seconds(3))
         subject.simulator.run(for: .milliseconds(2900))

@@ -9,7 +9,7 @@ import Testing
             source: source, target: target, sequence: sequence, row: DeliveryRow(node: sequence))
     }
 
-    /// What one step asks for.
+    /// The effects of one step.
     private static func step(_ outbox: inout OutboxDelivery, _ input: OutboxDelivery.Input)
         -> OutboxDelivery.Effects
     {
@@ -18,7 +18,7 @@ import Testing
         return effects
     }
 
-    @Test func `of two drives one delivery is under way, and cleared before the next`() {
+    @Test func `a pair of drives has one delivery in flight, cleared before the next`() {
         var outbox = OutboxDelivery()
         #expect(Self.step(&outbox, .begin).look?.cursor == nil)
         let (first, second) = (Self.delivery(1, 2, 1), Self.delivery(1, 2, 2))
@@ -31,7 +31,7 @@ import Testing
         #expect(!outbox.hasFailed && !outbox.isUnderWay)
     }
 
-    @Test func `what fails holds up its two drives and nobody else`() {
+    @Test func `a failed delivery holds up only its own pair of drives`() {
         var outbox = OutboxDelivery()
         _ = Self.step(&outbox, .begin)
         let (first, other) = (Self.delivery(1, 2, 1), Self.delivery(1, 3, 1))
@@ -47,7 +47,7 @@ import Testing
         #expect(outbox.hasFailed)
     }
 
-    @Test func `what is refused comes behind the target's last in the next round`() {
+    @Test func `a refused delivery follows the target's last one in the next round`() {
         var outbox = OutboxDelivery()
         let (first, second) = (Self.delivery(1, 2, 7), Self.delivery(1, 2, 8))
         let page = DeliveriesAnswer(deliveries: [first, second], cursor: [1])
@@ -55,7 +55,7 @@ import Testing
         _ = Self.step(&outbox, .begin)
         #expect(Self.step(&outbox, .looked(page)).deliver == [first])
         #expect(Self.step(&outbox, .refused(first, place)).look?.cursor == [1])
-        // Of the same round, over two pages: that would leave out what was refused.
+        // Later deliveries on the next two pages wait too: sending them would skip the refused one.
         let more = DeliveriesAnswer(deliveries: [Self.delivery(1, 2, 9)], cursor: [2])
         let next = Self.step(&outbox, .looked(more))
         #expect(next.deliver == [] && next.resume == [] && next.look?.cursor == [2])
@@ -74,7 +74,7 @@ import Testing
         #expect(Self.step(&outbox, .cleared(first, isDone: true)).deliver == [second])
     }
 
-    @Test func `no more than four pairs are under way, and all pages are read`() {
+    @Test func `at most four pairs are in progress, and all pages are read`() {
         var outbox = OutboxDelivery()
         _ = Self.step(&outbox, .begin)
         let deliveries = (1...6).map { Self.delivery(1, $0, 1) }

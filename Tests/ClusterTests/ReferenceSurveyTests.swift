@@ -21,21 +21,21 @@ import Testing
         .references(shard: shard, ReferencesAnswer(areReferenced: found))
     }
 
-    @Test func `a chunk is referenced to where any shard says so`() {
+    @Test func `a chunk is referenced if any shard says so`() {
         var survey = ReferenceSurvey(chunks: Self.chunks)
         #expect(survey.query.chunks == Self.chunks[0] + Self.chunks[1])
         #expect(Self.step(&survey, .begin).table != nil)
         #expect(Self.step(&survey, .table(Self.table(5, 2, 1, 2))).shards == [1, 2])
         #expect(Self.step(&survey, Self.found(2, [0, 1])) == ReferenceSurvey.Effects())
-        // Once more, and late.
+        // A late duplicate of an answer is ignored.
         #expect(Self.step(&survey, Self.found(2, [0, 0])) == ReferenceSurvey.Effects())
         #expect(Self.step(&survey, Self.found(1, [0, 0])).table != nil)
         let outcome = Self.step(&survey, .table(Self.table(5, 2, 1, 2))).outcome
         #expect(outcome == .areReferenced([false, true]))
     }
 
-    /// The first shard was asked before a slot came to it, the second after it had gone.
-    @Test func `what moved meanwhile is asked for again`() {
+    /// The first shard was queried before a slot moved to it, the second after the slot had left.
+    @Test func `all shards are queried again after a slot has moved`() {
         var survey = ReferenceSurvey(chunks: Self.chunks)
         _ = Self.step(&survey, .begin)
         _ = Self.step(&survey, .table(Self.table(5, 1, 2)))
@@ -48,7 +48,7 @@ import Testing
         #expect(outcome == .areReferenced([true, false]))
     }
 
-    @Test func `where slots move all the time nothing is known`() {
+    @Test func `the result is unknown if slots keep moving`() {
         var survey = ReferenceSurvey(chunks: Self.chunks)
         _ = Self.step(&survey, .begin)
         for epoch in 1...3 as ClosedRange<UInt64> {
@@ -58,7 +58,7 @@ import Testing
         #expect(Self.step(&survey, .table(Self.table(4, 1))).outcome == .unknown)
     }
 
-    @Test func `without an answer nothing is known`() {
+    @Test func `the result is unknown without an answer`() {
         let inputs: [ReferenceSurvey.Input] = [
             .references(shard: 1, nil), Self.found(1, [0]), .table(nil), .table(Self.table(6)),
         ]

@@ -26,7 +26,7 @@ import Testing
                 noteCountLeft: left))
     }
 
-    /// What is asked with each reply, in few words.
+    /// Runs a move with these replies, and returns a short description of each request.
     private static func asked(
         _ state: MoveState, _ replies: [SlotMover.Reply]
     ) -> (words: [String], mover: SlotMover) {
@@ -84,7 +84,7 @@ import Testing
             ])
     }
 
-    @Test func `a move that was given up is undone at both ends, the source first`() {
+    @Test func `an aborted move is undone at both ends, the source first`() {
         let (words, _) = Self.asked(
             .frozen,
             [
@@ -100,7 +100,7 @@ import Testing
             ])
     }
 
-    @Test func `a slot that is not frozen is not taken for copied`() {
+    @Test func `a slot that is not frozen does not count as copied`() {
         let (words, mover) = Self.asked(
             .frozen,
             [
@@ -111,7 +111,7 @@ import Testing
         #expect(mover.hasFailed)
     }
 
-    @Test func `what an earlier move has left behind is cleared first`() {
+    @Test func `leftovers of an earlier move are cleared first`() {
         let (words, _) = Self.asked(
             .begun,
             [
@@ -126,7 +126,7 @@ import Testing
             ])
     }
 
-    @Test func `a copy that is too long for a round goes on with the next one`() {
+    @Test func `a copy that is too long for one round continues in the next`() {
         let rows = SlotPosition(key: [1], hasAllKeys: false, note: 0)
         let piece = [
             Self.exported(.leaving, to: rows), Self.slot(.importing, position: Self.start),
@@ -139,7 +139,7 @@ import Testing
         #expect(mover.isUnfinished && !mover.hasFailed)
     }
 
-    @Test func `what fails ends the move's part in the round`() {
+    @Test func `a failed request postpones the move to the next round`() {
         let (words, mover) = Self.asked(.switched, [.failed])
         #expect(words == ["serve at 2"])
         #expect(mover.hasFailed)

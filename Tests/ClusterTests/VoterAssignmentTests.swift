@@ -18,7 +18,7 @@ import Testing
         }
     }
 
-    /// Every shard is given what is wanted at once, until nothing changes any more.
+    /// Applies the assignment to every shard at once, and repeats that until nothing changes.
     private func rest(
         _ nodes: [ClusterView.Node], _ members: [UInt64: NodeSet]
     ) -> (members: [UInt64: NodeSet], roundCount: Int) {
@@ -32,7 +32,7 @@ import Testing
         return (members, 100)
     }
 
-    @Test func `shards spread over nodes that come, and come to rest`() {
+    @Test func `shards spread over new nodes, and then stop moving`() {
         var members: [UInt64: NodeSet] = [0: [1, 2, 3]]
         for shard in 1...16 { members[UInt64(shard)] = [1, 2, 3] }
         let (settled, roundCount) = rest(nodes(8), members)
@@ -44,7 +44,7 @@ import Testing
         #expect(settled[0] == [1, 2, 3])
     }
 
-    @Test func `no two voters share a zone where there are three`() {
+    @Test func `no two voters share a zone if there are three zones`() {
         let members: [UInt64: NodeSet] = [0: [1, 2, 3], 1: [1, 4, 7], 2: [2, 5, 8]]
         let zones = ["a", "b", "c"]
         let (settled, _) = rest(nodes(9, zones: zones), members)
@@ -54,7 +54,7 @@ import Testing
         }
     }
 
-    @Test func `a shard with a member too many loses the one that has the most`() {
+    @Test func `a shard with a surplus member drops the most loaded one`() {
         let members: [UInt64: NodeSet] = [
             0: [1, 2, 3], 1: [1, 2, 3, 4], 2: [1, 2, 3], 3: [1, 2, 3],
         ]
@@ -62,7 +62,7 @@ import Testing
         #expect(assignment.voters(of: 1) == [1, 2, 4])
     }
 
-    @Test func `chosen nodes vote in the group, wherever they are and whatever else they have`() {
+    @Test func `pinned nodes vote in the group, regardless of zone and load`() {
         let members: [UInt64: NodeSet] = [
             0: [1, 2, 3], 1: [1, 2, 3], 2: [1, 2, 4], 3: [1, 2, 4],
         ]
@@ -71,7 +71,7 @@ import Testing
         #expect(VoterAssignment(view, controlGroup: 0).voters(of: 1) == [1, 2, 4])
         view.homes = [1: [4]]
         #expect(VoterAssignment(view, controlGroup: 0).voters(of: 1).contains(4))
-        // Another takes the place of one that is lost, or goes.
+        // Another node replaces a pinned node that is lost or draining.
         let gone = [
             ClusterView.Node(4, .active, isLost: true), ClusterView.Node(4, .draining),
         ]
@@ -84,7 +84,7 @@ import Testing
         }
     }
 
-    @Test func `a node without the metadata role votes in no group, and reads along`() {
+    @Test func `a node without the metadata role votes in no group, and is a learner`() {
         let nodes = [
             ClusterView.Node(1, .active), ClusterView.Node(2, .active, hostsGroups: false),
         ]
@@ -94,7 +94,7 @@ import Testing
         #expect(assignment.readers == [2])
     }
 
-    @Test func `no more read along than a group may have members`() {
+    @Test func `the number of learners respects the limit for members`() {
         var view = cluster(nodes(100), [0: [1, 2, 3]])
         view.memberCountMax = 64
         let assignment = VoterAssignment(view, controlGroup: 0)

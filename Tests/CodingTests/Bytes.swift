@@ -1,6 +1,6 @@
 import Coding
 
-// The macros of the tests cannot carry spans, so these take arrays.
+// Test macros can't capture spans, so these helpers take arrays.
 
 func checksum(_ bytes: [UInt8]) -> UInt32 {
     CRC32C.checksum(of: RawSpan(_elements: bytes.span))

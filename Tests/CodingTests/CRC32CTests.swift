@@ -25,7 +25,7 @@ import Testing
         #expect(checksum(bytes) == expected)
     }
 
-    /// The definition, a bit at a time.
+    /// A bit-by-bit reference implementation.
     private func slow(_ bytes: [UInt8]) -> UInt32 {
         ~bytes.reduce(UInt32.max) { register, byte in
             (0..<8).reduce(register ^ UInt32(byte)) { register, _ in
@@ -46,7 +46,7 @@ import Testing
         }
     }
 
-    @Test func `pieces have the value of the whole, also from a stored value on`() {
+    @Test func `the checksum of pieces equals that of the whole, also when resumed`() {
         var draws = Draws(seed: 4)
         let bytes = draws.bytes(5000)
         for cut in [0, 1, 8, 2500, 4999, 5000] {

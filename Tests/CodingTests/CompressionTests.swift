@@ -11,7 +11,7 @@ import Testing
         ]
     }()
 
-    @Test(arguments: [1, 3, 19]) func `what is compressed is decompressed`(_ level: Int) throws {
+    @Test(arguments: [1, 3, 19]) func `compression round-trips`(_ level: Int) throws {
         var compressor = try Compressor(level: level)
         var decompressor = Decompressor()
         for content in Self.contents + Self.contents.reversed() {
@@ -34,7 +34,7 @@ import Testing
         #expect(throws: CompressionError.unknownLevel(level)) { try compress([], level: level) }
     }
 
-    @Test func `content that does not get small enough is told by nil`() throws {
+    @Test func `compressing into too small a buffer returns nil`() throws {
         var compressor = try Compressor(level: 1)
         for (content, fits) in [(Self.contents[3], false), (Self.contents[4], true)] {
             var target = [UInt8](repeating: 0, count: content.count * 7 / 8)
@@ -45,7 +45,7 @@ import Testing
         }
     }
 
-    @Test func `a bomb is refused before it goes off`() throws {
+    @Test func `a decompression bomb is rejected before it is expanded`() throws {
         let bomb = try compress([UInt8](repeating: 0, count: 3_000_000))
         #expect(bomb.count < 500)
         #expect(throws: CompressionError.tooLarge(claimed: 3_000_000, byteCountMax: 2_999_999)) {
@@ -54,7 +54,8 @@ import Testing
         #expect(try decompress(bomb, byteCountMax: 3_000_000).count == 3_000_000)
     }
 
-    /// Blocks of one repeated byte ("RLE") behind a header with a window and no length.
+    /// Builds a frame of run-length (RLE) blocks, whose header has a window size but no content
+    /// size.
     private func frameOfUnknownLength(blockCount: Int) -> [UInt8] {
         let header: [UInt8] = [0x28, 0xb5, 0x2f, 0xfd, 0x00, 0x38]  // window 128 KiB
         let byteCount = 1 << 17
@@ -65,7 +66,7 @@ import Testing
         return header + blocks
     }
 
-    @Test func `a bomb that does not tell its length is refused at the bound`() throws {
+    @Test func `a decompression bomb without a declared size is rejected at the limit`() throws {
         let bomb = frameOfUnknownLength(blockCount: 8)
         let content = [UInt8](repeating: 0x2a, count: 8 << 17)
         #expect(try decompress(bomb, byteCountMax: 8 << 17) == content)
@@ -77,7 +78,7 @@ import Testing
         }
     }
 
-    @Test func `a frame that lies about its length is damaged, not believed`() throws {
+    @Test func `a frame with a false content size is rejected as corrupt`() throws {
         var frame = try compress(Array(String(repeating: "stone ", count: 100).utf8))
         #expect(frame[4] & 0xe0 == 0x60)  // one segment, two bytes of length
         frame[5] &+= 1
@@ -86,7 +87,7 @@ import Testing
         #expect(throws: CompressionError.self) { try decompress(frame, byteCountMax: 1 << 20) }
     }
 
-    @Test func `cut, changed and followed frames are typed errors`() throws {
+    @Test func `truncated frames, modified frames and trailing bytes are typed errors`() throws {
         for frame in [try compress(Self.contents[4]), frameOfUnknownLength(blockCount: 3)] {
             for count in 0..<frame.count {
                 #expect(throws: CompressionError.self) {
@@ -111,7 +112,7 @@ import Testing
         }
     }
 
-    @Test func `a context is as good as new after an error`() throws {
+    @Test func `a context is reusable after an error`() throws {
         var decompressor = Decompressor()
         for content in Self.contents {
             let frame = try compress(content)

@@ -4,7 +4,7 @@ import Schema
 import Testing
 
 @Suite struct AccountTests {
-    @Test func `administrators do everything but what only a node can know`() throws {
+    @Test func `administrators may do everything except report facts about nodes`() throws {
         var group = try ControlGroup()
         let ann = try group.account("ann")
         let create = ControlCommandBody.createGroup(CreateGroup(name: "team", notes: ""))
@@ -19,7 +19,7 @@ import Testing
         #expect(try group.credentials(ann) == nil)
         group.actor = 99
         #expect(try group.refused(create) == .forbidden)
-        // What is taken from an administrator is gone at once.
+        // Losing the administrator role takes effect at once.
         group.actor = 0
         try group.done(.updateAccount(UpdateAccount(account: ann, isAdministrator: true)))
         try group.done(.set(1, .disabled))
@@ -27,7 +27,7 @@ import Testing
         #expect(try group.refused(create) == .forbidden)
     }
 
-    @Test func `people change their own password and sessions, and nobody else's`() throws {
+    @Test func `users can change only their own password and sessions`() throws {
         var group = try ControlGroup()
         let ann = try group.account("ann")
         let ben = try group.account("ben")
@@ -48,7 +48,7 @@ import Testing
     @Test func `a token finds its account until it is revoked or expires`() throws {
         var group = try ControlGroup()
         let ann = try group.account("ann")
-        try group.done(.set("account.session-time", 60 * ControlGroup.second))
+        try group.done(.set("account.session-lifetime", 60 * ControlGroup.second))
         func found(_ hash: Int) throws -> AccountAnswer? {
             try group.account(AccountQuery(token: ControlGroup.bytes(hash)))
         }
@@ -66,7 +66,8 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    @Test func `the oldest session makes room for a new one, and other tokens don't`() throws {
+    @Test func `at the limit a new session evicts the oldest, and other tokens are refused`() throws
+    {
         var limits = ControlLimits()
         limits.accountTokenCountMax = 2
         var group = try ControlGroup(limits: limits)
@@ -79,7 +80,7 @@ import Testing
         #expect(try group.refused(.token(ann, 5, .program)) == .tooManyAccountTokens)
     }
 
-    @Test func `the last active administrator stays`() throws {
+    @Test func `the last active administrator can't be removed`() throws {
         var group = try ControlGroup()
         let demote = ControlCommandBody.updateAccount(
             UpdateAccount(account: 1, isAdministrator: false))
@@ -126,7 +127,7 @@ import Testing
         #expect(Set(new).isDisjoint(with: discarded))
     }
 
-    @Test func `names and addresses are found without regard to case, and are there once`() throws {
+    @Test func `names and email addresses are unique and case-insensitive`() throws {
         var group = try ControlGroup()
         let ann = try group.account("Ann.Lee", email: "Ann@X.org")
         func create(_ name: String, _ email: String?) -> ControlCommandBody {
@@ -144,16 +145,16 @@ import Testing
         "", "a", "@x", "a@", "a b@x.org", "a@b@x.org", "a@x..org", "a@-x", "a@x-", "é@x.org",
         "a@é.org", String(repeating: "a", count: 251) + "@x.y",
     ])
-    func `what is no address is refused`(_ email: String) throws {
+    func `an invalid email address is refused`(_ email: String) throws {
         var group = try ControlGroup()
         let create = CreateAccount(
             name: "ann", displayName: "A", email: email, isAdministrator: false)
         #expect(try group.refused(.createAccount(create)) == .emailMalformed)
     }
 
-    // MARK: Log-ins
+    // MARK: Logins
 
-    @Test func `too many failures in a row lock an account for a time, and for everybody`() throws {
+    @Test func `too many failed logins in a row lock an account temporarily`() throws {
         var group = try ControlGroup()
         let ann = try group.account("ann")
         let revision = try group.account(AccountQuery(account: ann))?.account.row.revision
@@ -162,7 +163,7 @@ import Testing
         try group.done(.login(ann, true))
         #expect(try group.credentials(ann)?.login == nil)
         for _ in 0..<2 { try group.done(.login(ann, false)) }
-        // What was long ago does not count.
+        // Old failures don't count.
         group.time += 15 * 60 * ControlGroup.second
         for _ in 0..<2 { try group.done(.login(ann, false)) }
         let until = try #require(try group.done(.login(ann, false)).lockedUntil)
@@ -173,7 +174,7 @@ import Testing
         #expect(try group.account(AccountQuery(account: ann))?.lockedUntil == until)
         group.time = until
         try group.done(.login(ann, true))
-        // Nobody who reads and changes the account was disturbed by all that.
+        // The logins didn't change the account's revision.
         #expect(try group.account(AccountQuery(account: ann))?.account.row.revision == revision)
     }
 
@@ -192,7 +193,7 @@ import Testing
         #expect(try group.tokens(of: ann) == [])
     }
 
-    @Test func `who is disabled does not get in, and is logged out`() throws {
+    @Test func `a disabled account is logged out and can't log in`() throws {
         var group = try ControlGroup()
         let ann = try group.account("ann")
         try group.done(.token(ann, 1))
@@ -204,7 +205,7 @@ import Testing
         try group.done(.login(ann, true))
     }
 
-    @Test func `a one-time password and a recovery code count once`() throws {
+    @Test func `one-time codes and recovery codes can be used only once`() throws {
         var group = try ControlGroup()
         let ann = try group.account("ann")
         func use(_ step: UInt64) -> ControlCommandBody {
@@ -234,7 +235,7 @@ import Testing
 
     // MARK: Groups and domains
 
-    @Test func `members are listed from both sides, by pages`() throws {
+    @Test func `memberships are listed by group and by account, in pages`() throws {
         var limits = ControlLimits()
         limits.membershipCountMax = 2
         limits.memberCountOfGroupMax = 4
@@ -262,7 +263,7 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    @Test func `an account is of a domain when the cluster knows that`() throws {
+    @Test func `an account belongs to a domain once that domain is registered`() throws {
         var group = try ControlGroup()
         let ann = try group.account("ann", email: "ann@X.org")
         let ben = try group.account("ben", email: "ben@x.org")
@@ -275,7 +276,7 @@ import Testing
         #expect(try group.account(AccountQuery(account: ann))?.domain == nil)
     }
 
-    @Test func `an account knows its drive and those of its groups, each another one`() throws {
+    @Test func `an account and each of its groups have distinct drives`() throws {
         var group = try ControlGroup()
         try group.done(.putDomain(PutDomain(name: "x.org", notes: "", revision: 0)))
         let accounts = try (0..<50).map { try group.account("a\($0)", email: "\($0)@x.org") }
@@ -287,7 +288,7 @@ import Testing
         #expect(OwnDrives.drive(ofGroup: accounts[0]) != answers[0].drive)
     }
 
-    @Test func `the quota is the account's own, or as the settings say`() throws {
+    @Test func `an account without its own quota gets the default`() throws {
         var group = try ControlGroup()
         let ann = try group.account("ann")
         func quota() throws -> UInt64? {

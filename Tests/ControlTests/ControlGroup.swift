@@ -4,7 +4,7 @@ import KeyValue
 import Schema
 import Testing
 
-/// The rows of one control group, and short words for asking them.
+/// A control group's rows, with shorthands for commands and queries.
 struct ControlGroup {
     static let second = Founding.second
     static let hour = Founding.hour
@@ -16,7 +16,7 @@ struct ControlGroup {
     var actor: UInt64 = 0
     var request: ControlRequest?
 
-    /// With a founder, node 1, and its administrator, account 1.
+    /// Creates a cluster with node 1 and an administrator, account 1.
     init(
         limits: ControlLimits = ControlLimits(),
         on store: any StoreReader = MemoryStore(on: MemoryDevice())
@@ -53,7 +53,7 @@ struct ControlGroup {
             to: &rows)
     }
 
-    /// What `apply` would answer next; nothing changes.
+    /// Returns the answer to a dry run of the command.
     func attempt(_ body: ControlCommandBody) throws -> ControlQueryAnswerAnswer {
         let command = ControlCommand(actor: 0, body: body)
         return try ask(.trial(TrialQuery(command: command, time: time + Self.second)))
@@ -71,7 +71,7 @@ struct ControlGroup {
         return answer
     }
 
-    /// Why it was refused; nothing may have changed.
+    /// Returns the reason for the refusal, and checks that no row changed.
     mutating func refused(_ body: ControlCommandBody) throws -> ControlErrorCode? {
         let before = try rows.pairs()
         let answer = try apply(body)
@@ -80,25 +80,25 @@ struct ControlGroup {
         return answer.refused?.code
     }
 
-    /// Done, and nothing had to be changed for it.
+    /// Whether the command was accepted without changing anything.
     mutating func isIdle(_ body: ControlCommandBody) throws -> Bool {
         let before = try rows.pairs()
         let answer = try apply(body)
         return try answer.refused == nil && answer.revision == nil && rows.pairs() == before
     }
 
-    /// Goes on from what a copy of the store holds.
+    /// Continues from a copy of the store.
     mutating func move(to store: any Store) throws {
         try rows.copy(to: store)
         rows = PendingWrites(on: store)
     }
 
-    /// Spoils a row, to see who notices.
+    /// Corrupts a row, to test that the damage is detected.
     mutating func spoil(_ key: [UInt8], _ value: [UInt8]?) {
         if let value { rows.put(key, value) } else { rows.remove(key) }
     }
 
-    // MARK: Short words
+    // MARK: Shorthands
 
     mutating func token(
         _ hash: Int, roles: NodeRoles = all, uses: UInt32 = 10, time: UInt64 = hour
@@ -109,7 +109,7 @@ struct ControlGroup {
         return try #require(try done(.createToken(token)).number)
     }
 
-    /// Joins, and is active.
+    /// Registers and activates a node.
     mutating func node(_ name: String, key: Int, zone: String? = nil) throws -> UInt64 {
         _ = try token(20_000 + key)
         let register = RegisterNode(
@@ -138,7 +138,7 @@ struct ControlGroup {
         }
     }
 
-    /// A plan for the nodes as they are now, behind the placement of `epoch`.
+    /// A command that begins a placement for the current nodes, following `epoch`.
     func placing(after epoch: UInt64) throws -> ControlCommandBody {
         var members: [PlacementMember] = []
         for item in try all({ last -> ([ClusterNodeItem], Bool) in
@@ -153,7 +153,7 @@ struct ControlGroup {
             BeginPlacement(epoch: epoch, members: members, table: Founding.table(of: members)))
     }
 
-    // MARK: Questions
+    // MARK: Queries
 
     func ask(_ question: ControlQueryQuestion) throws -> ControlQueryAnswerAnswer {
         try machine.answer(ControlQuery(actor: actor, question: question), from: rows)
@@ -287,7 +287,7 @@ struct ControlGroup {
         return answer.settings
     }
 
-    /// The oldest first.
+    /// Returns the audit trail, oldest first.
     func audit(countMax: UInt32 = 1_000) throws -> [AuditItem] {
         try all { last in
             guard

@@ -7,10 +7,10 @@ import Schema
 import TestSupport
 import Testing
 
-/// Long random workloads: the control group answers as the model does, and its rows stay what they
-/// should be, on every store.
+/// Long random workloads on every store. The control group must answer as the model does, and its
+/// rows must stay consistent.
 @Suite struct ModelTests {
-    /// So low that a workload reaches all of them.
+    /// Limits that are low enough for a workload to reach all of them.
     static var limits: ControlLimits {
         var limits = ControlLimits()
         limits.nodeCountMax = 5
@@ -82,8 +82,8 @@ import Testing
         }
     }
 
-    /// Those that it can't meet or seldom does are in the stories.
-    @Test func `the workload meets every command and nearly every error`() throws {
+    /// Other tests cover the errors that the workload rarely or never causes.
+    @Test func `the workload covers every command and nearly every error`() throws {
         let rare: Set<ControlErrorCode> = [
             .malformed, .noCluster, .forbidden, .lastCertificate, .nodeRemoved, .roleMissing,
             .shardTooSmall, .tokenUsedUp, .tooManyNodes, .requestReused,
@@ -106,11 +106,11 @@ import Testing
         }
         let missed = Set(ControlErrorCode.allCases).subtracting(errors).subtracting(rare)
         #expect(missed == [], "\(missed)")
-        // All but the one that makes a cluster and the one that sweeps.
+        // The count excludes the commands that create a cluster and that sweep.
         #expect(done.count == 46, "\(done.sorted())")
     }
 
-    /// As a leader does, until nothing is due.
+    /// Sweeps until nothing is due, as a leader does.
     private func sweep(_ group: inout ControlGroup, _ model: inout Model) throws {
         group.actor = 0
         while let due = try group.due(), due <= group.time {
@@ -120,9 +120,10 @@ import Testing
         _ = model.apply(.sweep(SweepControl()), time: group.time)
     }
 
-    /// One on disk, one in memory; each writes out, and starts anew from a copy, when it likes.
+    /// One replica is on disk and one in memory. Each flushes, and restarts from a copy, at random
+    /// times.
     @Test(arguments: 0..<8 as Range<UInt64>)
-    func `two replicas answer alike and hold the same rows`(_ seed: UInt64) throws {
+    func `two replicas give the same answers and hold the same rows`(_ seed: UInt64) throws {
         try withFolder { folder in
             var stores: [any Store] = [
                 MemoryStore(on: MemoryDevice()), try RocksStore(in: folder + "/0"),
@@ -151,9 +152,9 @@ import Testing
         }
     }
 
-    /// Bytes that nobody meant as a command, and commands with bytes turned over.
+    /// The inputs are random bytes, and commands with corrupted bytes.
     @Test(arguments: 0..<12 as Range<UInt64>)
-    func `no command, however damaged, is done in part`(_ seed: UInt64) throws {
+    func `a corrupted command is never partly applied`(_ seed: UInt64) throws {
         var group = try ControlGroup(limits: Self.limits)
         var workload = Workload(seed: seed)
         var model = Model(limits: Self.limits, time: group.time)
@@ -174,9 +175,9 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    /// Numbers at the edges of what fits, in every place of a query and a command.
+    /// Puts extreme values into every field of a query and a command.
     @Test(arguments: 0..<12 as Range<UInt64>)
-    func `no query, however damaged, does any harm`(_ seed: UInt64) throws {
+    func `a corrupted query does no harm`(_ seed: UInt64) throws {
         let group = try ControlGroup(limits: Self.limits)
         var draws = Draws(seed: seed)
         for _ in 0..<400 {

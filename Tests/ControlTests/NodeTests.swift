@@ -5,7 +5,7 @@ import Schema
 import Testing
 
 @Suite struct NodeTests {
-    @Test func `without a cluster nothing is done, and it is made once`() throws {
+    @Test func `commands are refused until the cluster is created, which happens once`() throws {
         var group = ControlGroup(empty: ControlLimits())
         #expect(try group.refused(.sweep(SweepControl())) == .noCluster)
         group.actor = 1
@@ -25,7 +25,9 @@ import Testing
         #expect(try group.refused(.initCluster(initial)) == .roleMissing)
     }
 
-    @Test func `a retried registration gets the first answer and uses nothing up`() throws {
+    @Test func `a retried registration gets the first answer and doesn't use the token again`()
+        throws
+    {
         var group = try ControlGroup()
         let token = try group.token(5, uses: 1, time: 60 * ControlGroup.second)
         let register = ControlCommandBody.registerNode(
@@ -33,7 +35,7 @@ import Testing
                 tokenHash: ControlGroup.bytes(5), node: ControlGroup.identity("n2", key: 2)))
         let node = try group.done(register).number
         #expect(try group.isIdle(register))
-        // Also when the token is long gone.
+        // The retry also works after the token has expired.
         group.time += ControlGroup.hour
         try group.done(.sweep(SweepControl()))
         #expect(try group.tokens() == [])
@@ -41,8 +43,7 @@ import Testing
         #expect(try group.refused(.revokeToken(RevokeToken(token: token))) == .noToken)
     }
 
-    @Test func `a token is good as long as it says, as often as it says, for what it says`() throws
-    {
+    @Test func `a join token enforces its expiry, use count and roles`() throws {
         var group = try ControlGroup()
         let storage = NodeRoles(metadata: false, storage: true, gateway: false)
         let token = try group.token(5, roles: storage, uses: 1)
@@ -68,7 +69,7 @@ import Testing
         #expect(try group.due().map { $0 <= group.time } == true)
     }
 
-    @Test func `lists of tokens tell no hash`() throws {
+    @Test func `token lists don't reveal hashes`() throws {
         var group = try ControlGroup()
         _ = try group.token(0x1234)
         let query = ControlQuery(
@@ -77,7 +78,7 @@ import Testing
         #expect(answer.firstRange(of: [0x34, 0x12]) == nil && !answer.isEmpty)
     }
 
-    @Test func `a drained node is in use nowhere, and a removed one never comes back`() throws {
+    @Test func `a drained node is unused, and a removed node never returns`() throws {
         var group = try ControlGroup()
         let node = try group.node("n2", key: 2)
         let shard = try group.shard(on: [1, node])
@@ -111,7 +112,7 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    @Test func `a drained node comes back if its place was not taken`() throws {
+    @Test func `a drained node can return unless the node limit is reached`() throws {
         var limits = ControlLimits()
         limits.presentNodeCountMax = 2
         var group = try ControlGroup(limits: limits)
@@ -127,7 +128,7 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    @Test func `past its limits the cluster takes nothing new`() throws {
+    @Test func `the cluster refuses additions beyond its limits`() throws {
         var limits = ControlLimits()
         limits.nodeCountMax = 2
         limits.tokenCountMax = 2
@@ -161,7 +162,7 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    @Test func `certificates change one after the other`() throws {
+    @Test func `certificates are rotated one at a time`() throws {
         var group = try ControlGroup()
         let next = NodeCertificate(fingerprint: ControlGroup.bytes(77), expires: .max)
         let old = ControlGroup.bytes(1_001)
@@ -178,7 +179,7 @@ import Testing
         #expect(try group.refused(remove) == .noCertificate)
     }
 
-    @Test func `the version rises when every node speaks it, and never falls`() throws {
+    @Test func `the version rises once every node supports it, and never decreases`() throws {
         var group = try ControlGroup()
         let node = try group.node("n2", key: 2)
         func report(_ node: UInt64, _ max: UInt32) -> ControlCommandBody {
@@ -192,12 +193,12 @@ import Testing
         try group.done(raise)
         #expect(try group.isIdle(raise))
         #expect(try group.refused(.raiseVersion(RaiseVersion(version: 1))) == .versionFalls)
-        // And nobody goes back behind it.
+        // A node can't return to an older version.
         #expect(try group.refused(report(node, 1)) == .versionUnsupported)
         #expect(try group.cluster()?.formatVersion == 2)
     }
 
-    @Test func `a zone with nodes stays`() throws {
+    @Test func `a zone with nodes can't be removed`() throws {
         var group = try ControlGroup()
         try group.done(.putZone(PutZone(name: "West", notes: "", revision: 0)))
         let again = PutZone(name: "west", notes: "", revision: 0)
@@ -210,7 +211,7 @@ import Testing
         #expect(try group.zones() == [])
     }
 
-    @Test func `of two administrators who change the same, the second is told`() throws {
+    @Test func `the second of two concurrent changes to a row is refused`() throws {
         var group = try ControlGroup()
         let revision = try #require(try group.node(1)?.revision)
         let change = ControlCommandBody.updateNode(
@@ -223,28 +224,29 @@ import Testing
 
     // MARK: Settings and the trail
 
-    @Test func `a setting has its default until it is set, and takes what is in its bounds`() throws
+    @Test func `a setting has its default until it is set, and accepts only values in range`()
+        throws
     {
         var group = try ControlGroup()
         func value() throws -> UInt64? {
-            try group.settings().first { $0.name == "slot.moves-at-once" }?.value.number
+            try group.settings().first { $0.name == "slot.max-concurrent-moves" }?.value.number
         }
         #expect(try value() == 4)
-        #expect(try group.refused(.set("slot.moves-at-once", 65)) == .settingMalformed)
+        #expect(try group.refused(.set("slot.max-concurrent-moves", 65)) == .settingMalformed)
         #expect(try group.refused(.set("slot.moves", 5)) == .noSetting)
-        // As many as a shard ever gets.
+        // The range ends at the largest supported replica count.
         #expect(try group.refused(.set("shard.replicas", 8)) == .settingMalformed)
-        let text = PutSetting(name: "slot.moves-at-once", value: SettingValue(text: "7"))
+        let text = PutSetting(name: "slot.max-concurrent-moves", value: SettingValue(text: "7"))
         #expect(try group.refused(.putSetting(text)) == .settingMalformed)
-        try group.done(.set("slot.moves-at-once", 64))
+        try group.done(.set("slot.max-concurrent-moves", 64))
         #expect(try value() == 64)
-        let reset = ControlCommandBody.resetSetting(ResetSetting(name: "slot.moves-at-once"))
+        let reset = ControlCommandBody.resetSetting(ResetSetting(name: "slot.max-concurrent-moves"))
         try group.done(reset)
         #expect(try group.isIdle(reset))
         #expect(try value() == 4)
     }
 
-    @Test func `every setting has its name once, admits its default and says what it does`() {
+    @Test func `every setting has a unique name, a valid default and a summary`() {
         #expect(Setting.all.map(\.name) == Set(Setting.all.map(\.name)).sorted())
         for setting in Setting.all {
             #expect(setting.admits(setting.defaultValue), "\(setting.name)")
@@ -252,12 +254,12 @@ import Testing
         }
     }
 
-    @Test func `the trail says who did what and when, as many rows as it may, as long as it may`()
+    @Test func `the audit trail records actor, action and time, within its count and age limits`()
         throws
     {
         var group = try ControlGroup()
         group.actor = 1
-        try group.done(.set("audit.kept-count", 100))
+        try group.done(.set("audit.max-entries", 100))
         try group.done(.putZone(PutZone(name: "west", notes: "")))
         let last = try #require(try group.audit().last?.row)
         #expect(last.kind == .zonePut && last.name == "west" && last.actor == 1)
@@ -265,7 +267,7 @@ import Testing
         for _ in 0..<120 { try group.done(.putZone(PutZone(name: "west", notes: ""))) }
         #expect(try group.audit(countMax: 7).count == 100)
         group.actor = 0
-        try group.done(.set("audit.kept-time", ControlGroup.hour))
+        try group.done(.set("audit.retention", ControlGroup.hour))
         #expect(try group.due().map { $0 > group.time } == true)
         group.time += ControlGroup.hour
         #expect(try group.due().map { $0 <= group.time } == true)
@@ -275,7 +277,7 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    @Test func `a sweep is one batch`() throws {
+    @Test func `a sweep removes one batch`() throws {
         var limits = ControlLimits()
         limits.sweptTokenCount = 3
         var group = try ControlGroup(limits: limits)
@@ -288,7 +290,7 @@ import Testing
         #expect(try group.isIdle(.sweep(SweepControl())))
     }
 
-    @Test func `every error has a name of its own and a sentence that says what to do`() {
+    @Test func `every error has a unique code and a message that says what to do`() {
         #expect(Set(ControlErrorCode.allCases.map(\.name)).count == ControlErrorCode.allCases.count)
         for code in ControlErrorCode.allCases {
             let text = "\(ControlError(code: code, subject: 1, value: 1, limit: 1, name: "x"))"

@@ -3,13 +3,13 @@ import ControlModel
 import Schema
 import Testing
 
-/// A control group that was restored from a backup, and becomes another cluster's.
+/// A control group that is restored from a backup as a new cluster.
 @Suite struct RestoreTests {
     private static let restore = ControlCommandBody.restoreCluster(
         RestoreCluster(
             cluster: FixedBytes { _ in 9 }, node: ControlGroup.identity("restored", key: 77)))
 
-    @Test func `it has another name, one node in all shards, and everything that people had`()
+    @Test func `a restored cluster has a new name, one node in all shards, and all user data`()
         throws
     {
         var group = try ControlGroup()
@@ -34,7 +34,7 @@ import Testing
         #expect(members.allSatisfy { $0.map(\.node) == [node] } && members.count == 3)
         #expect(try group.shards().map(\.shard).contains(shard))
         #expect(try group.placement()?.epoch == 0)
-        // Of the secrets, passwords are left.
+        // Passwords are the only secrets that remain.
         #expect(try group.tokens().isEmpty)
         let named = AccountQuery(name: "anna")
         let anna = try #require(try group.account(named)?.account.account)
@@ -43,7 +43,7 @@ import Testing
         #expect(try group.tokens(of: 1) == [])
         #expect(try group.problems() == [])
 
-        // As it goes on from there.
+        // The restored cluster continues to work.
         let certificate = NodeCertificate(
             fingerprint: ControlGroup.bytes(78), expires: group.time + ControlGroup.hour)
         try group.done(.addCertificate(AddCertificate(node: node, certificate: certificate)))
@@ -53,7 +53,7 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    @Test func `nobody but the cluster itself may do it, and not under the same name`() throws {
+    @Test func `only the cluster itself may restore, and only under a new name`() throws {
         var group = try ControlGroup()
         #expect(
             try group.refused(

@@ -25,7 +25,7 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    @Test func `an account changes in all parts or in none`() throws {
+    @Test func `a change of an account is atomic`() throws {
         var group = try ControlGroup()
         let anna = try group.account("anna")
         var change = ChangeAccount(

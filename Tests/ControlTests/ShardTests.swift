@@ -5,7 +5,8 @@ import Schema
 import Testing
 
 @Suite struct ShardTests {
-    /// With a second shard, 2, and moves of slots 10 to 12 to it, numbered from 1.
+    /// A cluster with a second shard, 2, and planned moves of slots 10 to 12 to it. The moves are
+    /// numbered from 1.
     static func planned() throws -> ControlGroup {
         var group = try ControlGroup()
         let shard = try group.shard()
@@ -15,7 +16,7 @@ import Testing
         return group
     }
 
-    @Test func `a move switches its slot in one step, and the table says what changed`() throws {
+    @Test func `a move switches its slot in one step, and the table reports the change`() throws {
         var group = try Self.planned()
         try group.advance(1, to: .begun, .frozen, .copied)
         #expect(try group.table().allSatisfy { $0 == 1 })
@@ -31,8 +32,8 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    /// Whoever drives a move may stop anywhere, and so may the answer to each of its steps.
-    @Test func `a late or doubled step changes nothing, and none is left out`() throws {
+    /// A move's driver may stop at any point, and the answer to any step may be lost.
+    @Test func `a late or repeated step changes nothing, and no step is skipped`() throws {
         var group = try Self.planned()
         let way: [MoveState] = [.planned, .begun, .frozen, .copied, .switched, .done]
         for place in way.indices.dropFirst() {
@@ -55,7 +56,7 @@ import Testing
 
     @Test(
         arguments: [[], [.begun], [.begun, .frozen], [.begun, .frozen, .copied]] as [[MoveState]])
-    func `a move turns off before the switch, and its late steps change nothing`(
+    func `a move can be aborted before the switch, and its late steps change nothing`(
         _ steps: [MoveState]
     ) throws {
         var group = try Self.planned()
@@ -71,22 +72,21 @@ import Testing
         #expect(try group.moves().map(\.move) == [2, 3])
         #expect(try group.slots()?.epoch == 1)
         #expect(try group.cluster()?.moveActiveCount == 0)
-        // The slot may be planned anew.
+        // The slot can be planned again.
         let again = PlanMoves(slots: [SlotRange(first: 10, slotCount: 1)], to: 2)
         #expect(try group.done(.planMoves(again)).number == 4)
         #expect(try group.problems() == [])
     }
 
-    @Test func `there is no way back after the switch`() throws {
+    @Test func `a move can't be aborted after the switch`() throws {
         var group = try Self.planned()
         try group.advance(1, to: .begun, .frozen, .copied, .switched)
         #expect(try group.refused(.abortMove(AbortMove(move: 1))) == .moveSwitched)
     }
 
-    @Test func `no more slots move at once than the settings say, and each is in one move`() throws
-    {
+    @Test func `concurrent moves are limited by the setting, and to one per slot`() throws {
         var group = try Self.planned()
-        try group.done(.set("slot.moves-at-once", 2))
+        try group.done(.set("slot.max-concurrent-moves", 2))
         try group.advance(1, to: .begun)
         try group.advance(2, to: .begun)
         #expect(try group.refused(.advance(3, .begun)) == .tooManyMoves)
@@ -104,14 +104,14 @@ import Testing
         #expect(try group.refused(.planMoves(twice)) == .slotMoving)
     }
 
-    @Test func `a split plans the upper half of what stays`() throws {
+    @Test func `a split plans to move the upper half of the remaining slots`() throws {
         var group = try Self.planned()
         let answer = try group.done(.splitShard(SplitShard(shard: 1, to: 2)))
         #expect(answer.count == 2_046)
         let slots = try group.moves().dropFirst(3).map(\.row.slot)
         #expect(slots == Array(2_050..<4_096))
         // All of it at once, and it is done.
-        try group.done(.set("slot.moves-at-once", 64))
+        try group.done(.set("slot.max-concurrent-moves", 64))
         for item in try group.moves() {
             try group.advance(item.move, to: .begun, .frozen, .copied, .switched, .done)
         }
@@ -122,14 +122,14 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    @Test func `a split leaves a slot where it is`() throws {
+    @Test func `a split leaves at least one slot in the shard`() throws {
         var group = try Self.planned()
         let none = ControlCommandBody.splitShard(SplitShard(shard: 2, to: 2))
         #expect(try group.refused(none) == .shardTooSmall)
         #expect(try group.refused(.splitShard(SplitShard(shard: 1, to: 1))) == .slotThere)
     }
 
-    @Test func `a table in many pieces takes six bytes for each`() throws {
+    @Test func `a fragmented slot table takes six bytes per run`() throws {
         var group = try ControlGroup()
         let shard = try group.shard()
         let every = stride(from: 0 as UInt32, to: 200, by: 2)
@@ -144,7 +144,7 @@ import Testing
         #expect(answer.count <= 6 * 200 + 16)
     }
 
-    @Test func `a shard is removed when it is empty and nothing leads to it`() throws {
+    @Test func `a shard can be removed once it is empty and no move targets it`() throws {
         var group = try Self.planned()
         #expect(try group.refused(.removeShard(RemoveShard(shard: 0))) == .controlShard)
         #expect(try group.refused(.removeShard(RemoveShard(shard: 1))) == .shardNotEmpty)
@@ -158,11 +158,11 @@ import Testing
         let plan = PlanMoves(slots: [SlotRange(first: 0, slotCount: 1)], to: 2)
         #expect(try group.refused(.planMoves(plan)) == .shardState)
         try group.done(.removeShard(RemoveShard(shard: 2)))
-        // Its number is not given again.
+        // The shard's number is not reused.
         #expect(try group.shard() == 3)
     }
 
-    @Test func `members are nodes that may hold replicas, and one of them votes`() throws {
+    @Test func `members need the metadata role, and at least one is a voter`() throws {
         var group = try ControlGroup()
         let node = try group.node("n2", key: 2)
         func set(_ members: (UInt64, MemberRole)...) -> ControlCommandBody {
@@ -176,7 +176,7 @@ import Testing
         #expect(try group.refused(set((9, .voter))) == .noNode)
         try group.done(set((node, .voter), (1, .learner)))
         #expect(try group.shards(on: node).map(\.shard) == [1])
-        // A draining node stays where it is, and comes nowhere new.
+        // A draining node keeps its memberships, but gets no new ones.
         try group.done(.state(node, .draining))
         try group.done(set((node, .learner), (1, .voter)))
         try group.done(set((1, .voter)))
@@ -185,7 +185,7 @@ import Testing
 
     // MARK: Placement
 
-    @Test func `a placement changes when every partition is where it is to be`() throws {
+    @Test func `a placement becomes current when every partition is confirmed`() throws {
         var group = try ControlGroup()
         let early = try group.placing(after: 0)
         #expect(try group.done(early).epoch == 1)
@@ -231,7 +231,7 @@ import Testing
         let placement = try #require(try group.placement())
         #expect(placement.epoch == 1 && placement.epochNext == 3)
         #expect(placement.next?.members.map(\.node) == [1, 3])
-        // Nothing holds the node that left.
+        // No placement refers to the node that left.
         try group.done(.state(second, .drained))
         let all = [UInt8](repeating: 255, count: 512)
         let late = ConfirmPartitions(epoch: 2, node: second, partitions: all)
@@ -239,7 +239,9 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    @Test func `who has no weight, no storage or not yet joined gets no chunks`() throws {
+    @Test func `a node gets chunks only if it is active and has a weight and the storage role`()
+        throws
+    {
         var group = try ControlGroup()
         try group.done(.updateNode(UpdateNode(node: 1, weight: 0)))
         #expect(try group.refused(group.placing(after: 0)) == .placementEmpty)
@@ -251,8 +253,9 @@ import Testing
 
     // MARK: The auditor
 
-    /// Each row that can be, taken away or emptied: the auditor says so, or reading it does.
-    @Test func `the auditor misses no row that is gone`() throws {
+    /// Removes or empties each row in turn. The auditor must report it, or reading the row must
+    /// fail.
+    @Test func `the auditor detects every missing row`() throws {
         var group = try Self.planned()
         try group.advance(1, to: .begun, .frozen, .copied, .switched)
         _ = try group.token(9)
@@ -287,7 +290,7 @@ import Testing
         #expect(try group.problems() == [])
     }
 
-    @Test func `nodes are chosen for a shard until they are removed`() throws {
+    @Test func `a shard stays pinned to its nodes until they are removed`() throws {
         var group = try ControlGroup()
         let other = try group.node("other", key: 7)
         let third = try group.node("third", key: 8)

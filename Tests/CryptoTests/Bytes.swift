@@ -1,6 +1,6 @@
 import Crypto
 
-/// Bytes as tests write them.
+/// Converts a string literal to bytes.
 func bytes(_ text: String) -> [UInt8] { Array(text.utf8) }
 
 func bytes(hex: String) -> [UInt8] {
@@ -20,7 +20,7 @@ func changing<Result>(
     return try body(&span)
 }
 
-// The macros of the tests cannot carry spans, so these take arrays.
+// Test macros can't capture spans, so these helpers take arrays.
 
 func digest(_ bytes: [UInt8]) -> Digest { SHA256.digest(of: RawSpan(_elements: bytes.span)) }
 

@@ -4,7 +4,7 @@ import World
 
 internal import COpenSSL
 
-/// A small world of certificates: one cluster's authority, and another's.
+/// A fixture with the certificate authorities of two clusters.
 struct Authorities {
     static let start = WallTime(nanosecondsSince1970: 1_700_000_000_000_000_000)
 
@@ -43,7 +43,7 @@ struct Authorities {
 
 @Suite struct CertificateTests {
     @Test(arguments: [PrivateKey.Kind.p256, .ed25519])
-    func `a node's certificate says what the authority was told and is trusted`(
+    func `a node's certificate has the requested fields and is trusted`(
         _ kind: PrivateKey.Kind
     ) throws {
         let world = try Authorities(kind: kind)
@@ -67,8 +67,7 @@ struct Authorities {
         #expect(ERR_peek_error() == 0)
     }
 
-    @Test func `an expired certificate is refused as expired, one from the future as that`() throws
-    {
+    @Test func `expired and not yet valid certificates are rejected with that reason`() throws {
         let world = try Authorities()
         let certificate = try world.certificate(from: 10, to: 20)
         let validity = Validity(from: Authorities.day(10), to: Authorities.day(20))
@@ -85,7 +84,7 @@ struct Authorities {
         #expect(ERR_peek_error() == 0)
     }
 
-    @Test func `an expired authority is refused by its own name`() throws {
+    @Test func `an expired authority is named in the error`() throws {
         let world = try Authorities()
         let certificate = try world.certificate(to: 9000)
         #expect(
@@ -111,7 +110,7 @@ struct Authorities {
         #expect(ERR_peek_error() == 0)
     }
 
-    @Test func `an authority with our authority's name and another key is not ours`() throws {
+    @Test func `an authority with the same name but another key is not trusted`() throws {
         let world = try Authorities()
         let impostor = try CertificateAuthority.create(
             commonName: "Cairn ours", validity: world.ours.certificate.validity,
@@ -142,7 +141,7 @@ struct Authorities {
         }
     }
 
-    @Test func `a certificate without a node's identity, or with two, is no node`() throws {
+    @Test func `a certificate with no node identity, or with two, is rejected as a node`() throws {
         let world = try Authorities()
         let uris = [
             [], ["cairn://ours/node/n1", "cairn://ours/node/n2"], ["https://ours/node/n1"],
@@ -159,7 +158,7 @@ struct Authorities {
         }
     }
 
-    @Test func `a node's key makes no authority`() throws {
+    @Test func `a node's key cannot act as a certificate authority`() throws {
         let world = try Authorities()
         let key = try PrivateKey.generate(.p256)
         let node = try world.ours.issue(
@@ -184,7 +183,7 @@ struct Authorities {
         }
     }
 
-    @Test func `an authority is the same after a trip through PEM`() throws {
+    @Test func `an authority round-trips through PEM`() throws {
         let world = try Authorities()
         let key = try PrivateKey.generate(.p256)
         let authority = try CertificateAuthority.create(
@@ -213,7 +212,7 @@ struct Authorities {
         #expect(ERR_peek_error() == 0)
     }
 
-    @Test func `a request proves who holds the key, and a changed one does not`() throws {
+    @Test func `a request proves possession of the key, and a modified request does not`() throws {
         let key = try PrivateKey.generate(.p256)
         let request = try CertificateRequest(commonName: "n1", key: key)
         let pem = bytes(try request.pem())
@@ -234,7 +233,7 @@ struct Authorities {
     }
 
     @Test(arguments: ["a b", "n1,DNS:evil.example\n", "näme", "", "a\0b"])
-    func `a name that could be read as another is not signed`(_ name: String) throws {
+    func `an ambiguous name is not signed`(_ name: String) throws {
         let world = try Authorities()
         let key = try PrivateKey.generate(.p256).publicKey()
         let validity = Validity(from: Authorities.day(0), to: Authorities.day(1))
@@ -248,7 +247,7 @@ struct Authorities {
         #expect(ERR_peek_error() == 0)
     }
 
-    @Test func `a comma in a name begins no second name`() throws {
+    @Test func `a comma in a name does not inject a second name`() throws {
         let world = try Authorities()
         let certificate = try world.ours.issue(
             to: PrivateKey.generate(.p256).publicKey(), commonName: "n",
@@ -257,7 +256,7 @@ struct Authorities {
         #expect(certificate.names == [.dns("a,DNS:evil.example")])
     }
 
-    @Test func `a common name over 64 characters and a validity that ends first are refused`()
+    @Test func `a common name over 64 characters and an inverted validity are rejected`()
         throws
     {
         let key = try PrivateKey.generate(.p256)
@@ -277,7 +276,7 @@ struct Authorities {
             "Cairn://ours/node/n1", "cairn://ours/node/N1", "cairn://ours/node/n1?x", "",
             "cairn://ours/node/" + String(repeating: "n", count: 65),
         ])
-    func `a URI that is not exactly an identity is none`(_ uri: String) {
+    func `a malformed identity URI is rejected`(_ uri: String) {
         #expect(NodeIdentity(uri: uri) == nil)
     }
 
@@ -296,7 +295,7 @@ struct Authorities {
         #expect(certificate.names == [.ip(canonical)])
     }
 
-    @Test func `a date beyond what nanoseconds can hold is the last they can`() throws {
+    @Test func `a date beyond the range of nanoseconds is clamped`() throws {
         let authority = try CertificateAuthority.create(
             commonName: "forever",
             validity: Validity(from: Authorities.day(0), to: .init(nanosecondsSince1970: .max)),

@@ -72,7 +72,7 @@ internal import COpenSSL
         let header = bytes(hex: vector.header)
         let key = secret(bytes(hex: vector.key))
         var cipher = try AESGCM(key: key)
-        for _ in 0..<2 {  // the second time in the contexts of the first
+        for _ in 0..<2 {  // the second pass reuses the contexts
             var message = [UInt8](repeating: 0, count: plaintext.count)
             let tag = changing(&message) {
                 cipher.seal(
@@ -95,7 +95,7 @@ internal import COpenSSL
         }
     }
 
-    @Test func `one changed bit anywhere is refused, and no plaintext is given out`() throws {
+    @Test func `any flipped bit is rejected, and no plaintext is returned`() throws {
         let vector = Self.vectors[2]
         let sealed = Sealed(
             key: bytes(hex: vector.key), nonce: bytes(hex: vector.nonce),

@@ -23,7 +23,7 @@ import Testing
         #expect(digest(bytes(text)).hex == expected)
     }
 
-    @Test func `SHA-256 in pieces is SHA-256 of the whole, again and again in one context`() {
+    @Test func `incremental SHA-256 equals one-shot SHA-256, also in a reused context`() {
         let whole = bytes(String(repeating: "cairn ", count: 500))
         let expected = digest(whole)
         var hash = SHA256()
@@ -93,7 +93,9 @@ import Testing
         #expect(hmac.finish().hex == expected)
     }
 
-    @Test func `a digest is read back from its digits and bytes, and from nothing else`() throws {
+    @Test func `a digest is parsed from its hex digits or bytes, and other input is rejected`()
+        throws
+    {
         let abc = digest(bytes("abc"))
         #expect(Digest(hex: abc.hex) == abc)
         #expect(Digest(hex: abc.hex.uppercased()) == abc)
@@ -113,7 +115,7 @@ import Testing
         #expect(Set(digests).count == Set(digests.map(\.hex)).count)
     }
 
-    @Test func `comparing in constant time is comparing`() {
+    @Test func `constant-time comparison agrees with ordinary comparison`() {
         func areEqual(_ left: [UInt8], _ right: [UInt8]) -> Bool {
             areEqualInConstantTime(RawSpan(_elements: left.span), RawSpan(_elements: right.span))
         }

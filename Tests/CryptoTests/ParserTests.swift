@@ -4,7 +4,7 @@ import Testing
 
 internal import COpenSSL
 
-/// Every reader of bytes from outside, against bytes that are not what they should be.
+/// Tests every parser of external input against malformed input.
 @Suite struct ParserTests {
     struct Reader: CustomTestStringConvertible, Sendable {
         let testDescription: String
@@ -56,13 +56,13 @@ internal import COpenSSL
         },
     ]
 
-    @Test(arguments: readers) func `what is written is read, and cut short it is refused`(
+    @Test(arguments: readers) func `encoded values round-trip, and truncated input is rejected`(
         _ reader: Reader
     ) throws {
         let sample = try reader.sample()
         try reader.read(sample)
-        // PEM's last line may lack its end, and a chain that is cut before the first line of its
-        // second certificate is complete is a shorter chain. All else that is missing is missed.
+        // PEM's last line may lack its newline. A chain that is cut within the first line of its
+        // second certificate is a shorter chain. Any other truncation is detected.
         let end = bytes("\n-----END CERTIFICATE-----")
         for count in 0..<sample.count - 2 {
             let cut = Array(sample[..<count])
@@ -87,7 +87,7 @@ internal import COpenSSL
         #expect(throws: CryptoError.self) { try reader.read(zeros) }
     }
 
-    @Test(arguments: readers) func `a sample with changed bytes never crashes a reader`(
+    @Test(arguments: readers) func `a sample with modified bytes never crashes a parser`(
         _ reader: Reader
     ) throws {
         let sample = try reader.sample()
@@ -104,12 +104,12 @@ internal import COpenSSL
     }
 
     @Test(arguments: readers.filter { $0.testDescription.hasSuffix("DER") })
-    func `bytes after the end are refused`(_ reader: Reader) throws {
+    func `trailing bytes are rejected`(_ reader: Reader) throws {
         let sample = try reader.sample()
         #expect(throws: CryptoError.self) { try reader.read(sample + [0]) }
     }
 
-    @Test func `an encrypted key is refused instead of asking the terminal`() throws {
+    @Test func `an encrypted key is rejected without prompting on the terminal`() throws {
         // openssl genpkey -algorithm ed25519 -aes256 -pass pass:x
         let pem = bytes(
             """
@@ -124,7 +124,7 @@ internal import COpenSSL
         #expect(ERR_peek_error() == 0)
     }
 
-    @Test func `an RSA key, as an operator may bring one, is read`() throws {
+    @Test func `an operator's RSA key can be read`() throws {
         // openssl genpkey -algorithm rsa -pkeyopt rsa_keygen_bits:2048, public half
         let pem = bytes(
             """

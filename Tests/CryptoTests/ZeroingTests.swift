@@ -4,7 +4,7 @@ import Testing
 
 /// Looks for a key in all memory of this process, as a crash dump would show it.
 @Suite struct ZeroingTests {
-    @Test func `a key that nobody holds any more is nowhere in memory`() throws {
+    @Test func `a released key is nowhere in memory`() throws {
         var inverse: [UInt8] = []
         do {
             let key = try SecretBytes.random(byteCount: 32)
@@ -25,8 +25,8 @@ import Testing
         #expect(try count(inverse: inverse) == 0)
     }
 
-    /// How often the second half of the key is there (an allocator writes over the first bytes of
-    /// what it got back). The test itself knows the key's complement only.
+    /// Counts the occurrences of the key's second half in memory; an allocator overwrites the start
+    /// of a freed block. The test itself holds only the key's complement.
     private func count(inverse: [UInt8]) throws -> Int {
         let needle = Array(inverse[16...])
         let memory = unsafe open("/proc/self/mem", O_RDONLY)
@@ -39,7 +39,7 @@ import Testing
             while start < region.upperBound {
                 let count = min(buffer.count, region.upperBound - start)
                 let read = unsafe pread(memory, &buffer, count, start)
-                guard read > 0 else { break }  // gone meanwhile, or never backed
+                guard read > 0 else { break }  // the region was unmapped, or never backed
                 found += unsafe buffer.withUnsafeBufferPointer {
                     unsafe ZeroingTests.count(
                         needle, in: UnsafeBufferPointer(rebasing: $0[..<read]))

@@ -5,7 +5,7 @@ import Schema
 import Testing
 
 @Suite struct AccessTests {
-    /// A folder in a folder in a folder, with a file; and who asks.
+    /// A fixture with three nested folders, a file, and actors.
     struct Story {
         var shard: Shard
         let (top, middle, file): (UInt64, UInt64, UInt64)
@@ -43,7 +43,7 @@ import Testing
             return try shard.stat(node)?.role
         }
 
-        /// What the drive shares, in pages of that size.
+        /// The drive's shared items, read in pages of `countMax`.
         func shares(countMax: UInt32 = 1_000) throws -> [SharedNode] {
             var query = SharesQuery(countMax: countMax)
             var nodes: [SharedNode] = []
@@ -65,7 +65,7 @@ import Testing
     static let owner = Actor(user: Shard.owner)
 
     @Test(arguments: [ann, team, domain])
-    func `a grant holds for the node and all below it, and for nobody else`(
+    func `a grant covers the item and its descendants, for its principal only`(
         _ principal: Principal
     ) throws {
         var story = try Story()
@@ -91,18 +91,18 @@ import Testing
         #expect(try story.role(story.file, Self.asAnn) == .commenter)
     }
 
-    @Test func `what is given to many takes nothing from those who have more`() throws {
+    @Test func `a grant to many users doesn't lower a higher role`() throws {
         var story = try Story()
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.file, Self.domain, .viewer)
         _ = try story.grant(story.file, Self.team, .commenter)
         #expect(try story.role(story.file, Self.asAnn) == .editor)
         #expect(try story.role(story.file, Actor(user: 21, domain: "example.org")) == .viewer)
-        // To one of them it can be: what somebody has himself ends the way up.
+        // A grant to the account itself can lower the role, because it ends the search.
         _ = try story.grant(story.top, Self.otherTeam, .editor)
         _ = try story.grant(story.file, Self.ann, .viewer)
         #expect(try story.role(story.file, Self.asAnn) == .viewer)
-        // And to a group, for what it has from above itself.
+        // A group's grant can also lower the role that the same group inherits.
         _ = try story.revoke(story.top, Self.ann)
         _ = try story.revoke(story.file, Self.ann)
         _ = try story.revoke(story.file, Self.team)
@@ -110,7 +110,7 @@ import Testing
         #expect(try story.role(story.file, Self.asAnn) == .viewer)
     }
 
-    @Test func `what editors give takes nothing from anybody, nor opens what is closed`() throws {
+    @Test func `an editor's grant neither lowers a role nor overrides a denial`() throws {
         var story = try Story()
         let carl = Actor(user: 22)
         _ = try story.grant(story.top, Principal(kind: .user, number: 22), .editor)
@@ -126,7 +126,7 @@ import Testing
         #expect(try story.shard.problems() == [])
     }
 
-    @Test func `what an owner has said of somebody is for owners to change`() throws {
+    @Test func `only owners can change an owner's grant`() throws {
         var story = try Story()
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.file, Self.ann, .viewer)
@@ -141,7 +141,7 @@ import Testing
         #expect(try story.shard.problems() == [])
     }
 
-    @Test func `on one node the account counts before its groups, a denial first among these`()
+    @Test func `on one item, the account's grant precedes group denials, then group grants`()
         throws
     {
         var story = try Story()
@@ -154,7 +154,7 @@ import Testing
         #expect(try story.role(story.file, Self.asAnn) == .viewer)
     }
 
-    @Test func `a grant ends with its time`() throws {
+    @Test func `a grant expires`() throws {
         var story = try Story()
         let end = story.shard.time + 100 * Shard.second
         _ = try story.grant(story.top, Self.ann, .viewer, expires: end)
@@ -163,7 +163,7 @@ import Testing
         #expect(try story.role(story.file, Self.asAnn) == nil)
     }
 
-    @Test func `each role may what it says`() throws {
+    @Test func `each role allows exactly its operations`() throws {
         var story = try Story()
         for role in [AccessRole.viewer, .commenter, .editor, .owner] {
             _ = try story.grant(story.top, Self.ann, role)
@@ -176,7 +176,7 @@ import Testing
         #expect(try story.shard.problems() == [])
     }
 
-    @Test func `an editor passes on what it has, and takes back no more`() throws {
+    @Test func `an editor can grant and revoke no more than their own access`() throws {
         var story = try Story()
         let bob = Principal(kind: .user, number: 21)
         _ = try story.grant(story.top, Self.ann, .editor)
@@ -193,7 +193,7 @@ import Testing
         #expect(try story.role(story.top, Self.asAnn) == nil)
     }
 
-    @Test func `the access query says who can see a node, and why`() throws {
+    @Test func `the access query reports who can see an item, and why`() throws {
         var story = try Story()
         _ = try story.grant(story.top, Self.team, .viewer)
         _ = try story.grant(story.file, Self.ann, .editor)
@@ -210,7 +210,7 @@ import Testing
         #expect(answer.grants.map(\.role) == [.editor, .viewer])
     }
 
-    @Test func `the feed shows others what they may see, and that the rest is gone`() throws {
+    @Test func `the feed shows other users visible items, and reports the rest as gone`() throws {
         var story = try Story()
         _ = try story.grant(story.middle, Self.ann, .viewer)
         story.shard.actor = Self.owner
@@ -223,7 +223,7 @@ import Testing
         #expect(changes.last?.kind == .deleted && changes.last?.node == story.file)
     }
 
-    @Test func `the feed tells others nothing of what was before they came`() throws {
+    @Test func `the feed hides from other users what happened before they had access`() throws {
         var story = try Story()
         let other = try story.shard.folder("other", in: story.top)
         _ = try story.shard.done(.rename(story.file, "dismissals"))
@@ -251,7 +251,7 @@ import Testing
         #expect(folders == [story.middle, story.middle, story.middle])
     }
 
-    @Test func `whoever trashes something may get it back, and nobody else but the owner`() throws {
+    @Test func `only the owner and the user who trashed an item can restore it`() throws {
         var story = try Story()
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.top, Self.otherTeam, .editor)
@@ -265,7 +265,7 @@ import Testing
         #expect(try story.role(story.file, Self.asAnn) == .editor)
     }
 
-    @Test func `in the trash one sees no more than where it was, and nothing once that is revoked`()
+    @Test func `the trash gives no more access than the former folder, and none once revoked`()
         throws
     {
         var story = try Story()
@@ -282,7 +282,7 @@ import Testing
         #expect(try story.shard.refused(restore) == .noNode)
     }
 
-    @Test func `who may edit for a while gives access for no longer, to others or to himself`()
+    @Test func `a temporary editor can't grant access that outlasts their own`()
         throws
     {
         var story = try Story()
@@ -297,7 +297,7 @@ import Testing
         #expect(try story.shard.done(Self.link(story.file, expires: end)).node == story.file)
     }
 
-    @Test func `an editor lets nobody in below who was kept out above`() throws {
+    @Test func `an editor can't grant access below a denial`() throws {
         var story = try Story()
         let bob = Principal(kind: .user, number: 21)
         _ = try story.grant(story.top, Self.ann, .editor)
@@ -309,7 +309,7 @@ import Testing
         #expect(try story.grant(story.file, bob, .viewer) == nil)
     }
 
-    @Test func `an editor moves nothing out from where owners keep somebody out`() throws {
+    @Test func `an editor can't move an item out from under an owner's denial`() throws {
         var story = try Story()
         let other = try story.shard.folder("other", in: story.top)
         _ = try story.grant(story.top, Self.ann, .editor)
@@ -323,7 +323,9 @@ import Testing
         _ = try story.shard.done(.restore(restore))
     }
 
-    @Test func `nor to where somebody has more than owners let him have`() throws {
+    @Test func `an editor can't move an item to where a user has more access than owners gave`()
+        throws
+    {
         var story = try Story()
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.top, Self.team, .editor)
@@ -336,7 +338,7 @@ import Testing
         _ = try story.shard.done(move)
     }
 
-    @Test func `a move makes nobody an owner, of whichever groups he is`() throws {
+    @Test func `a move makes no user an owner, whatever their groups`() throws {
         var story = try Story()
         let bob = Actor(user: 21, groups: [ActorGroup(group: 30)])
         _ = try story.grant(story.top, Self.team, .owner)
@@ -347,7 +349,7 @@ import Testing
         #expect(try story.shard.refused(.move(story.file, to: story.top)) == .accessKept)
     }
 
-    @Test func `who is let in to a part of what others share stops none of their moves`() throws {
+    @Test func `a user's access to part of a shared folder doesn't block moves by others`() throws {
         var story = try Story()
         _ = try story.grant(story.top, Self.team, .editor)
         _ = try story.grant(story.middle, Principal(kind: .user, number: 21), .viewer)
@@ -356,7 +358,7 @@ import Testing
         _ = try story.shard.done(.move(story.file, to: story.middle))
     }
 
-    @Test func `who is kept out of a file or folder is kept out of its copy`() throws {
+    @Test func `a user who is denied an item is denied its copy`() throws {
         var story = try Story()
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.middle, Self.ann, .denied)
@@ -365,7 +367,7 @@ import Testing
             try story.shard.done(.copy(story.middle, to: story.top, "copy")).node)
         #expect(try story.role(copy, Self.asAnn) == nil)
         #expect(try story.role(copy, Actor(user: 21)) == nil)
-        // But not who makes the copy.
+        // The user who makes the copy keeps access.
         _ = try story.grant(story.middle, Self.team, .denied)
         _ = try story.grant(story.middle, Self.ann, .viewer)
         story.shard.actor = Self.asAnn
@@ -383,7 +385,7 @@ import Testing
         #expect(try story.shard.problems() == [])
     }
 
-    @Test func `nor is it compared with no end of grants`() throws {
+    @Test func `a transaction examines a limited number of grants`() throws {
         var limits = Limits()
         limits.comparedGrantCountMax = 5
         var story = try Story(limits: limits)
@@ -395,7 +397,7 @@ import Testing
             try story.shard.refused(.move(story.file, to: story.top)) == .transactionTooLarge)
     }
 
-    @Test func `nor lets it in whom an owner keeps out`() throws {
+    @Test func `an editor can't admit a user whom an owner has denied`() throws {
         var story = try Story()
         let other = try story.shard.folder("other", in: story.top)
         _ = try story.grant(story.top, Self.ann, .editor)
@@ -405,7 +407,7 @@ import Testing
         #expect(try story.shard.refused(.move(story.file, to: other)) == .accessKept)
     }
 
-    @Test func `what is trashed before its folder stays closed as it was there`() throws {
+    @Test func `an item trashed before its folder keeps the folder's denials`() throws {
         var story = try Story()
         let other = try story.shard.folder("other", in: story.top)
         let bob = Principal(kind: .user, number: 21)
@@ -421,7 +423,7 @@ import Testing
         #expect(try story.shard.refused(.restore(restore)) == .accessKept)
     }
 
-    @Test func `what editors give counts where an owner has let somebody in again`() throws {
+    @Test func `an editor's grant counts where an owner has granted access again`() throws {
         var story = try Story()
         let carl = Actor(user: 22)
         let bob = Actor(user: 21, groups: [ActorGroup(group: 30)])
@@ -435,13 +437,13 @@ import Testing
         #expect(try story.role(story.top, bob) == nil)
     }
 
-    @Test func `an editor can't give himself what would outlast what he has`() throws {
+    @Test func `an editor can't grant themselves access that outlasts their own`() throws {
         var story = try Story()
         _ = try story.grant(story.top, Self.ann, .editor)
         #expect(try story.grant(story.middle, Self.ann, .editor, by: Self.asAnn) == .roleTooHigh)
     }
 
-    @Test func `a path to what is closed is refused as one to what is not there`() throws {
+    @Test func `a hidden path is refused like a missing path`() throws {
         var story = try Story()
         _ = try story.shard.folder("shared")
         story.shard.actor = Self.asAnn
@@ -463,7 +465,7 @@ import Testing
 
     // MARK: Links
 
-    @Test func `what a link gives can't be passed on`() throws {
+    @Test func `access from a link can't be passed on`() throws {
         var story = try Story()
         _ = try story.shard.done(
             .putLink(
@@ -475,7 +477,7 @@ import Testing
         #expect(try story.grant(story.file, Self.ann, .editor, by: linked) == .forbidden)
     }
 
-    @Test func `people without an account have no part in each other's uploads`() throws {
+    @Test func `guests can't access each other's uploads`() throws {
         var story = try Story()
         var actors: [Actor] = []
         for byte in [1, 2] as [UInt8] {
@@ -496,7 +498,7 @@ import Testing
         _ = try story.shard.done(cancel)
     }
 
-    @Test func `a link that is off counts no downloads, not even the owner's`() throws {
+    @Test func `a disabled link counts no downloads, not even the owner's`() throws {
         var story = try Story()
         _ = try story.shard.done(Self.link(story.middle, isDisabled: true))
         story.shard.actor = Actor(user: Shard.owner, link: ActorLink(token: Self.token))
@@ -516,7 +518,7 @@ import Testing
                 password: password, downloadCountMax: max, isDisabled: isDisabled))
     }
 
-    @Test func `a link opens its node and what is below, until it is off`() throws {
+    @Test func `a link opens its item and the descendants until it is disabled`() throws {
         var story = try Story()
         _ = try story.shard.done(Self.link(story.middle))
         #expect(try story.role(story.file, Self.byLink) == .viewer)
@@ -548,7 +550,7 @@ import Testing
         #expect(try story.role(story.file, Self.asAnn) == .editor)
     }
 
-    @Test func `the access query says what a link still opens`() throws {
+    @Test func `the access query reports the role that a link still gives`() throws {
         var story = try Story()
         _ = try story.shard.done(Self.link(story.middle, password: [1]))
         _ = try story.grant(story.file, Principal(kind: .link), .denied)
@@ -571,7 +573,7 @@ import Testing
         #expect(try story.role(story.file, asked) == nil)
     }
 
-    @Test func `a link has as many downloads as it was given`() throws {
+    @Test func `a link enforces its download limit`() throws {
         var story = try Story()
         _ = try story.shard.done(Self.link(story.middle, max: 2))
         story.shard.actor = Self.byLink
@@ -580,7 +582,7 @@ import Testing
         #expect(try story.shard.refused(.countDownload(CountDownload())) == .linkExhausted)
     }
 
-    @Test func `what is closed to links stays open to those of owners below`() throws {
+    @Test func `an owner's link works below a folder where links are denied`() throws {
         var story = try Story()
         _ = try story.grant(story.top, Self.ann, .editor)
         story.shard.actor = Self.asAnn
@@ -593,7 +595,7 @@ import Testing
         #expect(try story.role(story.file, Self.byLink) == .viewer)
     }
 
-    @Test func `an owner's link is for owners to change`() throws {
+    @Test func `only owners can change an owner's link`() throws {
         var story = try Story()
         _ = try story.grant(story.top, Self.ann, .editor)
         story.shard.actor = Self.owner
@@ -604,7 +606,7 @@ import Testing
         #expect(try story.shard.refused(remove) == .roleTooHigh)
     }
 
-    @Test func `what is closed to links stays closed below an open one`() throws {
+    @Test func `an item where links are denied stays hidden from a link on its ancestor`() throws {
         var story = try Story()
         _ = try story.shard.done(Self.link(story.top))
         _ = try story.grant(story.middle, Principal(kind: .link), .denied)
@@ -612,7 +614,7 @@ import Testing
         #expect(try story.role(story.file, Self.byLink) == nil)
     }
 
-    @Test func `the owner finds all that the drive shares in one list, with whom`() throws {
+    @Test func `the owner can list all shared items with their principals`() throws {
         var story = try Story()
         let end = story.shard.time + 100 * Shard.second
         _ = try story.grant(story.top, Self.ann, .editor)
@@ -626,7 +628,7 @@ import Testing
             #expect(shares.map(\.grants.count) == [0, 2] && shares.map(\.links.count) == [1, 0])
             #expect(shares.last?.grants.map(\.grant.principal) == [Self.ann, Self.team])
         }
-        // Neither what has ended nor what is in the trash.
+        // Expired shares and trashed items aren't listed.
         story.shard.time = end
         #expect(try story.shares().last?.grants.count == 1)
         _ = try story.shard.done(.trash(TrashNode(node: .node(story.file))))
@@ -635,7 +637,7 @@ import Testing
         #expect(try story.shard.ask(.shares(SharesQuery(countMax: 9))).isRefused)
     }
 
-    @Test func `grants and links go with their node, and have their limits`() throws {
+    @Test func `grants and links are removed with their item, and are limited in number`() throws {
         var limits = Limits()
         limits.grantCountMax = 1
         limits.linkCountMax = 1

@@ -2,7 +2,7 @@ import Drive
 import Testing
 
 @Suite struct AncestorsTests {
-    @Test func `shards share one budget, and have more of it when one of them goes`() {
+    @Test func `shards share one cache budget, and get more when a shard is removed`() {
         let budget = AncestorsBudget(byteCountMax: 1 << 20)
         let first = Ancestors(budget)
         #expect(budget.countMaxOfShard == 64)

@@ -6,7 +6,7 @@ import Testing
 
 /// Versions, uploads, quota, trash and references.
 @Suite struct ContentTests {
-    /// A chunk that a byte names.
+    /// A chunk whose id is derived from one byte.
     static func chunk(_ name: UInt8, byteCount: Int = 100) -> [UInt8] {
         [UInt8](repeating: name, count: 32)
             + (0..<4).map { UInt8(truncatingIfNeeded: byteCount >> (8 * $0)) }
@@ -29,7 +29,7 @@ import Testing
         .save(SaveFile(node: .node(node), baseVersion: base, content: content))
     }
 
-    @Test func `a save on the current version makes the next one`() throws {
+    @Test func `a save on the current version creates the next version`() throws {
         var shard = try Shard()
         let file = try #require(
             try shard.done(Self.make("a", Self.content(Self.chunk(1)))).node)
@@ -42,7 +42,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `of two saves on one version both survive, and both are told`() throws {
+    @Test func `two saves on one version both survive, and the conflict is reported`() throws {
         var shard = try Shard()
         shard.time = 1_782_864_000 * Shard.second  // 2026-07-01
         let file = try #require(
@@ -59,7 +59,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `what was overwritten until the drive was full comes back all the same`() throws {
+    @Test func `an overwritten version can be restored although the drive is full`() throws {
         var shard = try Shard(byteCountMax: 200)
         let file = try #require(
             try shard.done(Self.make("a", Self.content(Self.chunk(1)))).node)
@@ -74,7 +74,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `only the owner restores past the quota, and nobody what is current`() throws {
+    @Test func `only the owner restores past the quota, and never the current version`() throws {
         var shard = try Shard(byteCountMax: 200)
         let file = try #require(
             try shard.done(Self.make("a", Self.content(Self.chunk(1)))).node)
@@ -96,7 +96,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `an older version comes back as a new one, and can be read`() throws {
+    @Test func `an older version is restored as a new version, and can be read`() throws {
         var shard = try Shard()
         let file = try #require(
             try shard.done(Self.make("a", Self.content(Self.chunk(1)))).node)
@@ -116,7 +116,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `old versions go, unless they are kept for ever`() throws {
+    @Test func `old versions are removed unless they are kept forever`() throws {
         var limits = Limits()
         limits.versionCount = 2
         limits.versionAge = 10 * Shard.second
@@ -135,7 +135,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `who may only look sees what a file is now, and not what it was`() throws {
+    @Test func `a viewer sees only the current version`() throws {
         var story = try AccessTests.Story()
         for version in 0..<2 as Range<UInt64> {
             let content = Self.content(Self.chunk(UInt8(1 + version)))
@@ -155,7 +155,8 @@ import Testing
 
     // MARK: Uploads and quota
 
-    @Test func `who may not edit any more adds nothing to an upload, and the owner ends it`() throws
+    @Test func `a user who lost edit access can't add to an upload, and the owner cancels it`()
+        throws
     {
         var story = try AccessTests.Story()
         _ = try story.grant(story.middle, AccessTests.ann, .editor)
@@ -179,7 +180,7 @@ import Testing
         #expect(try story.shard.problems() == [])
     }
 
-    @Test func `exactly as many uploads begin as fit, and each of them can end`() throws {
+    @Test func `exactly as many uploads begin as fit the quota, and each can finish`() throws {
         var shard = try Shard(byteCountMax: 1_000)
         let first = try #require(
             try shard.done(.beginUpload(BeginUpload(byteCount: 600, node: .node(WellKnown.root))))
@@ -206,7 +207,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `an upload of unknown size reserves room with each page`() throws {
+    @Test func `an upload of unknown size reserves space with each page`() throws {
         var shard = try Shard(byteCountMax: 250)
         let begin = BeginUpload(node: .node(WellKnown.root), label: "film.mkv")
         let upload = try #require(try shard.done(.beginUpload(begin)).upload)
@@ -227,7 +228,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `all chunks that are referenced are listed once, in the order of their names`()
+    @Test func `all referenced chunks are listed once, sorted by hash`()
         throws
     {
         var shard = try Shard()
@@ -314,7 +315,7 @@ import Testing
         #expect(first.refused == nil)
         #expect(try make("a", 1) == first)
         #expect(try make("a", 2).refused?.code == .nameTaken)
-        // A refused request may succeed later, and other people's requests are not this one.
+        // A refused request may succeed later, and request ids are separate for each user.
         _ = try shard.done(.trash(TrashNode(node: .node(try #require(first.results[0].node)))))
         #expect(try make("a", 2).refused == nil)
         #expect(try make("c", 1, by: 99).refused?.code == .noNode)
@@ -346,7 +347,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `the owner is told which chunks saved files have, and nobody else`() throws {
+    @Test func `only the owner learns which chunks saved files contain`() throws {
         var shard = try Shard()
         _ = try shard.done(Self.make("a", Self.content(Self.chunk(1))))
         let begin = BeginUpload(byteCount: 100, node: .node(WellKnown.root))
@@ -391,7 +392,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `an upload takes as long as it takes, and expires a day after its last chunks`()
+    @Test func `an upload has no time limit, but expires a day after its last chunks`()
         throws
     {
         var shard = try Shard()
@@ -439,7 +440,9 @@ import Testing
         #expect(try shard.row()?.byteCountUsed == 0)
     }
 
-    @Test(arguments: [35, 37, 36 * 2 - 1]) func `half a chunk is no content`(_ count: Int) throws {
+    @Test(arguments: [35, 37, 36 * 2 - 1]) func `a truncated chunk list is refused`(_ count: Int)
+        throws
+    {
         var shard = try Shard()
         let chunks = Array((Self.chunk(1) + Self.chunk(2) + [1]).prefix(count))
         #expect(try shard.refused(Self.make("a", Self.content(chunks))) == .chunksMalformed)
@@ -450,7 +453,7 @@ import Testing
 
     // MARK: Trash
 
-    @Test func `the trash keeps a folder whole, and gives it back where it was`() throws {
+    @Test func `the trash keeps a folder whole, and restores it to its former location`() throws {
         var shard = try Shard()
         let a = try shard.folder("a")
         let b = try shard.folder("b", in: a)
@@ -471,7 +474,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `what lost its folder comes back to the root`() throws {
+    @Test func `an item whose folder is gone is restored to the root`() throws {
         var shard = try Shard()
         let a = try shard.folder("a")
         let b = try shard.file("b", in: a)
@@ -480,8 +483,7 @@ import Testing
         #expect(try shard.item("b") != nil)
     }
 
-    @Test func `a conflicted copy is seen by whoever may see the file, and by nobody else`() throws
-    {
+    @Test func `a conflicted copy is visible to exactly the users who may see the file`() throws {
         var story = try AccessTests.Story()
         let bob = Principal(kind: .user, number: 21)
         _ = try story.grant(story.top, bob, .viewer)
@@ -498,7 +500,7 @@ import Testing
         #expect(try story.shard.problems() == [])
     }
 
-    @Test func `who is kept out of a file sees no copy of it, even once the file is deleted`()
+    @Test func `a user who is denied a file sees no copy of it, even after it is deleted`()
         throws
     {
         var story = try AccessTests.Story()
@@ -513,7 +515,7 @@ import Testing
         _ = try story.grant(story.file, Principal(kind: .link), .denied)
         story.shard.actor = AccessTests.owner
         _ = try story.shard.done(AccessTests.link(story.top))
-        // Also a copy of the copy.
+        // The same holds for a copy of the copy.
         let second = try story.shard.done(.copy(copy, to: story.top)).node ?? 0
         func check() throws {
             for copy in [copy, second] {
@@ -529,9 +531,9 @@ import Testing
             .trash(TrashNode(node: .node(story.file))), .emptyTrash(EmptyTrash()))
         try story.shard.sweep()
         try check()
-        // What was granted on the file alone has ended with it.
+        // Grants on the file alone ended with the file.
         #expect(try story.role(copy, Actor(user: 22)) == nil)
-        // The owner can let somebody in again.
+        // The owner can grant access again.
         _ = try story.grant(copy, bob, .viewer)
         #expect(try story.role(copy, asBob) == .viewer)
         story.shard.actor = AccessTests.owner
@@ -543,7 +545,7 @@ import Testing
         #expect(try story.shard.problems() == [])
     }
 
-    @Test func `what is deleted goes bit by bit, with all it held`() throws {
+    @Test func `a deleted folder is removed in batches, with all its contents`() throws {
         var limits = Limits()
         limits.sweptNodeCount = 4
         var shard = try Shard(limits: limits)
@@ -567,12 +569,12 @@ import Testing
         #expect(try shard.row()?.nodeCount == 0)
         #expect(try shard.row()?.byteCountUsed == 0)
         let changeCount = try shard.changes().count
-        // And that it was deleted.
+        // The record of the deletion remains too.
         #expect(try shard.rows.pairs().count == empty + changeCount + 1)
         #expect(try shard.problems() == [])
     }
 
-    @Test func `a sweep takes no more than one command may change`() throws {
+    @Test func `a sweep stays within one command's limit on changed rows`() throws {
         var limits = Limits()
         limits.changedRowCountMax = 400
         var shard = try Shard(limits: limits)
@@ -591,7 +593,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `what an editor saves over can be had back, whatever he does`() throws {
+    @Test func `a version that an editor overwrites can always be restored`() throws {
         var story = try AccessTests.Story()
         let link = PutLink(
             node: .node(story.file), token: AccessTests.token, role: .editor, isDisabled: false)
@@ -609,7 +611,7 @@ import Testing
         _ = try story.shard.done(.keepVersion(letGo), .deleteVersion(delete))
     }
 
-    @Test func `old versions go without another save, at their time`() throws {
+    @Test func `old versions expire on time without another save`() throws {
         var limits = Limits()
         limits.versionAgeMax = 100 * Shard.second
         var shard = try Shard(limits: limits)
@@ -648,7 +650,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `what lies in the trash for thirty days is deleted`() throws {
+    @Test func `items are deleted after thirty days in the trash`() throws {
         var shard = try Shard()
         let a = try shard.file("a")
         _ = try shard.done(.trash(TrashNode(node: .node(a))))
@@ -663,14 +665,14 @@ import Testing
 }
 
 extension Shard {
-    /// Nil if they are not for the actor to see.
+    /// Nil if the actor may not see the chunks.
     fileprivate func chunks(of file: UInt64, version: UInt64? = nil) throws -> [UInt8]? {
         let query = ManifestQuery(node: file, version: version, page: 0)
         guard case .manifest(let answer) = try ask(.manifest(query)) else { return nil }
         return answer.chunks
     }
 
-    /// All pages.
+    /// The uploads from all pages.
     fileprivate func uploads() throws -> [UInt64] {
         var (query, uploads) = (UploadsQuery(countMax: 1), [] as [UInt64])
         repeat {
@@ -683,7 +685,7 @@ extension Shard {
 }
 
 extension AccessTests.Story {
-    /// Of the file, which two save at once.
+    /// Creates a conflicted copy of the file with two concurrent saves.
     mutating func conflictedCopy() throws -> UInt64 {
         shard.actor = AccessTests.owner
         let saves = try (0..<2 as Range<UInt8>).map { number in

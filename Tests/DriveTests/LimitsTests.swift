@@ -17,14 +17,14 @@ import Testing
             "files and folders that one copy makes", UInt64(limits.copiedCountMax),
             code(.copyTooLarge)
         ),
-        ("properties of a node", UInt64(limits.propertyCountMax), code(.detailsTooLarge)),
+        ("properties of an item", UInt64(limits.propertyCountMax), code(.detailsTooLarge)),
         (
-            "bytes of a node's properties", UInt64(limits.propertiesByteCountMax),
+            "bytes of an item's properties", UInt64(limits.propertiesByteCountMax),
             code(.detailsTooLarge)
         ),
-        ("tags of a node", UInt64(limits.tagCountMax), code(.detailsTooLarge)),
-        ("grants on a node", UInt64(limits.grantCountMax), code(.tooManyGrants)),
-        ("links of a node", UInt64(limits.linkCountMax), code(.tooManyLinks)),
+        ("tags of an item", UInt64(limits.tagCountMax), code(.detailsTooLarge)),
+        ("grants on an item", UInt64(limits.grantCountMax), code(.tooManyGrants)),
+        ("links of an item", UInt64(limits.linkCountMax), code(.tooManyLinks)),
         (
             "grants that a transaction's moves are compared with",
             UInt64(limits.comparedGrantCountMax), code(.transactionTooLarge)
@@ -36,7 +36,7 @@ import Testing
             unlisted
         ),
         ("devices of a drive", UInt64(limits.deviceCountMax), code(.tooManyDevices)),
-        ("comments on a node", UInt64(limits.commentCountMax), code(.tooManyComments)),
+        ("comments on an item", UInt64(limits.commentCountMax), code(.tooManyComments)),
         ("bytes of a chunk", Limits.chunkByteCountMax, code(.chunksMalformed)),
         ("bytes of a file", Limits.fileByteCountMax, code(.fileTooLarge)),
         ("bytes of a drive, whatever its quota", Limits.driveByteCountMax, code(.quotaExceeded)),
@@ -71,7 +71,7 @@ import Testing
         }
     }
 
-    @Test func `the operators' page names the limits that hold`() throws {
+    @Test func `the operator's manual lists the actual limits`() throws {
         let folder = #filePath.split(separator: "/").dropLast(3).reduce("") { "\($0)/\($1)" }
         let page = try String(contentsOfFile: "\(folder)/cluster/README.md", encoding: .utf8)
         let section = try #require(

@@ -5,7 +5,7 @@ import Schema
 import Testing
 
 extension ModelTests {
-    /// Everybody is shown what the model shows them, in whole lists; and in pages the same.
+    /// Checks that every actor sees the same as in the model, in whole lists and in pages.
     func compareForAll(
         _ shard: Shard, _ model: Model, _ draws: inout Draws, _ place: String
     ) throws {
@@ -35,7 +35,7 @@ extension ModelTests {
 }
 
 extension Shard {
-    /// All pages.
+    /// The results from all pages.
     func found(_ query: SearchQuery) throws -> [Item] {
         var (query, items) = (query, [] as [Item])
         repeat {
@@ -46,7 +46,7 @@ extension Shard {
         return items
     }
 
-    /// All pages; nil if the feed is not for the actor.
+    /// The changes from all pages; nil if the actor may not read the feed.
     func allChanges(after first: UInt64, countMax: UInt32) throws -> [Change]? {
         var (after, changes) = (first, [] as [Change])
         while true {

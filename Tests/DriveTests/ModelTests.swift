@@ -8,10 +8,10 @@ import Schema
 import TestSupport
 import Testing
 
-/// Long random workloads: the drive answers as the model does, and its rows stay what they should
-/// be, on every store.
+/// Long random workloads on every store. The drive must answer as the model does, and its rows must
+/// stay consistent.
 @Suite struct ModelTests {
-    /// So low that a workload reaches all of them.
+    /// Limits that are low enough for a workload to reach all of them.
     static var limits: Limits {
         var limits = Limits()
         limits.depthMax = 5
@@ -44,7 +44,7 @@ import Testing
 
     static let byteCountMax: UInt64 = 6_000
 
-    /// By Foundation, which a drive does not use.
+    /// Normalises with Foundation, which a drive does not use.
     static let normalised: @Sendable (String) -> String = {
         $0.precomposedStringWithCanonicalMapping
     }
@@ -78,8 +78,8 @@ import Testing
         }
     }
 
-    /// A refusal says no names, so the model has to know which one the drive chose before.
-    @Test func `the model keeps a node's name where the drive does`() throws {
+    /// A refusal contains no names, so the model must predict the name that the drive chose.
+    @Test func `the model keeps an item's name where the drive does`() throws {
         var shard = try Shard(limits: Self.limits)
         var model = Model(limits: Self.limits, owner: Shard.owner, time: shard.time)
         func answers(_ operations: DriveOperation...) throws -> (DriveAnswer, DriveAnswer) {
@@ -108,7 +108,7 @@ import Testing
         #expect(answer == expected)
     }
 
-    /// Everything that the owner can ask.
+    /// Compares all of the owner's queries with the model.
     private func compare(
         _ shard: Shard, _ model: Model, _ draws: inout Draws, _ place: String
     ) throws {
@@ -180,9 +180,10 @@ import Testing
         }
     }
 
-    /// One on disk, one in memory; each writes out, and starts anew from a copy, when it likes.
+    /// One replica is on disk and one in memory. Each flushes, and restarts from a copy, at random
+    /// times.
     @Test(arguments: 0..<6 as Range<UInt64>)
-    func `two replicas answer alike and hold the same rows`(_ seed: UInt64) throws {
+    func `two replicas give the same answers and hold the same rows`(_ seed: UInt64) throws {
         try withFolder { folder in
             var stores: [any Store] = [
                 MemoryStore(on: MemoryDevice()), try RocksStore(in: folder + "/0"),
@@ -217,9 +218,9 @@ import Testing
         }
     }
 
-    /// Bytes that nobody meant as a command, and commands with bytes turned over.
+    /// The inputs are random bytes, and commands with corrupted bytes.
     @Test(arguments: 0..<10 as Range<UInt64>)
-    func `no command, however damaged, is done in part`(_ seed: UInt64) throws {
+    func `a corrupted command is never partly applied`(_ seed: UInt64) throws {
         var shard = try Shard(limits: Self.limits)
         var workload = Workload(seed: seed)
         let model = Model(limits: Self.limits, owner: Shard.owner, time: shard.time)

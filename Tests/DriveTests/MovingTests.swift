@@ -7,9 +7,9 @@ import Schema
 import TestSupport
 import Testing
 
-/// Slots that move between two shards, each of which may start anew from its store at any time.
+/// Slots that move between two shards, each of which may restart from its store at any time.
 @Suite struct MovingTests {
-    /// So low that a slot takes several pieces.
+    /// Limits that are low enough for a slot to take several batches.
     static var limits: Limits {
         var limits = ModelTests.limits
         limits.exportedRowCount = 25
@@ -19,17 +19,17 @@ import Testing
 
     static let slot = Slots.slot(of: Shard.drive)
 
-    @Test func `a slot that nobody has given to a shard is not served there`() throws {
+    @Test func `a shard doesn't serve a slot that was never assigned to it`() throws {
         var shard = try Shard(opening: 0..<1)
         let answer = try shard.create(
             CreateDrive(drive: Slots.firstDrive(of: 5), owner: 7, byteCountMax: 1))
         #expect(answer.refused?.code == .slotElsewhere)
-        // It has some from the start: later ones come by a move.
+        // The shard already has its initial slots, so further slots need a move.
         _ = try shard.apply(.openSlots(OpenSlots(first: 5, slotCount: 1)))
         #expect(try shard.step(.serve, 1, on: 5).refused?.code == .slotElsewhere)
     }
 
-    @Test func `who is asked for a drive says where it went`() throws {
+    @Test func `the old shard reports where a drive has moved`() throws {
         var pair = try Pair()
         try pair.moveAll(1)
         let create = DriveTransaction(
@@ -46,7 +46,7 @@ import Testing
         #expect(try pair.problems() == [])
     }
 
-    @Test func `nobody is served while the last changes are copied`() throws {
+    @Test func `no request is served while the last changes are copied`() throws {
         var pair = try Pair()
         _ = try pair.shards[0].step(.leave, 1, on: Self.slot, other: 2)
         _ = try pair.shards[0].done(.make("a"))
@@ -57,7 +57,7 @@ import Testing
         #expect(try pair.problems() == [])
     }
 
-    @Test func `changes wait for the copy where too many were made`() throws {
+    @Test func `writes wait for the copy when too many changes are pending`() throws {
         var limits = Self.limits
         limits.noteCountMax = 12
         var pair = try Pair(limits)
@@ -70,13 +70,13 @@ import Testing
         #expect(try pair.problems() == [])
     }
 
-    @Test func `a step that comes late, or out of turn, changes nothing`() throws {
+    @Test func `a late or out-of-order step changes nothing`() throws {
         var pair = try Pair()
         for step in [.freeze, .handOver, .serve, .clear] as [SlotStep] {
             #expect(try pair.isIdle(step, 1, at: 0), "\(step)")
         }
         _ = try pair.shards[1].step(.takeIn, 1, on: Self.slot, other: 1)
-        // Without its rows.
+        // The destination can't serve the slot without its rows.
         #expect(try pair.isIdle(.serve, 1, at: 1))
         try pair.giveUp(1)
         for step in [.leave, .freeze, .handOver] as [SlotStep] {
@@ -95,7 +95,7 @@ import Testing
         #expect(try pair.problems() == [])
     }
 
-    @Test func `who gives up before anything was begun keeps it from beginning`() throws {
+    @Test func `aborting a move before it begins keeps it from beginning`() throws {
         var pair = try Pair()
         try pair.giveUp(1)
         #expect(try pair.isIdle(.leave, 1, at: 0))
@@ -103,7 +103,7 @@ import Testing
         #expect(try pair.problems() == [])
     }
 
-    @Test func `a piece that comes twice, late or out of order is not taken`() throws {
+    @Test func `a repeated, late or out-of-order batch is not imported`() throws {
         var limits = Self.limits
         limits.exportedRowCount = 3
         var pair = try Pair(limits)
@@ -120,7 +120,7 @@ import Testing
         #expect(try pair.take(second, 1, from: position) == second.to)
     }
 
-    @Test func `a row of another slot is no part of a piece`() throws {
+    @Test func `a batch can't contain a row of another slot`() throws {
         var pair = try Pair()
         let position = try pair.begin(1)
         let other = DriveKeys(drive: Slots.firstDrive(of: 7)).drive
@@ -130,7 +130,7 @@ import Testing
         #expect(try pair.shards[1].apply(.importRows(piece)).refused?.code == .malformed)
     }
 
-    @Test func `references to chunks are cleared by and by too`() throws {
+    @Test func `chunk references are cleared in batches too`() throws {
         var shard = try Shard(limits: Self.limits)
         let begin = BeginUpload(byteCount: 60_000, node: .node(WellKnown.root))
         let upload = try #require(try shard.done(.beginUpload(begin)).upload)
@@ -152,7 +152,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    /// Whoever sends them is broken, and may not break others.
+    /// A faulty sender must not be able to break a shard.
     @Test(arguments: 0..<50 as Range<UInt64>)
     func `no number is too large for a command`(_ seed: UInt64) throws {
         var draws = Draws(seed: seed)
@@ -171,7 +171,7 @@ import Testing
         #expect(try shard.problems() == [], "seed \(seed)")
     }
 
-    @Test func `what a drive was told last moves along`() throws {
+    @Test func `a drive's last accepted delivery moves with it`() throws {
         var pair = try Pair()
         func deliver(_ sequence: UInt64) throws -> DriveError? {
             try pair.shards[1].apply(
@@ -194,7 +194,7 @@ import Testing
         #expect(try pair.problems() == [])
     }
 
-    @Test func `what is due of a drive is swept where it is served`() throws {
+    @Test func `a drive is swept in the shard that serves it`() throws {
         var pair = try Pair()
         let file = try pair.shards[0].file("old")
         _ = try pair.shards[0].done(.trash(TrashNode(node: .node(file))))
@@ -227,10 +227,11 @@ import Testing
         #expect(try pair.problems() == [])
     }
 
-    /// People work on while the slot goes to and fro between a store in memory and one on disk; who
-    /// drives its moves forgets where he was, repeats himself, gives up, and comes when he likes.
+    /// Users keep working while the slot moves back and forth between a store in memory and one on
+    /// disk. The driver of the moves loses its state, repeats steps, aborts, and runs at random
+    /// times.
     @Test(arguments: 0..<12 as Range<UInt64>)
-    func `nothing is lost or doubled on the way`(_ seed: UInt64) throws {
+    func `no row is lost or duplicated during moves`(_ seed: UInt64) throws {
         try withFolder { folder in
             var pair = try Pair(folder: folder, Self.limits)
             var model = Model(
@@ -266,7 +267,7 @@ import Testing
 extension Draws {
     fileprivate mutating func edge() -> UInt64 { pick([0, 1, 2, .max - 1, .max]) }
 
-    /// A command of any kind, with the least and the greatest numbers.
+    /// A command of any kind, with minimum and maximum numbers.
     fileprivate mutating func oddCommand() -> DriveCommandBody {
         let drive = Shard.drive
         switch below(8) {
@@ -322,7 +323,8 @@ private struct Pair {
         ]
     }
 
-    /// Asks both, and the model. False if nobody serves the drive.
+    /// Sends the command to both shards and the model. Returns false if neither shard serves the
+    /// drive.
     mutating func apply(
         _ transaction: DriveTransaction, _ model: inout Model, _ place: String
     ) throws -> Bool {
@@ -344,7 +346,7 @@ private struct Pair {
         return true
     }
 
-    /// What was written is all that is left.
+    /// Restarts a shard with only its flushed rows.
     mutating func restart(_ shard: Int) throws {
         startCount += 1
         try shards[shard].rows.write(to: stores[shard])
@@ -408,7 +410,7 @@ private struct Pair {
         return try #require(try shards[to].apply(.importRows(rows)).slot?.position)
     }
 
-    /// From shard 1 to shard 2.
+    /// Runs a whole move from shard 1 to shard 2.
     mutating func moveAll(_ move: UInt64) throws {
         var driver = Driver(move: move)
         try driver.finish(&self)
@@ -435,7 +437,7 @@ private struct Driver {
 
     init(move: UInt64 = 1) { self.move = move }
 
-    /// True when a move has come to its end at the destination.
+    /// Returns true when a move has finished at the destination.
     mutating func goOn(
         _ pair: inout Pair, _ draws: inout Draws, isSteady: Bool = false
     ) throws -> Bool {

@@ -9,7 +9,7 @@ import Testing
     static let other: UInt64 = 0x1230_0000_0000_0002
     static let ann = Principal(kind: .user, number: 20)
 
-    /// A drive of somebody else's, in the same shard; its owner is told what is shared.
+    /// A shard with a second user's drive, which is notified of shares.
     static func shard(_ limits: Limits = Limits()) throws -> Shard {
         var shard = try Shard(limits: limits)
         let answer = try shard.create(CreateDrive(drive: other, owner: 20, byteCountMax: 1))
@@ -29,8 +29,7 @@ import Testing
         .revokeAccess(RevokeAccess(node: .node(node), principal: ann))
     }
 
-    @Test func `what is shared is listed by who it is shared with, until it is taken back`() throws
-    {
+    @Test func `a shared item is listed for its recipient until the grant is revoked`() throws {
         var shard = try Self.shard()
         let folder = try shard.folder("folder")
         _ = try shard.done(Self.grant(folder, .editor))
@@ -45,7 +44,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `a delivery is done once, and none is left out`() throws {
+    @Test func `a delivery is applied once, and none is skipped`() throws {
         var shard = try Self.shard()
         let file = try shard.file("file")
         _ = try shard.done(Self.grant(file))
@@ -55,14 +54,14 @@ import Testing
         #expect(try shard.deliver(waiting[1]) == .deliveryGap)
         #expect(try shard.deliver(waiting[0]) == nil)
         #expect(try shard.deliver(waiting[1]) == nil)
-        // Late, and once more: shared again would be wrong.
+        // A late duplicate must not share the item again.
         #expect(try shard.deliver(waiting[0]) == nil)
         let resumed = DeliverToDrive(
             source: Shard.drive, drive: Self.other, sequence: 1, delivery: waiting[0].row,
             series: 1, after: DeliveryPlace(series: 1, sequence: 2))
         #expect(try shard.apply(.deliver(resumed)).refused == nil)
         #expect(try shard.shared(with: Self.other) == [])
-        // Only the first that waits is cleared.
+        // Only the first pending delivery can be cleared.
         try shard.clear(waiting[1])
         #expect(try shard.deliveries().count == 2)
         for delivery in waiting { try shard.clear(delivery) }
@@ -70,7 +69,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `what is deleted for good is shared no more`() throws {
+    @Test func `a permanently deleted item is no longer shared`() throws {
         var shard = try Self.shard()
         let file = try shard.file("file")
         _ = try shard.done(Self.grant(file))
@@ -83,7 +82,9 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `a deleted drive takes everything along, and tells whom it shared with`() throws {
+    @Test func `deleting a drive removes everything, and notifies the recipients of its shares`()
+        throws
+    {
         var shard = try Self.shard()
         let folder = try shard.folder("folder")
         let inner = try shard.folder("inner", in: folder)
@@ -105,7 +106,7 @@ import Testing
         let delete = DriveCommandBody.deleteDrive(DeleteDrive(drive: Shard.drive))
         for _ in 0..<2 { #expect(try shard.apply(delete).refused == nil) }
         guard case .refused(let error) = try shard.ask(.stat(StatQuery())) else {
-            Issue.record("somebody gets in")
+            Issue.record("the query was not refused")
             return
         }
         #expect(error.code == .noDrive)
@@ -127,7 +128,7 @@ import Testing
         #expect(try shard.due() == nil)
     }
 
-    @Test func `a denial is no share, and what has expired is not listed`() throws {
+    @Test func `denials and expired shares are not listed`() throws {
         var shard = try Self.shard()
         let file = try shard.file("file")
         let end = shard.time + 100 * Shard.second
@@ -142,7 +143,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `who gets a drive late lists what was shared before, and goes on from there`() throws
+    @Test func `a drive that is created late lists earlier shares, and accepts later ones`() throws
     {
         var shard = try Shard()
         let files = try (0..<3).map { try shard.file("file \($0)") }
@@ -151,7 +152,7 @@ import Testing
         let waiting = try shard.deliveries()
         #expect(try shard.deliver(waiting[1]) == .deliveryGap)
         try shard.carryAll()
-        // Late, and once more.
+        // This delivery is a late duplicate.
         #expect(try shard.deliver(waiting[1]) == nil)
         #expect(try shard.shared(with: Self.other).map(\.node) == [files[0], files[2]])
         #expect(try shard.problems() == [])
@@ -165,8 +166,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `a group's members list what is shared with it in a drive that nobody makes`() throws
-    {
+    @Test func `group members list the group's shares in a drive that is never created`() throws {
         var shard = try Shard()
         let file = try shard.file("file")
         let grant = GrantAccess(
@@ -182,7 +182,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `what has expired makes room in a group's list`() throws {
+    @Test func `expired shares free space in a group's list`() throws {
         var limits = Limits()
         limits.earlyCountMax = 1
         var shard = try Shard(limits: limits)
@@ -200,7 +200,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `a grant that has expired makes room for another, and is taken back`() throws {
+    @Test func `an expired grant is revoked to free space for another`() throws {
         var limits = Limits()
         limits.grantCountMax = 1
         var shard = try Self.shard(limits)
@@ -219,7 +219,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `what was shared before with another account is not listed`() throws {
+    @Test func `earlier shares with another account are not listed`() throws {
         var shard = try Shard()
         _ = try shard.done(Self.grant(shard.file("file")))
         try shard.carryAll()
@@ -228,7 +228,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `a drive that is not made yet is told no end of things, and keeps some`() throws {
+    @Test func `a drive that isn't created yet keeps a limited number of deliveries`() throws {
         var limits = Limits()
         limits.earlyCountMax = 2
         var shard = try Shard(limits: limits)
@@ -245,7 +245,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `grants wait while too much is to be told, and revoking never does`() throws {
+    @Test func `a full outbox blocks grants, but never revocations`() throws {
         var limits = Limits()
         limits.deliveryCountMax = 1
         var shard = try Self.shard(limits)
@@ -258,7 +258,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `who shares from an earlier state again is heard all the same`() throws {
+    @Test func `deliveries from a rolled-back source are still accepted`() throws {
         var (source, target) = (try Self.shard(), try Self.shard())
         let files = try (0..<4).map { try source.file("file \($0)") }
         _ = try source.done(Self.grant(files[0]))
@@ -271,7 +271,7 @@ import Testing
         try source.goBack(to: before)
         _ = try source.done(Self.grant(files[3]))
         try source.carryAll(to: &target, in: 2)
-        // With what the source has forgotten, until that is granted and taken back anew.
+        // The list includes the share that the source lost, until it is granted and revoked again.
         #expect(try target.shared(with: Self.other).map(\.node) == files)
         _ = try source.done(Self.grant(files[1]))
         _ = try source.done(Self.revoke(files[1]))
@@ -281,7 +281,7 @@ import Testing
         #expect(try target.problems() == [])
     }
 
-    @Test func `who is told in an earlier state again hears what comes next`() throws {
+    @Test func `a rolled-back target accepts the following deliveries`() throws {
         var (source, target) = (try Self.shard(), try Self.shard())
         let files = try (0..<4).map { try source.file("file \($0)") }
         _ = try source.done(Self.grant(files[0]))
@@ -303,7 +303,7 @@ import Testing
         #expect(try target.problems() == [])
     }
 
-    @Test func `a delivery behind a place that the target has left changes nothing`() throws {
+    @Test func `a delivery that follows an outdated position changes nothing`() throws {
         var shard = try Self.shard()
         let file = try shard.file("file")
         _ = try shard.done(Self.grant(file))
@@ -315,7 +315,7 @@ import Testing
         let place = DeliveryPlace(series: 1, sequence: 1)
         for delivery in waiting { #expect(try shard.deliver(delivery, in: 2, after: place) == nil) }
         let before = try shard.rows.pairs()
-        // The first once more, of either series: shared again would be wrong.
+        // A duplicate of the first delivery, from either series, must not share the item again.
         #expect(try shard.deliver(waiting[0], in: 1) == .deliveryGap)
         #expect(try shard.deliver(waiting[0], in: 2, after: place) == nil)
         let isUnchanged = try shard.rows.pairs() == before
@@ -323,9 +323,9 @@ import Testing
         #expect(try shard.shared(with: Self.other) == [])
     }
 
-    /// A courier that forgets what it has done, repeats itself, and comes when it likes.
+    /// The courier loses its state, repeats deliveries, and runs at random times.
     @Test(arguments: 0..<20 as Range<UInt64>)
-    func `in the end the other drive lists what is shared with it`(_ seed: UInt64) throws {
+    func `the other drive eventually lists the items shared with it`(_ seed: UInt64) throws {
         var draws = Draws(seed: seed)
         var shard = try Self.shard()
         let nodes = try (0..<5).map { try shard.file("file \($0)") }
@@ -393,7 +393,7 @@ extension Shard {
         #expect(refused == nil)
     }
 
-    /// As a leader does, until nothing waits.
+    /// Delivers until the outbox is empty, as a leader does.
     mutating func carryAll() throws {
         while let delivery = try deliveries().first {
             #expect(try deliver(delivery) == nil)
@@ -401,7 +401,7 @@ extension Shard {
         }
     }
 
-    /// To another shard, which says where it is if that is elsewhere.
+    /// Delivers to another shard, which reports its position if there is a gap.
     mutating func carryAll(to target: inout Shard, in series: UInt64) throws {
         while let delivery = try deliveries().first {
             if let refused = try target.refusal(of: delivery, in: series) {
@@ -414,7 +414,7 @@ extension Shard {
         }
     }
 
-    /// As a group does that was recovered with what an old member had.
+    /// Rolls the shard back, as a recovery from an outdated member does.
     mutating func goBack(to before: Shard) throws {
         let time = time
         self = before

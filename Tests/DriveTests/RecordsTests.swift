@@ -4,9 +4,9 @@ import KeyValue
 import Schema
 import Testing
 
-/// What is written down for later: audit rows, notices, activity.
+/// Audit rows, notifications and activity.
 @Suite struct RecordsTests {
-    @Test func `who let whom in is told to the owner, the latest first`() throws {
+    @Test func `the owner sees who granted access to whom, newest first`() throws {
         var shard = try Shard()
         shard.actor.address = "192.0.2.7"
         let file = try shard.file("file")
@@ -26,7 +26,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `audit rows go by count and by age`() throws {
+    @Test func `audit rows are removed by count and by age`() throws {
         var limits = Limits()
         limits.auditCountMax = 5
         limits.auditTime = 60 * Shard.second
@@ -45,7 +45,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `downloads by links push out each other, and nothing else`() throws {
+    @Test func `link downloads evict only other link downloads from the audit trail`() throws {
         var limits = Limits()
         limits.auditCountMax = 3
         var shard = try Shard(limits: limits)
@@ -60,7 +60,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `requests for access reach the owner once, and tell the sender nothing`() throws {
+    @Test func `access requests reach the owner once, and reveal nothing to the sender`() throws {
         var shard = try Shard()
         let files = try (0..<12).map { try shard.file("file \($0)") }
         func request(_ nodes: [UInt64], as user: UInt64) throws -> [UInt64?] {
@@ -80,7 +80,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `the owner has notice of shares, comments, conflicts and a full drive`() throws {
+    @Test func `the owner is notified of shares, comments, conflicts and a full drive`() throws {
         var limits = Limits()
         limits.noticeCountMax = 3
         var shard = try Shard(limits: limits, byteCountMax: 100)
@@ -98,7 +98,7 @@ import Testing
         _ = try shard.done(.save(save))
         #expect(try shard.ask(.notices(NoticesQuery(after: 0, countMax: 9))).isRefused)
         shard.actor = Actor(user: Shard.owner)
-        _ = try shard.done(.putComment(comment))  // the owner's own
+        _ = try shard.done(.putComment(comment))  // the owner's own comment
         var told = try shard.notices()
         #expect(told.notices.map(\.row.kind) == [.commented, .conflict, .quota])
         #expect(told.notices.map(\.row.user) == [20, 20, nil])
@@ -114,10 +114,10 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `what is shared gives notice, to who it is for alone`() throws {
+    @Test func `a share notifies only its recipient`() throws {
         var shard = try OutboxTests.shard()
         let file = try shard.file("file")
-        // The other drive is of account 20.
+        // The other drive belongs to account 20.
         let bob = Principal(kind: .user, number: 21)
         _ = try shard.done(
             .grantAccess(
@@ -135,7 +135,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `activity is the feed from its end, of a node or of somebody`() throws {
+    @Test func `activity lists the feed backwards, for an item or a user`() throws {
         var limits = Limits()
         limits.searchedRowCountMax = 3
         var shard = try Shard(limits: limits)
@@ -153,7 +153,7 @@ import Testing
                 == .refused(DriveError(code: .noDrive)))
     }
 
-    @Test func `a node has so many comments and no more`() throws {
+    @Test func `an item has a limited number of comments`() throws {
         var limits = Limits()
         limits.commentCountMax = 2
         var shard = try Shard(limits: limits)
@@ -170,7 +170,9 @@ import Testing
 
     // MARK: Search and pages
 
-    @Test func `filters alone find the latest first, a bounded part a page`() throws {
+    @Test func `a search with only filters finds the newest first, with bounded work per page`()
+        throws
+    {
         var limits = Limits()
         limits.searchedRowCountMax = 3
         var shard = try Shard(limits: limits)
@@ -233,7 +235,7 @@ import Testing
         #expect(found == shown)
     }
 
-    @Test func `any bytes as a cursor are refused, or mean a place`() throws {
+    @Test func `an arbitrary cursor is either refused or a valid position`() throws {
         var shard = try Shard()
         let folder = try shard.folder("folder")
         _ = try shard.file("a", in: folder)
@@ -290,7 +292,7 @@ extension Shard {
         return notices
     }
 
-    /// Sequences, over all pages.
+    /// The sequences from all pages.
     func activity(_ query: ActivityQuery) throws -> [UInt64] {
         var (query, found) = (query, [] as [UInt64])
         repeat {

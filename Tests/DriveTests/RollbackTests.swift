@@ -3,7 +3,7 @@ import KeyValue
 import Schema
 import Testing
 
-/// A drive whose rows go back to an earlier state, while time goes on.
+/// A drive whose rows go back to an earlier state, while time advances.
 @Suite struct RollbackTests {
     private struct History {
         var shard: Shard

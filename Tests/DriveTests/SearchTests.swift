@@ -21,7 +21,7 @@ import Testing
         try names(shard, SearchQuery(text: text, countMax: countMax))
     }
 
-    @Test func `words are found by how they begin, whatever their case`() throws {
+    @Test func `words are found by prefix, ignoring case`() throws {
         var shard = try Shard()
         for name in [
             "Annual Report 2026.pdf", "report-draft.txt", "Großer Bericht", "reporter reports",
@@ -63,7 +63,7 @@ import Testing
         #expect(try Self.names(shard, query) == ["refused"])
     }
 
-    @Test func `pictures are found by their type alone`() throws {
+    @Test func `images are found by their type alone`() throws {
         var limits = Limits()
         limits.searchedRowCountMax = 3
         var shard = try Shard(limits: limits)
@@ -84,7 +84,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `plain names have the words that they have beside an accent`() throws {
+    @Test func `ASCII and non-ASCII names are split into the same words`() throws {
         var shard = try Shard()
         let long = String(repeating: "x", count: 60)
         let many = (0..<20).map { "w\($0)" }.joined(separator: " ")
@@ -117,7 +117,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `filters narrow what is found`() throws {
+    @Test func `filters narrow the results`() throws {
         var shard = try Shard()
         let create = CreateNode(
             parent: .node(WellKnown.root), name: "a song", kind: .file, onClash: .refuse,
@@ -141,7 +141,7 @@ import Testing
         #expect(try !isFound { $0.modifiedMax = 49 })
     }
 
-    @Test func `what is found comes in the order that is asked for, page by page`() throws {
+    @Test func `results come in the requested order, page by page`() throws {
         var limits = Limits()
         limits.searchedRowCountMax = 3
         limits.sortedPageCountMax = 4
@@ -166,7 +166,7 @@ import Testing
         #expect(try Self.names(shard, query) == ["refused"])
     }
 
-    @Test func `a search finds only what its caller may see`() throws {
+    @Test func `a search finds only items that its caller may see`() throws {
         var shard = try Shard()
         let open = try shard.folder("open")
         _ = try shard.file("plan a", in: open)
@@ -181,7 +181,7 @@ import Testing
         #expect(try Self.names(shard, "plan") == [])
     }
 
-    @Test func `comments are their writers' own, and go with the file`() throws {
+    @Test func `comments belong to their authors, and are removed with the file`() throws {
         var shard = try Shard()
         let file = try shard.file("a")
         _ = try shard.done(
@@ -212,7 +212,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `a drive knows its owner's devices, and not too many`() throws {
+    @Test func `a drive records a limited number of its owner's devices`() throws {
         var limits = Limits()
         limits.deviceCountMax = 1
         var shard = try Shard(limits: limits)

@@ -4,10 +4,10 @@ import KeyValue
 import Schema
 import Testing
 
-/// The rows of one shard, and short words for asking them.
+/// A shard's rows, with shorthands for commands and queries.
 struct Shard {
     static let drive: UInt64 = 0x1230_0000_0000_0001
-    /// Nothing but the drive's own.
+    /// Only the drive's own slot.
     static let slots = Slots.slot(of: drive)..<Slots.slot(of: drive) + 1
     static let owner: UInt64 = 7
     static let second: UInt64 = 1_000_000_000
@@ -18,7 +18,7 @@ struct Shard {
     var time: UInt64 = 1_000 * second
     var actor = Actor(user: owner)
 
-    /// With a drive, if its slot is among those that the shard begins with.
+    /// Creates the drive too, if its slot is among the shard's initial slots.
     init(
         limits: Limits = Limits(), byteCountMax: UInt64 = 1 << 30,
         opening slots: Range<UInt32>? = Shard.slots,
@@ -57,7 +57,7 @@ struct Shard {
             DriveCommand(body: .transaction(transaction)), time: time, to: &rows, ancestors)
     }
 
-    /// Goes on from what a copy of the store holds.
+    /// Continues from a copy of the store.
     mutating func move(to store: any Store) throws {
         try rows.copy(to: store)
         rows = PendingWrites(on: store)
@@ -69,14 +69,14 @@ struct Shard {
         return try machine.apply(bytes[...], time: time, to: &rows, ancestors)
     }
 
-    /// What the last operation made or changed.
+    /// Applies the operations, and returns the result of the last one.
     mutating func done(_ actions: DriveOperationAction...) throws -> DriveResult {
         let answer = try apply(actions)
         #expect(answer.refused == nil, "\(answer.refused?.description ?? "")")
         return try #require(answer.results.last)
     }
 
-    /// Why it was refused; nothing may have changed.
+    /// Returns the reason for the refusal, and checks that no row changed.
     mutating func refused(_ actions: DriveOperationAction...) throws -> DriveErrorCode? {
         let before = try rows.pairs()
         let answer = try apply(actions)
@@ -105,7 +105,7 @@ struct Shard {
         }
     }
 
-    /// Names after `last`, of chunks that are referenced.
+    /// The hashes of referenced chunks after `last`.
     func referencedChunks(after last: [UInt8]? = nil) throws -> [[UInt8]] {
         let query = ReferencedChunksQuery(after: last.map { last in FixedBytes { last[$0] } })
         guard
@@ -124,7 +124,7 @@ struct Shard {
         return answer.due
     }
 
-    /// As a leader does, until nothing is due.
+    /// Sweeps until nothing is due, as a leader does.
     mutating func sweep() throws {
         for _ in 0..<10_000 {
             guard let due = try due(), due <= time else { return }
@@ -181,7 +181,7 @@ struct Shard {
             .map(\.name)
     }
 
-    /// All pages of a folder.
+    /// The items from all pages of a folder.
     func items(
         in folder: UInt64, by order: ListOrder, isDescending: Bool, countMax: UInt32
     ) throws -> [Item] {

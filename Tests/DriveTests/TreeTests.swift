@@ -5,7 +5,7 @@ import Schema
 import Testing
 
 @Suite struct TreeTests {
-    @Test func `what is made is found by its path and listed in its folder`() throws {
+    @Test func `a new item is found by its path and listed in its folder`() throws {
         var shard = try Shard()
         let photos = try shard.folder("Photos")
         let file = try shard.file("a.jpg", in: photos)
@@ -17,7 +17,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `a name is one name however its accents were typed`() throws {
+    @Test func `composed and decomposed accents give the same name`() throws {
         var shard = try Shard()
         let file = try shard.file("e\u{301}te\u{301}.txt")
         let name = try #require(try shard.item("\u{e9}t\u{e9}.txt")?.name)
@@ -26,7 +26,7 @@ import Testing
         #expect(try shard.done(.rename(file, "Été.txt")).name == "Été.txt")
     }
 
-    @Test func `names that differ in case are two, side by side in a list`() throws {
+    @Test func `names that differ in case are distinct, and adjacent in a listing`() throws {
         var shard = try Shard()
         for name in ["b", "README", "a", "readme", "Z", "Readme"] { _ = try shard.file(name) }
         #expect(try shard.names() == ["a", "b", "readme", "README", "Readme", "Z"])
@@ -44,7 +44,7 @@ import Testing
         #expect(try shard.refused(.rename(file, name)) == code)
     }
 
-    @Test func `a name of 255 bytes, dots and spaces is as good as any`() throws {
+    @Test func `a name of 255 bytes with dots and spaces is valid`() throws {
         var shard = try Shard()
         for name in [String(repeating: "x", count: 255), "...", " ", "a\nb", "~", "-rf *", "👩‍👩‍👧"] {
             let file = try shard.file(name)
@@ -53,7 +53,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `a clash gets the next free number where that is asked for`() throws {
+    @Test func `a name conflict gets the next free number on request`() throws {
         var shard = try Shard()
         var names: [String] = []
         for _ in 0..<12 {
@@ -68,7 +68,7 @@ import Testing
         #expect(cut.utf8.count <= 255 && cut.hasSuffix(" (1).text"))
     }
 
-    @Test func `a folder is moved with all that is in it, by few rows`() throws {
+    @Test func `moving a folder with its contents changes few rows`() throws {
         var shard = try Shard()
         let (from, to) = (try shard.folder("from"), try shard.folder("to"))
         for number in 0..<100 { _ = try shard.file("\(number)", in: from) }
@@ -81,7 +81,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `a folder can't go into itself`() throws {
+    @Test func `a folder can't be moved into itself`() throws {
         var shard = try Shard()
         let a = try shard.folder("a")
         let b = try shard.folder("b", in: a)
@@ -93,7 +93,7 @@ import Testing
         #expect(try shard.refused(.rename(WellKnown.trash, "x")) == .root)
     }
 
-    @Test func `a folder that was emptied is as flat as a new one`() throws {
+    @Test func `an emptied folder has the height of a new one`() throws {
         var limits = Limits()
         limits.depthMax = 4
         var shard = try Shard(limits: limits)
@@ -114,7 +114,7 @@ import Testing
         #expect(try shard.rows.pairs() == before)
     }
 
-    @Test func `a copy is a tree of its own`() throws {
+    @Test func `a copy is an independent tree`() throws {
         var shard = try Shard()
         let a = try shard.folder("a")
         let b = try shard.folder("b", in: a)
@@ -126,7 +126,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `operations see what those before them have made`() throws {
+    @Test func `operations see the effects of earlier operations`() throws {
         var shard = try Shard()
         _ = try shard.done(
             .make("a", .folder),
@@ -146,7 +146,7 @@ import Testing
         #expect(try shard.rows.pairs() == before)
     }
 
-    @Test func `a transaction based on what has changed since is refused`() throws {
+    @Test func `a transaction based on an outdated revision is refused`() throws {
         var shard = try Shard()
         let made = try shard.done(.make("a"))
         let number = try #require(made.node)
@@ -161,7 +161,7 @@ import Testing
         #expect(try shard.apply(again).refused == nil)
     }
 
-    @Test func `a stranger finds nothing`() throws {
+    @Test func `a user without access finds nothing`() throws {
         var shard = try Shard()
         let file = try shard.file("a")
         shard.actor = Actor(user: 8)
@@ -196,7 +196,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `a star is its user's own`() throws {
+    @Test func `stars are private to each user`() throws {
         var shard = try Shard()
         let file = try shard.file("a")
         _ = try shard.done(.setStar(SetStar(node: .node(file), isStarred: true)))
@@ -258,7 +258,7 @@ import Testing
     }
 
     @Test(arguments: [true, false])
-    func `a folder pages alike in all orders, with order rows and without`(
+    func `a folder pages the same in all orders, with and without order rows`(
         _ isOrdered: Bool
     ) throws {
         var limits = Limits()
@@ -286,7 +286,7 @@ import Testing
     }
 
     @Test(arguments: [ListOrder.name, .time], [false, true])
-    func `a page begins behind the skipped entries`(order: ListOrder, isDescending: Bool) throws {
+    func `a page begins after the skipped entries`(order: ListOrder, isDescending: Bool) throws {
         var shard = try Shard()
         for name in ["a", "b", "c", "d", "e"] { _ = try shard.file(name) }
         let all = try shard.items(
@@ -304,7 +304,7 @@ import Testing
         }
     }
 
-    @Test func `a page goes on where the last one ended, whatever came and went`() throws {
+    @Test func `a page continues after the previous one, despite additions and removals`() throws {
         var shard = try Shard()
         for name in ["a", "b", "d", "e"] { _ = try shard.file(name) }
         let query = ListQuery(
@@ -326,7 +326,7 @@ import Testing
 
     // MARK: The feed
 
-    @Test func `the feed tells each change in order, with who made it`() throws {
+    @Test func `the feed reports each change in order, with its author`() throws {
         var shard = try Shard()
         shard.actor.device = 5
         let file = try shard.file("a")

@@ -4,7 +4,7 @@ import KeyValue
 import Schema
 import Testing
 
-/// Conditional saves, and transactions whose operations fail alone.
+/// Conditional saves, and transactions whose operations fail independently.
 @Suite struct WriteTests {
     private static let absent = FileCondition(isNegated: true, isAny: true)
     private static let present = FileCondition(isNegated: false, isAny: true)
@@ -56,7 +56,7 @@ import Testing
         #expect(try shard.problems() == [])
     }
 
-    @Test func `an independent operation fails alone, also after it has changed rows`() throws {
+    @Test func `an independent operation fails alone, even after it has changed rows`() throws {
         var limits = Limits()
         limits.childCountMax = 3
         var shard = try Shard(limits: limits)

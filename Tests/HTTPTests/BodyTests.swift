@@ -29,7 +29,7 @@ import World
         }
     }
 
-    @Test func `a body is read in the parts that the reader has room for`() async throws {
+    @Test func `a body is read in pieces of the reader's buffer size`() async throws {
         let bytes = pattern(20_000)
         try await withServer(respond: { request in
             var counts: [Int] = []
@@ -48,7 +48,7 @@ import World
         }
     }
 
-    @Test func `while nobody reads the body the client can't send more of it`() async throws {
+    @Test func `an unread body applies backpressure to the client`() async throws {
         let gate = AsyncStream<Void>.makeStream()
         try await withServer(respond: { request in
             for await _ in gate.stream { break }
@@ -62,11 +62,11 @@ import World
             while true {
                 let count = client.sendWhatFits(piece)
                 if count > 0 { sent += count; continue }
-                // Full; and stays so after a look at everything that is under way on loopback.
+                // The socket is full if it stays so after the loopback traffic has settled.
                 var descriptor = pollfd(fd: client.descriptor, events: Int16(POLLOUT), revents: 0)
                 if unsafe poll(&descriptor, 1, 100) == 0 { break }
             }
-            // What the two socket buffers hold; the system makes them at most 10 MiB together here.
+            // Only the two socket buffers are filled, which hold at most 10 MiB together here.
             #expect(sent < 32 << 20)
             gate.continuation.yield()
             while sent < byteCount {
@@ -95,7 +95,7 @@ import World
         }
     }
 
-    @Test func `a small body that nobody reads doesn't cost the connection`() async throws {
+    @Test func `a small unread body does not close the connection`() async throws {
         try await withServer(respond: { _ in .text("no, thanks") }) { server, _ in
             let client = try Client(to: server.endpoint)
             for _ in 0..<3 {
@@ -105,7 +105,7 @@ import World
     }
 
     @Test(arguments: [false, true], [0, 100_000])
-    func `an answer before the end of a large body arrives, though the client goes on sending`(
+    func `an early response arrives while the client is still sending a large body`(
         _ isChunked: Bool, _ byteCountRead: Int
     ) async throws {
         try await withServer(respond: { request in
@@ -116,7 +116,7 @@ import World
             let framing = isChunked ? "Transfer-Encoding: chunked" : "Content-Length: 4000000"
             try client.send("PUT / HTTP/1.1\r\nHost: a\r\n\(framing)\r\n\r\n")
             if isChunked { try client.send("3d0900\r\n") }
-            // All of it, before looking for an answer: a reset would take the answer away.
+            // Send the whole body before reading the response: a reset would discard the response.
             try client.send([UInt8](repeating: 1, count: 4_000_000))
             let answer = try client.answer()
             #expect(answer.status == 507)
@@ -127,7 +127,7 @@ import World
         }
     }
 
-    @Test func `a body past the limit is refused before it is read, or when it turns out so`()
+    @Test func `an oversized body is rejected by its declared length, or while it is read`()
         async throws
     {
         let settings = ServerSettings.changed { $0.byteCountBodyMax = 100_000 }
@@ -165,7 +165,7 @@ import World
         "Content-Length: 99999999999999999999999\r\n", "Content-Length : 3\r\n",
         "Host: b\r\n",
     ])
-    func `a header that could be read in two ways is refused`(_ fields: String) async throws {
+    func `an ambiguous header is rejected`(_ fields: String) async throws {
         try await withServer(answer: { _ in
             Issue.record("a handler was asked")
             return nil
@@ -176,12 +176,12 @@ import World
             let answers = String(decoding: client.receiveUntilEnd(), as: UTF8.self)
             #expect(
                 [" 400", " 413", " 501"].contains(answers.dropFirst(8).prefix(4)), "\(answers)")
-            // What came behind it is not taken for a request.
+            // The bytes after the header are not treated as a request.
             #expect(!answers.contains(" 200"))
         }
     }
 
-    @Test func `a client that goes away in the middle of its body ends the reading`() async throws {
+    @Test func `a client that disconnects during its body fails the read`() async throws {
         let ended = AsyncStream<ConnectionError?>.makeStream()
         try await withServer(respond: { request in
             do {
@@ -202,10 +202,10 @@ import World
         }
     }
 
-    // MARK: Out
+    // MARK: Responses
 
     @Test(arguments: [0, 100, 5_000_000])
-    func `bytes arrive as they were answered, at once or streamed, long or short`(_ count: Int)
+    func `response bodies arrive intact, buffered or streamed, long or short`(_ count: Int)
         async throws
     {
         let bytes = pattern(count)
@@ -234,7 +234,7 @@ import World
         }
     }
 
-    @Test func `a stream sends each part when it is written, as events need it`() async throws {
+    @Test func `a stream sends each part at once, as server-sent events require`() async throws {
         let gate = AsyncStream<Void>.makeStream()
         try await withServer(respond: { _ in
             .stream(headers: [HeaderField("Content-Type", "text/event-stream")]) { writer in
@@ -255,7 +255,7 @@ import World
     struct Broken: Error {}
 
     @Test(arguments: [nil, 100_000])
-    func `a stream that breaks off ends the connection before its end`(_ byteCount: Int?)
+    func `a failed stream closes the connection before the body is complete`(_ byteCount: Int?)
         async throws
     {
         try await withServer(respond: { _ in
@@ -271,19 +271,19 @@ import World
             #expect(
                 events.all.contains(
                     .handlerFailed(
-                        method: "GET", path: "/", reason: "the answer broke off: Broken()")))
+                        method: "GET", path: "/", reason: "the response was aborted: Broken()")))
         }
     }
 
     @Test(arguments: [999, 1001])
-    func `a stream of another length than promised is broken off and reported`(_ count: Int)
+    func `a stream that differs from its declared length is aborted and reported`(_ count: Int)
         async throws
     {
         try await withServer(respond: { _ in
             .stream(byteCount: 1000) { try await $0.write(pattern(count)) }
         }) { server, events in
             let client = try Client(to: server.endpoint)
-            // Broken off before anything was written, there isn't even a head.
+            // If the response is aborted before any write, not even its head arrives.
             let answer = try? client.ask("GET", "/")
             #expect(answer?.isComplete != true)
             await events.wait {
@@ -292,7 +292,7 @@ import World
         }
     }
 
-    @Test func `a writer waits for a client that doesn't read, and hears when it goes away`()
+    @Test func `a writer waits for a client that doesn't read, and fails when it disconnects`()
         async throws
     {
         let written = Mutex(0)
@@ -316,7 +316,7 @@ import World
                 _ = try client.head()
                 var before = -1
                 var now = 0
-                // Until it stands still.
+                // Wait until the writer stalls.
                 while before != now {
                     before = now
                     var descriptor = pollfd(fd: -1, events: 0, revents: 0)

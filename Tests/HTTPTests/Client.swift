@@ -1,8 +1,8 @@
 import Glibc
 import World
 
-/// A client made of one plain blocking socket, so that tests decide about each byte. Reading gives
-/// up after a minute, which only a failing test reaches.
+/// A client made of one plain blocking socket, so that tests control each byte. A read times out
+/// after a minute, which only a failing test reaches.
 class Client {
     let descriptor: Int32
     private var unread: [UInt8] = []
@@ -15,7 +15,7 @@ class Client {
         let status: Int
         let fields: [(name: String, value: String)]
         var body: [UInt8]
-        /// The body ended as its framing says.
+        /// Whether the body was complete according to its framing.
         var isComplete = true
 
         var text: String { String(decoding: body, as: UTF8.self) }
@@ -71,7 +71,7 @@ class Client {
         try send(Array(text.utf8))
     }
 
-    /// As much as the socket takes without waiting.
+    /// Sends as many bytes as the socket accepts without blocking.
     func sendWhatFits(_ bytes: [UInt8]) -> Int {
         unsafe bytes.withUnsafeBytes {
             unsafe Glibc.send(descriptor, $0.baseAddress, $0.count, 0x4040)
@@ -82,7 +82,7 @@ class Client {
         shutdown(descriptor, Int32(SHUT_WR))
     }
 
-    /// What arrives next; empty at the end.
+    /// Receives the next bytes. The result is empty once the connection has closed.
     func receive() throws -> [UInt8] {
         if !unread.isEmpty {
             defer { unread = [] }
@@ -111,7 +111,7 @@ class Client {
         return more
     }
 
-    /// Everything up to the end of the connection; a reset counts as one.
+    /// Receives all bytes until the connection is closed or reset.
     func receiveUntilEnd() -> [UInt8] {
         var bytes: [UInt8] = []
         while let more = try? receive(), !more.isEmpty { bytes += more }

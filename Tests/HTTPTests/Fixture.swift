@@ -4,7 +4,7 @@ import Synchronization
 import Testing
 import World
 
-/// A handler made of closures; asked for `answer` first, as every handler is.
+/// A handler made of closures. As for every handler, `answer` is called first.
 actor Handler: RequestHandler {
     let loop: EventLoop
     private let answerNow: @Sendable (Request) throws -> Response?
@@ -30,7 +30,7 @@ actor Handler: RequestHandler {
     }
 }
 
-/// Events as they come, to be waited for.
+/// Records server events, so that tests can wait for them.
 final class Events: Sendable {
     private struct State {
         var events: [ServerEvent] = []
@@ -66,8 +66,8 @@ final class Events: Sendable {
     }
 }
 
-/// A thread for code that blocks, as the client does: on the shared ones, which are as many as
-/// there are cores, two waiting tests would stop all others.
+/// Runs blocking code, such as the client, on a dedicated thread. The shared pool has one thread
+/// per core, so two blocked tests would stall all others.
 enum OwnThread {
     static func run(_ body: @concurrent () async throws -> Void) async throws {
         let thread = try EventLoop(name: "client", mayBlock: true, isPreferred: true)
@@ -105,13 +105,12 @@ extension AlignedBuffer {
     }
 }
 
-/// Bytes that show where they come from.
+/// Test data whose bytes depend on their offset.
 func pattern(_ count: Int) -> [UInt8] {
     (0..<count).map { UInt8(truncatingIfNeeded: $0 ^ ($0 >> 8) ^ ($0 >> 16)) }
 }
 
-/// Whether two large bodies are the same. Not `==` within `#expect`, which would look for the
-/// difference for hours.
+/// Compares two large bodies. `==` inside `#expect` would spend hours computing their difference.
 func areEqual(_ left: [UInt8], _ right: [UInt8]) -> Bool {
     left == right
 }

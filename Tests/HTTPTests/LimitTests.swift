@@ -15,7 +15,7 @@ import World
             #expect(answer.status == 431)
             #expect(answer.text.contains("header_too_large"))
             #expect(events.all.contains(.requestRefused(code: "header_too_large")))
-            // Past all that a connection may hold libmicrohttpd refuses by itself.
+            // libmicrohttpd itself rejects a header that exceeds the connection's buffer.
             let huge = try Client(to: server.endpoint)
             try? huge.send("GET / HTTP/1.1\r\nX-A: \(String(repeating: "a", count: 100_000))\r\n")
             let text = String(decoding: huge.receiveUntilEnd(), as: UTF8.self)
@@ -23,7 +23,7 @@ import World
         }
     }
 
-    @Test func `connections past the limit are told so, and closed`() async throws {
+    @Test func `connections over the limit get an error and are closed`() async throws {
         let settings = ServerSettings.changed { $0.connectionCountMax = 3 }
         try await withServer(settings, answer: { _ in .text("ok") }) { server, events in
             var clients: [Client] = []
@@ -39,7 +39,7 @@ import World
             #expect(refused.receiveUntilEnd().isEmpty)
             #expect(events.all.contains(.connectionRefused(code: "too_many_connections")))
             clients.removeLast()
-            // The place is free once the server has noticed.
+            // The slot is free once the server has noticed the disconnect.
             while try Client(to: server.endpoint).ask("GET", "/").status != 200 {}
         }
     }
@@ -56,7 +56,7 @@ import World
         }
     }
 
-    @Test func `requests past the limit are refused, and fit again later`() async throws {
+    @Test func `requests over the limit are rejected, and accepted again later`() async throws {
         let settings = ServerSettings.changed { $0.requestCountMax = 1 }
         let gate = AsyncStream<Void>.makeStream()
         let started = AsyncStream<Void>.makeStream()
@@ -82,14 +82,13 @@ import World
         }
     }
 
-    /// Short, so that a deadline is met soon; long enough for a client that is held up by other
-    /// tests.
+    /// These timeouts expire quickly, but are long enough for a client that other tests delay.
     private static let hasty = ServerSettings.changed {
         $0.rateGrace = .milliseconds(300)
         $0.byteRateMin = 10_000
     }
 
-    @Test func `a header that drips in is answered 408 in time, whatever the drips`() async throws {
+    @Test func `a slowly sent header gets a 408 in time, even while bytes arrive`() async throws {
         let settings = ServerSettings.changed { $0.headerTimeout = .milliseconds(60) }
         try await withServer(settings, answer: { _ in .text("") }) { server, events in
             let client = try Client(to: server.endpoint)
@@ -98,7 +97,7 @@ import World
             let request = Array("GET / HTTP/1.1\r\nX-Slow: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa".utf8)
             var descriptor = pollfd(fd: client.descriptor, events: Int16(POLLIN), revents: 0)
             var next = 0
-            // A byte each 10 ms, until there is an answer.
+            // Send a byte every 10 ms, until there is a response.
             while unsafe poll(&descriptor, 1, 10) == 0, next < request.count {
                 try client.send([request[next]])
                 next += 1
@@ -111,7 +110,7 @@ import World
         }
     }
 
-    @Test func `a connection that says nothing is closed, before its first request and later`()
+    @Test func `a silent connection is closed, before its first request and later`()
         async throws
     {
         let fresh = ServerSettings.changed { $0.headerTimeout = .milliseconds(60) }
@@ -128,7 +127,9 @@ import World
         }
     }
 
-    @Test func `a body that drips in is answered 408, one at the least rate is not`() async throws {
+    @Test func `a body below the minimum rate gets a 408, and a body at that rate does not`()
+        async throws
+    {
         try await withServer(
             Self.hasty,
             respond: { request in
@@ -152,7 +153,7 @@ import World
             #expect(answer.status == 408)
             #expect(answer.text.contains("upload_too_slow"))
             await events.wait(for: .clientTooSlow(.upload))
-            // Faster than the least rate, for longer than the grace.
+            // This client exceeds the minimum rate, for longer than the grace period.
             let steady = try Client(to: server.endpoint)
             try steady.send("PUT / HTTP/1.1\r\nHost: a\r\nContent-Length: 80000\r\n\r\n")
             for _ in 0..<40 {
@@ -164,7 +165,8 @@ import World
         }
     }
 
-    @Test func `a client that takes nothing is sent away, and its memory is bounded`() async throws
+    @Test func `a client that reads nothing is disconnected, and its memory is bounded`()
+        async throws
     {
         let ended = AsyncStream<ConnectionError?>.makeStream()
         try await withServer(
@@ -190,7 +192,7 @@ import World
         }
     }
 
-    @Test func `a handler may take its time, and is not taken for a slow client`() async throws {
+    @Test func `a slow handler is not mistaken for a slow client`() async throws {
         try await withServer(
             Self.hasty,
             respond: { request in
@@ -216,7 +218,9 @@ import World
         "PUT / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\nffffffffffffffffff\r\n",
         "\u{16}\u{3}\u{1}\u{2}\u{0}\u{1}\u{0}\u{1}\u{fc}\u{3}\u{3}",
     ])
-    func `garbage and half requests end, and do no harm to others`(_ garbage: String) async throws {
+    func `garbage and partial requests are closed, and do not affect other clients`(
+        _ garbage: String
+    ) async throws {
         let settings = ServerSettings.changed {
             $0.headerTimeout = .milliseconds(40)
             $0.rateGrace = .milliseconds(40)
@@ -230,7 +234,7 @@ import World
         ) { server, _ in
             var bystander = try Client(to: server.endpoint)
             var answer = try? bystander.ask("GET", "/").text
-            // On a busy machine it may come too late itself.
+            // On a busy machine the well-behaved client may time out too, so it retries.
             for _ in 0..<100 where answer != "ok" {
                 bystander = try Client(to: server.endpoint)
                 answer = try? bystander.ask("GET", "/").text
@@ -246,9 +250,9 @@ import World
         }
     }
 
-    // MARK: Stop
+    // MARK: Shutdown
 
-    @Test func `stopping lets requests end, and closes what is idle`() async throws {
+    @Test func `stopping lets requests finish, and closes idle connections`() async throws {
         let gate = AsyncStream<Void>.makeStream()
         let started = AsyncStream<Void>.makeStream()
         try await withServer(
@@ -275,7 +279,7 @@ import World
         }
     }
 
-    @Test func `stopping breaks off what doesn't end in time`() async throws {
+    @Test func `stopping aborts requests that don't finish in time`() async throws {
         let started = AsyncStream<Void>.makeStream()
         let ended = AsyncStream<Void>.makeStream()
         try await withServer(respond: { request in

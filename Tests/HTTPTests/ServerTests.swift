@@ -6,7 +6,7 @@ import Testing
 import World
 
 @Suite struct ServerTests {
-    @Test func `answers at once, and keeps the connection`() async throws {
+    @Test func `responds synchronously, and keeps the connection`() async throws {
         try await withServer(answer: { .text("\($0.method) \($0.target.text)") }) { server, _ in
             let client = try Client(to: server.endpoint)
             for number in 0..<3 {
@@ -19,7 +19,7 @@ import World
         }
     }
 
-    @Test func `answers later, on the loop, and keeps the connection`() async throws {
+    @Test func `responds asynchronously on the loop, and keeps the connection`() async throws {
         try await withServer(respond: { request in
             await Task.yield()
             return .text("\(request.method) \(request.target.path)")
@@ -36,8 +36,8 @@ import World
         let isSet = Atomic(false)
     }
 
-    /// Of which there are as many as processors.
-    @Test func `an answer does not wait for common threads that others hold`() async throws {
+    /// The shared thread pool has one thread per processor.
+    @Test func `a response does not wait for a busy shared thread pool`() async throws {
         let isAnswered = Flag()
         let heldUntil = SystemClock.shared.now() + .seconds(60)
         try await withServer(respond: { request in
@@ -60,7 +60,7 @@ import World
         #expect(SystemClock.shared.now() < heldUntil)
     }
 
-    @Test func `requests sent in one piece are answered in their order`() async throws {
+    @Test func `pipelined requests are answered in order`() async throws {
         try await withServer(respond: { .text(String($0.target.path)) }) { server, _ in
             let client = try Client(to: server.endpoint)
             try client.send(
@@ -83,7 +83,7 @@ import World
         }
     }
 
-    @Test func `a request says what its head was after its end too`() async throws {
+    @Test func `a request's head stays readable after the request has ended`() async throws {
         let kept = Mutex<Request?>(nil)
         try await withServer(answer: { request in
             kept.withLock { $0 = request }
@@ -139,7 +139,7 @@ import World
             Response(headers: [HeaderField("X A", "b")]),
             Response(headers: [HeaderField("Content-Length", "7")]),
         ].map(Unsent.init))
-    func `an answer that can't be sent is a 500 and a report`(_ unsent: Unsent) async throws {
+    func `an invalid response becomes a 500 and is reported`(_ unsent: Unsent) async throws {
         for isLate in [false, true] {
             try await withServer(
                 answer: { _ in isLate ? nil : unsent.response }, respond: { _ in unsent.response }
@@ -156,7 +156,7 @@ import World
         }
     }
 
-    /// Made before it is shared, and never changed.
+    /// The response is created before it is shared, and never changes.
     struct Unsent: @unchecked Sendable {
         let response: Response
     }
@@ -164,7 +164,7 @@ import World
     struct Oops: Error {}
 
     @Test(arguments: [false, true])
-    func `a handler that throws is a 500 and a report, and the connection goes on`(
+    func `a thrown error becomes a 500 and is reported, and the connection stays open`(
         _ isLate: Bool
     ) async throws {
         try await withServer(
@@ -186,7 +186,7 @@ import World
         }
     }
 
-    @Test func `an HTTPError is answered in the form of the design`() async throws {
+    @Test func `an HTTPError is sent in the standard JSON format`() async throws {
         let error = HTTPError(
             status: 409, code: "name_taken", message: "there is a \"file\" of that name",
             details: ["name": "a\nb"])
@@ -218,14 +218,14 @@ import World
         }
     }
 
-    @Test func `a handler is cancelled when its client goes away`() async throws {
-        // And with it the time between two looks.
+    @Test func `a handler is cancelled when its client disconnects`() async throws {
+        // The short timeout also shortens the interval between deadline checks.
         let settings = ServerSettings.changed { $0.webSocket.pongTimeout = .milliseconds(40) }
         let cancelled = AsyncStream<Void>.makeStream()
         try await withServer(
             settings,
             respond: { _ in
-                // Nothing comes of it; being cancelled is what ends it.
+                // The stream never yields, so only cancellation ends the loop.
                 let never = AsyncStream<Void>.makeStream()
                 for await _ in never.stream {}
                 cancelled.continuation.yield()
@@ -262,7 +262,7 @@ import World
                 await server.stop(within: .milliseconds(10))
             }
         }
-        // The loop's last references go with the work that it has at hand.
+        // The loop's pending jobs hold the last references, so let them run.
         for _ in 0..<3 { await withCheckedContinuation { done in loop.run { done.resume() } } }
         #expect(freedServer == nil)
         #expect(freedHandler == nil)

@@ -14,8 +14,8 @@ import World
         func webSocketClosed(_ socket: WebSocket, _ code: WebSocketCloseCode, reason: String) {}
     }
 
-    /// In a process of its own, so that its memory is the server's: of the clients it has a
-    /// descriptor each, and their buffers are the kernel's, as the server's are.
+    /// This runs in its own process, so that the measured memory is the server's. Each client costs
+    /// only a descriptor, because socket buffers are kernel memory.
     @Test func `10,000 idle WebSockets cost at most 8 KiB each, and each still answers`() async {
         let result = await #expect(
             processExitsWith: .success, observing: [\.standardErrorContent]
@@ -45,7 +45,7 @@ import World
             on: loop)
         var clients: [Client] = []
         clients.reserveCapacity(count)
-        // What comes with the first connections belongs to no single one.
+        // Warm up, so that one-time allocations aren't attributed to connections.
         for _ in 0..<100 { clients.append(try WebSocketTests.open(server)) }
         let before = residentByteCount()
         while clients.count < count { clients.append(try WebSocketTests.open(server)) }
@@ -71,7 +71,8 @@ import World
         }
     }
 
-    /// Two descriptors each, as the clients are here too, and some to spare.
+    /// Each connection needs two descriptors, because the clients are in this process too. Some
+    /// more are kept spare.
     private static func connectionCount(wanted: Int) throws -> Int {
         var limit = rlimit()
         unsafe getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit)

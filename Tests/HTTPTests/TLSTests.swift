@@ -7,7 +7,7 @@ import Testing
 import World
 
 @Suite struct TLSTests {
-    /// As `Client`, over TLS. Trusts anyone, and says who it was.
+    /// A `Client` over TLS. It trusts any certificate, and reports which one it saw.
     @safe final class TLSClient: Client {
         private let session: OpaquePointer
 
@@ -66,7 +66,7 @@ import World
         }
     }
 
-    @Test func `an answer in the middle of a body arrives over TLS too`() async throws {
+    @Test func `a response in the middle of a request body arrives over TLS too`() async throws {
         try await withServer(
             Self.settings(),
             respond: { request in
@@ -81,7 +81,8 @@ import World
         }
     }
 
-    @Test func `a replaced certificate is shown to those who come, and drops nobody`() async throws
+    @Test func `a replaced certificate applies to new connections, and keeps open ones`()
+        async throws
     {
         try await withServer(Self.settings(), answer: { _ in .text("ok") }) { server, _ in
             let before = try TLSClient(to: server.endpoint)
@@ -101,7 +102,7 @@ import World
         }
     }
 
-    @Test func `a handshake that doesn't end is ended`() async throws {
+    @Test func `an incomplete handshake times out`() async throws {
         var settings = try Self.settings()
         settings.headerTimeout = .milliseconds(40)
         try await withServer(settings, answer: { _ in .text("ok") }) { server, events in
@@ -113,8 +114,8 @@ import World
 
     @Test func `WebSockets work over TLS, through close, stop and hang-up`() async throws {
         var settings = try Self.settings()
-        settings.webSocket.closeTimeout = .seconds(4)  // and so a sweep each second
-        settings.webSocket.pingInterval = .seconds(600)  // or one may come before the close
+        settings.webSocket.closeTimeout = .seconds(4)  // deadlines are then checked each second
+        settings.webSocket.pingInterval = .seconds(600)  // no ping may precede the close
         try await WebSocketTests.withEcho(settings) { server, echo, events in
             let client = try TLSClient(to: server.endpoint)
             try client.send(WebSocketTests.handshake + "\r\n")
@@ -137,7 +138,7 @@ import World
         }
     }
 
-    @Test func `keys and chains that don't fit are refused, and told why`() throws {
+    @Test func `mismatched keys and chains are rejected with a reason`() throws {
         let first = Array(TestCertificates.firstChain.utf8)
         let second = Array(TestCertificates.secondKey.utf8)
         #expect(throws: Certificate.Failure.keyOfOther) {

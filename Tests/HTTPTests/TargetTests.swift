@@ -2,7 +2,7 @@ import HTTP
 import Testing
 
 @Suite struct TargetTests {
-    /// What a server makes of a request line.
+    /// Sends a request line, and returns the server's parse of its target.
     private func target(_ text: String) async throws -> [String] {
         let seen = AsyncStream<[String]>.makeStream()
         try await withServer(answer: { request in
@@ -24,7 +24,7 @@ import Testing
         ("/?q", [""]), ("/a%zz", ["400"]), ("/a%", ["400"]), ("/%FF", ["400"]), ("/%00", ["400"]),
         ("/a/../b", ["400"]), ("/a/%2e%2E/b", ["400"]), ("/.", ["400"]), ("/?q=%F", ["400"]),
     ])
-    func `names are decoded one by one, and what can't be one is refused`(
+    func `path segments are decoded separately, and invalid ones are rejected`(
         _ text: String, _ expected: [String]
     ) async throws {
         #expect(try await target(text) == expected)

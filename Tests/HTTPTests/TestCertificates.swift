@@ -1,6 +1,6 @@
 import HTTP
 
-/// Two self-signed pairs for tests, good for a hundred years and for nothing else:
+/// Two self-signed pairs for tests, valid for a hundred years:
 /// `openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 36500
 /// -subj /CN=first.test -addext subjectAltName=DNS:first.test`.
 enum TestCertificates {

@@ -3,7 +3,7 @@ import RandomDraws
 import Testing
 
 @Suite struct WebSocketSessionTests {
-    /// A session and what came out of it, with no socket.
+    /// A session without a socket, and the messages that it has delivered.
     final class Peer: WebSocketSessionDelegate {
         let session: WebSocketSession
         var received: [String] = []
@@ -17,7 +17,7 @@ import Testing
             received.append("\(unsafe bytes.withUnsafeBytes { unsafe Array($0) })")
         }
 
-        /// What is sent in answer.
+        /// Feeds bytes to the session, and returns its output.
         func feed(_ bytes: [UInt8]) -> [UInt8] {
             unsafe session.receive(bytes.span.bytes, self)
             return output()
@@ -44,7 +44,7 @@ import Testing
     }
 
     @Test(arguments: [0, 1, 125, 126, 65535, 65536, 200_000])
-    func `a message arrives whole, however it is cut`(_ count: Int) {
+    func `a message arrives whole, however it is split`(_ count: Int) {
         let bytes = frame(2, pattern(count))
         for step in [1, 2, 7, 4096, bytes.count] where bytes.count / step < 70_000 {
             let peer = Peer()
@@ -85,7 +85,7 @@ import Testing
         #expect(peer.session.isAtRest)
     }
 
-    /// Code 1002 unless the story says otherwise.
+    /// The expected close code is 1002, unless the case says otherwise.
     @Test(
         arguments: [
             ("a frame that isn't masked", [0x81, 1, 97], 1002),
@@ -105,10 +105,11 @@ import Testing
             ("a close with a code that isn't one", frame(8, [3, 0xED]), 1002),
             ("a close with a reason that isn't UTF-8", frame(8, [3, 0xE8, 0xFF]), 1007),
         ] as [(String, [UInt8], UInt16)])
-    func `what breaks the protocol is answered with a close`(
+    func `a protocol violation is answered with a close frame`(
         _ story: String, _ bytes: [UInt8], _ code: UInt16
     ) {
-        // wslay checks a reason that comes in one piece only; ours is then made of what is valid.
+        // wslay validates a close reason only if it arrives in one piece. Otherwise ours keeps the
+        // valid part.
         for step in story.contains("reason") ? [bytes.count] : [1, bytes.count] {
             let peer = Peer()
             var answer: [UInt8] = []
@@ -120,14 +121,14 @@ import Testing
                 answer.dropFirst(2).prefix(2) == [UInt8(code >> 8), UInt8(code & 0xFF)], "\(story)")
             #expect(peer.received.isEmpty)
             #expect(peer.session.isOver)
-            // Nothing that comes now is looked at.
+            // Further input is ignored.
             #expect(peer.feed(frame(1, "more".utf8)) == [])
             #expect(peer.received.isEmpty)
             #expect(!peer.session.send("late"))
         }
     }
 
-    @Test func `a message past the limit is 1009, in one frame or in many`() {
+    @Test func `an oversized message closes with 1009, in one frame or in many`() {
         for bytes in [
             frame(2, pattern(1001)),
             frame(2, pattern(600), isFinal: false) + frame(0, pattern(401), isFinal: false),
@@ -143,7 +144,7 @@ import Testing
         #expect(peer.received == ["\(pattern(600) + pattern(400))"])
     }
 
-    @Test func `a close is answered with its own code, and says what the peer said`() {
+    @Test func `a close frame is answered with the same code, and its reason is reported`() {
         let peer = Peer()
         #expect(peer.feed(frame(8, [3, 0xE8] + "bye".utf8)) == [0x88, 5, 3, 0xE8] + "bye".utf8)
         #expect(peer.session.closeReceived?.code == .normal)
@@ -154,7 +155,7 @@ import Testing
         #expect(silent.session.closeReceived?.code == WebSocketCloseCode.none)
     }
 
-    @Test func `our close waits for the peer's, and hears messages until then no more`() {
+    @Test func `our close waits for the peer's, and ignores messages meanwhile`() {
         let peer = Peer()
         #expect(peer.session.send("last"))
         peer.session.close(.goingAway, reason: String(repeating: "ä", count: 100))
@@ -171,7 +172,7 @@ import Testing
     }
 
     @Test(arguments: 0..<200 as Range<UInt64>)
-    func `random bytes, random cuts: no crash, and rest only where nothing is unfinished`(
+    func `random input never crashes, and the context is freed only when idle`(
         _ seed: UInt64
     ) {
         var draws = Draws(seed: seed)
@@ -192,12 +193,12 @@ import Testing
             bytes.removeFirst(count)
         }
         #expect(peer.session.byteCountUnsent == 0)
-        // Whatever it was, a server's frames are never masked.
+        // For any input, a server's frames are never masked.
         if output.count >= 2 { #expect(output[1] & 0x80 == 0) }
     }
 }
 
-/// A frame as a client sends it.
+/// Builds a frame as a client sends it.
 func frame(_ opcode: UInt8, _ body: some Collection<UInt8>, isFinal: Bool = true) -> [UInt8] {
     var bytes: [UInt8] = [opcode | (isFinal ? 0x80 : 0)]
     switch body.count {

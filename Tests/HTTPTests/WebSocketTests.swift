@@ -6,7 +6,7 @@ import Testing
 import World
 
 @Suite struct WebSocketTests {
-    /// Echoes, and lets tests see and reach the WebSocket.
+    /// A handler that echoes messages, and gives tests access to the WebSocket.
     final class Echo: WebSocketHandler {
         let opened = AsyncStream<WebSocket>.makeStream()
         let drained = AsyncStream<Void>.makeStream()
@@ -47,7 +47,7 @@ import World
         try client.send(Array((handshake + "\r\n").utf8) + extra)
         let answer = try client.head()
         #expect(answer.status == 101)
-        // RFC 6455, section 1.3.
+        // The expected value is from RFC 6455, section 1.3.
         #expect(answer["Sec-WebSocket-Accept"] == "s3pPLMBiTxaQ9kYGzzhZRbK+xOo=")
         return client
     }
@@ -70,7 +70,9 @@ import World
     }
 
     @Test(arguments: [false, true])
-    func `messages go both ways, those behind the handshake too`(_ isLate: Bool) async throws {
+    func `messages go both ways, including those sent right after the handshake`(_ isLate: Bool)
+        async throws
+    {
         try await Self.withEcho(isLate: isLate) { server, echo, events in
             let client = try Self.open(server, extra: frame(1, "early".utf8))
             #expect(try client.receive(count: 7) == [0x81, 5] + Array("early".utf8))
@@ -108,7 +110,7 @@ import World
         }
     }
 
-    @Test func `what breaks the protocol is told why, and the connection ends`() async throws {
+    @Test func `a protocol violation gets a close code, and the connection closes`() async throws {
         try await Self.withEcho { server, echo, _ in
             let client = try Self.open(server)
             try client.send([0x81, 1, 97] + [UInt8](repeating: 0, count: 100_000))
@@ -119,7 +121,7 @@ import World
         }
     }
 
-    @Test func `a message past the limit is 1009`() async throws {
+    @Test func `an oversized message closes with 1009`() async throws {
         let settings = ServerSettings.changed { $0.webSocket.byteCountMessageMax = 1000 }
         try await Self.withEcho(settings) { server, echo, _ in
             let client = try Self.open(server)
@@ -135,7 +137,7 @@ import World
     {
         let settings = ServerSettings.changed {
             $0.webSocket.pingInterval = .milliseconds(40)
-            // Long enough for this test's own answers on a busy machine.
+            // The timeout is long enough for this test's pongs on a busy machine.
             $0.webSocket.pongTimeout = .seconds(1)
         }
         try await Self.withEcho(settings) { server, echo, events in
@@ -151,7 +153,7 @@ import World
         }
     }
 
-    @Test func `a peer that doesn't read is told of by pause and refusal, and then dropped`()
+    @Test func `a peer that doesn't read causes a pause, then rejected sends, and is dropped`()
         async throws
     {
         let settings = ServerSettings.changed { $0.webSocket.sendTimeout = .milliseconds(60) }
@@ -178,7 +180,7 @@ import World
         }
     }
 
-    @Test func `after a pause the handler hears when the peer has read`() async throws {
+    @Test func `after a pause the handler is notified when the peer has read`() async throws {
         try await Self.withEcho { server, echo, _ in
             let client = try Self.open(server)
             guard let socket = await echo.socket() else { return }
@@ -195,7 +197,7 @@ import World
         }
     }
 
-    @Test func `a peer that pings and doesn't read is not listened to without end`() async throws {
+    @Test func `a peer that pings but doesn't read gets backpressure`() async throws {
         let settings = ServerSettings.changed { $0.webSocket.sendTimeout = .milliseconds(60) }
         try await Self.withEcho(settings) { server, echo, _ in
             let client = try Self.open(server)
@@ -211,7 +213,7 @@ import World
         }
     }
 
-    @Test func `a peer that hangs up, and one that resets, are 1006`() async throws {
+    @Test func `a hang-up and a reset are both reported as 1006`() async throws {
         for resets in [false, true] {
             try await Self.withEcho { server, echo, _ in
                 do {
@@ -227,7 +229,7 @@ import World
         }
     }
 
-    @Test func `our close is answered, or the time is over`() async throws {
+    @Test func `our close is answered or times out`() async throws {
         let settings = ServerSettings.changed { $0.webSocket.closeTimeout = .milliseconds(40) }
         for answers in [true, false] {
             try await Self.withEcho(settings) { server, echo, _ in

@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test func `is wrong if one key is, even where another is undecided`() throws {
+    @Test func `is not linearizable if one key isn't, even if another is undecided`() throws {
         let file = try HistoryFile(
             """
             {:process 0, :type :invoke, :f :append, :key "a", :value "1"}

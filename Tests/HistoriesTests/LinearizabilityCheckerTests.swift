@@ -63,18 +63,18 @@ import Testing
                 ("|-|", .write(1)), ("    |-|", .compareAndSet(from: 1, to: 2, succeeded: false)),
             ], isLinearizable: false),
         Story(
-            testDescription: "of two that compare with the same, one fails",
+            testDescription: "only one of two compare-and-sets from the same value succeeds",
             history: [
                 ("|-|", .write(1)),
                 ("    |----|", .compareAndSet(from: 1, to: 2, succeeded: true)),
                 ("     |--|", .compareAndSet(from: 1, to: 3, succeeded: true)),
             ], isLinearizable: false),
         Story(
-            testDescription: "what ends when another begins overlaps it",
+            testDescription: "an operation that ends when another begins overlaps it",
             history: [("|-|", .write(1)), ("  |-|", .read(seen: nil))], isLinearizable: true),
     ]
 
-    @Test(arguments: stories) func `has the verdict its story says`(_ story: Story) {
+    @Test(arguments: stories) func `gives the expected verdict`(_ story: Story) {
         let verdict = LinearizabilityChecker().check(story.observations)
         #expect((verdict == .linearizable) == story.isLinearizable, "\(verdict)")
     }
@@ -150,11 +150,11 @@ import Testing
         #expect((verdicts[true] ?? 0) > 100 && (verdicts[false] ?? 0) > 100)
     }
 
-    /// Pieces of which some are written twice, begin with another, or are empty.
+    /// Some pieces are written twice, start with another piece, or are empty.
     @Test(arguments: [
         ["a", "b", "c", "d", "e", "f", "g", "h"], ["a", "b"], ["", "a", "ab", "b"],
     ])
-    func `agrees with trying every order of what was done to a text`(_ pieces: [String]) {
+    func `agrees with trying every order of operations on a text`(_ pieces: [String]) {
         var verdicts: [Bool: Int] = [:]
         for seed in 0..<1500 as Range<UInt64> {
             var texts = [""]
@@ -165,7 +165,7 @@ import Testing
                 switch draws.below(5) {
                 case 0: texts.append(piece)
                 case 1, 2: texts.append(text + piece)
-                // Every other answer is of any time.
+                // Half of the gets return a text from a random time.
                 default: return .get(seen: draws.chance(50) ? draws.pick(texts) : text)
                 }
                 return texts.last == piece ? .put(piece) : .append(piece)
@@ -178,7 +178,8 @@ import Testing
         #expect((verdicts[true] ?? 0) > 100 && (verdicts[false] ?? 0) > 100)
     }
 
-    /// Sixteen callers of a true register, whose answers come late; some never come.
+    /// Builds a history of sixteen callers of a correct register. Answers come late, and some never
+    /// come.
     static func history(operationCount: Int) -> [Observation<RegisterOperation>] {
         var value: Int?
         return (0..<operationCount).map { number in
@@ -206,7 +207,7 @@ import Testing
         var history = Self.history(operationCount: 6000)
         let checker = LinearizabilityChecker()
         #expect(checker.check(history) == .linearizable)
-        // A value of long ago.
+        // Add a read of a long-overwritten value.
         history.append(Observation(.read(seen: 3), calledAt: 70_000, answeredAt: 70_001))
         guard case .notLinearizable = checker.check(history) else {
             Issue.record("a stale read was not noticed")

@@ -2,8 +2,8 @@ import Histories
 import RandomDraws
 import Testing
 
-/// What callers see who work on some keys at the same time: a history for each key. `perform` does
-/// an operation on a key and says what it was, with its answer.
+/// Generates a history for each key, as concurrent callers would observe it. `perform` applies an
+/// operation to a key, and returns the operation with its answer.
 func histories<Operation>(
     ofKeys keyCount: Int, callers: Int, operationsEach: Int, seed: UInt64,
     perform: (_ key: Int, _ name: (caller: Int, number: Int), inout Draws) -> Operation
@@ -30,11 +30,11 @@ func histories<Operation>(
     return histories
 }
 
-/// Few steps have to do for all: a search that tries many orders needs millions.
+/// These histories must be decided in few steps. A search that tries many orders needs millions.
 @Suite struct ManyCallersTests {
     static let checker = LinearizabilityChecker(stepCountMax: 20_000)
 
-    /// Callers begin to repeat what they have written after so many operations.
+    /// Callers start to repeat their texts after `textCount` operations.
     @Test(arguments: [40, 15], 0..<5 as Range<UInt64>)
     func `finds the one of ten keys that is wrong, to which fifty callers appended`(
         _ textCount: Int, _ seed: UInt64
@@ -58,7 +58,7 @@ func histories<Operation>(
                 Observation(.get(seen: texts[key]), calledAt: 1_000_000, answeredAt: 1_000_001))
         }
         #expect(histories.map(Self.checker.check) == Array(repeating: .linearizable, count: 10))
-        // Nothing is written any more, and yet the next get sees less.
+        // Nothing more is written, yet the next get sees a shorter text.
         histories[7].append(
             Observation(
                 .get(seen: String(texts[7].dropLast(8))), calledAt: 1_000_002,
@@ -84,7 +84,7 @@ func histories<Operation>(
                 values.append(new)
                 return .write(new)
             case 4..<6:
-                // Most of them have seen the value a while ago.
+                // Most compare-and-sets expect a value that is slightly out of date.
                 let seen = values[max(0, values.count - 1 - draws.below(4))]
                 if seen == value { values.append(new) }
                 return .compareAndSet(from: seen, to: new, succeeded: seen == value)

@@ -2,7 +2,7 @@ import JSON
 import Testing
 
 @Suite struct ParsingTests {
-    /// What a text is as text again, without spaces.
+    /// Each pair is an input and its compact serialization.
     @Test(arguments: [
         ("null", "null"), ("true", "true"), (" \t\r\n false ", "false"),
         ("0", "0"), ("-0", "-0"), ("-12", "-12"), ("1.50", "1.50"), ("1e3", "1e3"),
@@ -16,7 +16,7 @@ import Testing
         // To Swift these names are equal, to JSON they are not.
         ("{\"\u{e9}\":1,\"e\u{301}\":2}", "{\"\u{e9}\":1,\"e\u{301}\":2}"),
     ])
-    func `reads what the standard allows`(_ text: String, _ expected: String) throws {
+    func `parses valid JSON`(_ text: String, _ expected: String) throws {
         #expect(try parse(text).text == expected)
         #expect(try parse(expected).text == expected)
     }
@@ -85,7 +85,7 @@ import Testing
     ]
 
     @Test(arguments: refused)
-    func `refuses the rest and says where and why`(_ refused: Refused) {
+    func `rejects invalid JSON with a position and a reason`(_ refused: Refused) {
         let position = TextPosition(line: refused.line, column: refused.column)
         #expect(throws: JSONError(reason: refused.reason, position: position)) {
             try parse(refused.text)
@@ -95,7 +95,8 @@ import Testing
     @Test(
         arguments: [
             ([0x22, 0xff, 0x22], 1, 2), ([0x5b, 0x0a, 0x22, 0x61, 0xc3, 0x22, 0x5d], 2, 3),
-            // Overlong, a surrogate half, beyond Unicode, cut short.
+            // The cases are an overlong encoding, a lone surrogate, a value beyond Unicode, and a
+            // truncated sequence.
             ([0x22, 0xc0, 0x80, 0x22], 1, 2), ([0x22, 0xed, 0xa0, 0x80, 0x22], 1, 2),
             ([0x22, 0xf5, 0x80, 0x80, 0x80, 0x22], 1, 2), ([0x22, 0xe2, 0x82], 1, 2),
         ] as [([UInt8], Int, Int)])
@@ -106,7 +107,7 @@ import Testing
         }
     }
 
-    @Test func `remembers where names and values stood`() throws {
+    @Test func `records the positions of names and values`() throws {
         guard
             case .object(let members) = try parse("{\"é\": [1,\n   true], \n\"b\":{}}").content,
             case .array(let items) = members[0].value.content
@@ -121,7 +122,7 @@ import Testing
         #expect(members[1].value.position == TextPosition(line: 3, column: 5))
     }
 
-    @Test func `gives integers only where nothing is lost`() throws {
+    @Test func `converts to an integer only without loss`() throws {
         let integers = ["12", "-9223372036854775808", "9223372036854775808", "1.0", "1e2"]
         let values = try integers.map { text -> Int? in
             guard case .number(let number) = try parse(text).content else { return nil }
@@ -139,7 +140,7 @@ import Testing
         }
     }
 
-    @Test func `breaks lines down to members that hold only scalars`() throws {
+    @Test func `indents everything except members that hold only scalars`() throws {
         let value = try parse(#"{"a":{"value":[1,"x"],"from":"here"},"b":[],"c":{}}"#)
         #expect(
             value.indentedText == """

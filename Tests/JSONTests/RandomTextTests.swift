@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct RandomTextTests {
     @Test(arguments: 0..<200 as Range<UInt64>)
-    func `what was written is read again as it was`(_ seed: UInt64) throws {
+    func `random values round-trip`(_ seed: UInt64) throws {
         var draws = Draws(seed: seed)
         let value = draws.value(depth: 3)
         let limits = JSONLimits(byteCountMax: 1 << 20, depthMax: 8)
@@ -14,9 +14,9 @@ import Testing
         #expect(indented.text == value.text)
     }
 
-    /// Random bytes seldom get past the first; damaged JSON gets everywhere.
+    /// Random input seldom gets past the first byte, but corrupted JSON reaches all of the parser.
     @Test(arguments: 0..<200 as Range<UInt64>)
-    func `damaged text is read or refused inside its bounds`(_ seed: UInt64) {
+    func `corrupted text is parsed, or rejected with a position inside it`(_ seed: UInt64) {
         var draws = Draws(seed: seed)
         let limits = JSONLimits(byteCountMax: 1 << 12, depthMax: 8)
         for _ in 0..<20 {

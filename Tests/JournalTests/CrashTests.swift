@@ -3,11 +3,11 @@ import RandomDraws
 import Testing
 import World
 
-/// Power cuts. After each, what was acknowledged is there; what was being written is there whole or
-/// not at all; and no group loses its vouching.
+/// Tests of power cuts. After each cut, acknowledged batches are present, and an interrupted batch
+/// is complete or absent. Every group's state stays trusted.
 @Suite struct CrashTests {
-    /// Runs a history until the disk crashes. Returns what was acknowledged, and what else the
-    /// disk may hold.
+    /// Runs a history until the disk crashes. Returns the alternative state that the disk may hold,
+    /// besides the acknowledged state.
     private func run(
         _ history: inout History, _ journal: Journal, on disk: FakeDisk, batchCount: Int
     ) throws -> Model? {
@@ -51,7 +51,7 @@ import World
     }
 
     @Test(arguments: 0..<60 as Range<UInt64>)
-    func `after crashes at random all that was acknowledged is there`(seed: UInt64) throws {
+    func `random crashes lose no acknowledged batch`(seed: UInt64) throws {
         var history = History(seed: seed)
         var disk = FakeDisk()
         var journal = try create(on: disk)
@@ -102,7 +102,7 @@ import World
                     default: return draws.chance(50)
                     }
                 }
-                // Before `create` has returned there need not be a journal.
+                // A crash before `create` has returned may leave no journal.
                 if candidate == nil && acknowledged.groups.isEmpty && disk.segmentNames.isEmpty {
                     continue
                 }
@@ -118,7 +118,7 @@ import World
         #expect(operation > 50, "the history is long enough to fill a segment")
     }
 
-    /// Returns whether the history came to its end.
+    /// Returns whether the history ran to completion.
     private func runSmall(
         on disk: FakeDisk, _ settings: Settings, _ acknowledged: inout Model,
         _ candidate: inout Model?
@@ -143,14 +143,14 @@ import World
         }
     }
 
-    @Test func `what one opening cut off never comes back`() throws {
+    @Test func `a batch that recovery discarded never comes back`() throws {
         for kept in 0..<256 {
             let disk = FakeDisk()
             let journal = try create(on: disk)
             var history = History(seed: 5)
             try journal.write([history.append(1, at: 1)])
             disk.crashAt = disk.operationCount + 2  // the sync
-            // Three blocks, of which a part survives.
+            // The batch takes three blocks, and only a part survives.
             let torn = (2...7).map { history.append(1, at: $0) }
             #expect(throws: JournalError.self) { try journal.write(torn) }
             var asked = -1
@@ -177,14 +177,14 @@ import World
         }
     }
 
-    @Test func `an opening that is torn over what it cuts off mixes nothing`() throws {
+    @Test func `a crash while recovery overwrites a torn batch does not mix the two`() throws {
         for kept in 1..<255 as Range<UInt64> {
             let disk = FakeDisk()
             let journal = try create(on: disk)
             var history = History(seed: 5)
             let first = history.append(1, at: 1)
             try journal.write([first])
-            // One block, of which some sectors survive.
+            // The batch takes one block, and only some sectors survive.
             disk.crashAt = disk.operationCount + 2
             let torn = Model.Step.append(
                 group: 1, index: 2, Model.Entry(term: 1, kind: 0, payload: [1, 2, 3]))
@@ -194,7 +194,8 @@ import World
                 asked += 1
                 return kept >> (asked - 1) & 1 == 1
             }
-            // The last write of an opening is the seal over it; of that, the other sectors do.
+            // Recovery's last write is the seal over the torn batch. Of the seal, the other sectors
+            // survive.
             let whole = second.copy()
             _ = try open(whole)
             second.crashAt = whole.operationCount
@@ -209,7 +210,7 @@ import World
         }
     }
 
-    @Test func `a sync that fails ends the journal`() throws {
+    @Test func `a failed sync stops the journal`() throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
         var history = History(seed: 1)
@@ -224,12 +225,12 @@ import World
         #expect(throws: error) { try journal.read(group: 1, from: 1, byteCountMax: 100) }
     }
 
-    @Test func `what an opening found is durable even if only the page cache had it`() throws {
+    @Test func `recovered data is durable even if only the page cache had it`() throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
         var history = History(seed: 1)
         disk.syncError = .inputOutput
-        // The kernel takes the pages for clean now, though the disk does not have them.
+        // The kernel now treats the pages as clean, although the disk doesn't have them.
         #expect(throws: JournalError.self) { try journal.write([history.append(1, at: 1)]) }
         disk.syncError = nil
         let (reopened, recovery) = try open(disk)
@@ -239,7 +240,7 @@ import World
         #expect(try last.contents(of: after) == seen)
     }
 
-    @Test func `a clean stop leaves nothing to settle`() throws {
+    @Test func `a clean stop leaves nothing to recover`() throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
         var history = History(seed: 1)

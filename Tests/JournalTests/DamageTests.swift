@@ -4,15 +4,16 @@ import Testing
 import TestSupport
 import World
 
-/// Rot, and files that somebody laid hands on. The answer is the same data, or entries reported
-/// lost under their right names, or groups that are not vouched for; never anything else.
+/// Tests of bit rot and tampered files. The only valid outcomes are the same data, entries reported
+/// lost with the right index and term, or groups marked as untrusted.
 @Suite struct DamageTests {
-    /// Several segments, with truncations, resets and copies, the last batch not sealed.
+    /// A journal of several segments, with truncations, resets and copied entries. The last batch
+    /// isn't sealed.
     fileprivate struct Fixture {
         let disk: FakeDisk
         let model: Model
         let payloads: Payloads
-        /// What the journal holds, byte by byte, and nobody else writes.
+        /// The name of the newest segment.
         let name: String
 
         init(seed: UInt64, batchCount: Int, isSealed: Bool) throws {
@@ -47,7 +48,7 @@ import World
         let (journal, recovery) = try open(disk)
         var outcome = Outcome.same
         for id in fixture.model.groups.keys {
-            // A group that is gone is one without a vote.
+            // A missing group has lost its vote.
             guard let group = recovery.groups.first(where: { $0.hardState.group == id }) else {
                 outcome = .notVouched
                 continue
@@ -91,7 +92,7 @@ import World
         }
     }
 
-    /// Damages one place, and looks twice: what the first opening decided has to stay.
+    /// Damages one spot and opens the journal twice. The second recovery must agree with the first.
     fileprivate func checkDamage(
         _ fixture: Fixture, _ name: String, _ note: String, _ damage: (inout [UInt8]) -> Void
     ) throws -> Outcome {
@@ -122,7 +123,7 @@ import World
                 counts[outcome, default: 0] += 1
             }
         }
-        // Directories stand twice: one damaged sector never costs a vote.
+        // Directories are stored twice, so one damaged sector never loses a vote.
         #expect(counts[.notVouched, default: 0] == 0)
         #expect(counts[.lost, default: 0] > 0)
         #expect(counts[.same, default: 0] > 0)
@@ -149,7 +150,7 @@ import World
     }
 
     @Test(arguments: 0..<40 as Range<UInt64>)
-    func `much damage at once is noticed too`(seed: UInt64) throws {
+    func `widespread damage is detected too`(seed: UInt64) throws {
         let fixture = try Fixture(seed: seed, batchCount: 30, isSealed: seed % 2 == 0)
         var draws = Draws(seed: seed)
         let disk = fixture.disk.copy()
@@ -164,10 +165,10 @@ import World
         try check(disk, fixture, "seed \(seed)")
     }
 
-    @Test func `rot in the last acknowledged batch is not taken for a torn tail`() throws {
+    @Test func `bit rot in the last acknowledged batch is not mistaken for a torn tail`() throws {
         let fixture = try Fixture(seed: 8, batchCount: 4, isSealed: false)
         let bytes = fixture.disk.names[fixture.name]?.bytes ?? []
-        // The end of what was written.
+        // Find the last block that was written.
         let last = (bytes.lastIndex { $0 != 0 } ?? 0) / 4096
         for sector in last * 8..<(last + 1) * 8 {
             let disk = fixture.disk.copy()
@@ -189,7 +190,7 @@ import World
         }
     }
 
-    @Test func `a lost entry comes back by repair, for good`() throws {
+    @Test func `a repair permanently restores a lost entry`() throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
         var history = History(seed: 1)
@@ -199,7 +200,8 @@ import World
             history.model.apply(step)
         }
         let name = try #require(disk.segmentNames.last)
-        // Behind header, checkpoint and seal each batch takes a block and begins with payload.
+        // After the header, checkpoint and seal, each batch takes one block and begins with its
+        // payload.
         disk.change(name) { $0[6 * 4096 + 40] ^= 1 }
         let (reopened, recovery) = try open(disk)
         let group = try #require(recovery.groups.first)
@@ -223,15 +225,16 @@ import World
         #expect(try last.contents(of: after) == history.model)
     }
 
-    /// Of a seal it loses a sector, of a checkpoint all.
+    /// The cases damage one sector of a seal, and all sectors of a checkpoint.
     @Test(arguments: [(block: 15, sectorCount: 1), (block: 1, sectorCount: 8)])
-    func `a full segment is left where its seal or checkpoint is damaged`(
+    func `recovery starts a new segment if a full segment's seal or checkpoint is damaged`(
         block: Int, sectorCount: Int
     ) throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
         var history = History(seed: 1)
-        // Header, checkpoint and seal; then up to the last block, which is for another seal.
+        // After the header, checkpoint and seal, fill all but the last block, which is reserved for
+        // a seal.
         for index in 1...12 as ClosedRange<UInt64> {
             try journal.write([history.append(1, at: index)])
         }
@@ -245,13 +248,13 @@ import World
         #expect(disk.segmentNames.count == 2)
     }
 
-    @Test func `what rots while the journal is open is reported when it is read`() throws {
+    @Test func `bit rot in an open journal is reported by reads`() throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
         var history = History(seed: 1)
         for index in 1...3 { try journal.write([history.append(1, at: UInt64(index))]) }
         let name = try #require(disk.segmentNames.last)
-        // Header, checkpoint, seal, first batch; then the second one's payload.
+        // Damage the second batch's payload, after the header, checkpoint, seal and first batch.
         disk.change(name) { $0[4 * 4096 + 40] ^= 1 }
         let read = try journal.read(group: 1, from: 1, byteCountMax: 1 << 20)
         #expect(read.entries.map(\.index) == [1])
@@ -261,7 +264,7 @@ import World
         #expect(journal.statistics.rottenCount == 1)
     }
 
-    @Test func `reading a journal through finds what has rotted, and nothing else`() throws {
+    @Test func `scrubbing finds exactly the corrupt entries`() throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
         var history = History(seed: 1)
@@ -271,21 +274,21 @@ import World
             index += 1
         }
         func wholePass() throws -> [RottenEntry] {
-            // Each of the older segments in small steps, the first of them twice.
+            // Scrub each older segment in small steps, and the first segment twice.
             try (0..<64).flatMap { _ in try journal.scrub(byteCountMax: 1000) }
         }
         #expect(try wholePass().isEmpty)
-        // Header, checkpoint, seal, first batch; then the second one's payload.
+        // Damage the second batch's payload, after the header, checkpoint, seal and first batch.
         let name = try #require(disk.segmentNames.first)
         disk.change(name) { $0[4 * 4096 + 40] ^= 1 }
         #expect(try wholePass() == [RottenEntry(group: 1, index: 2)])
         #expect(journal.state(of: 1)?.lost.map(\.index) == [2])
-        // What was written just now is not read again.
+        // The newest segment isn't scrubbed.
         disk.change(try #require(disk.segmentNames.last)) { $0[3 * 4096 + 40] ^= 1 }
         #expect(try wholePass().isEmpty)
     }
 
-    @Test func `a journal that is disowned vouches for nobody, also after a crash`() throws {
+    @Test func `a journal that has lost batches trusts no group, also after a crash`() throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
         var history = History(seed: 1)
@@ -300,11 +303,11 @@ import World
         #expect(again.state(of: 1)?.lastIndex == 3)
     }
 
-    @Test func `a write that never came is not answered with what stood there before`() throws {
+    @Test func `a lost write does not return stale data`() throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
         var (history, index, before) = (History(seed: 1), UInt64(1), [UInt8]())
-        // Until file 2 is used again, and five batches are in it.
+        // Write until file 2 is reused and holds five batches.
         var count = 0
         while count < 5 {
             try journal.write([history.append(1, at: index), .release(group: 1, below: index)])
@@ -326,7 +329,7 @@ import World
         #expect(read.entries.isEmpty && read.lost?.index == index - 1)
     }
 
-    @Test func `a group that isn't vouched for becomes so with a new incarnation`() throws {
+    @Test func `an untrusted group becomes trusted with a new incarnation`() throws {
         let fixture = try Fixture(seed: 8, batchCount: 4, isSealed: true)
         let disk = fixture.disk.copy()
         disk.change(fixture.name) { bytes in
@@ -352,7 +355,7 @@ import World
             after.groups.filter { $0.hardState.group != state.group }.allSatisfy { !$0.isVouched })
     }
 
-    @Test func `a crash while damage is settled does not make it forgotten`() throws {
+    @Test func `a crash during recovery does not hide the damage`() throws {
         let fixture = try Fixture(seed: 8, batchCount: 4, isSealed: true)
         let bytes = fixture.disk.names[fixture.name]?.bytes ?? []
         let last = (bytes.lastIndex { $0 != 0 } ?? 0) / 4096
@@ -381,7 +384,7 @@ import World
 
     // MARK: Files
 
-    @Test func `a file that was cut, emptied or zeroed is noticed`() throws {
+    @Test func `a truncated, emptied or zeroed file is detected`() throws {
         let fixture = try Fixture(seed: 6, batchCount: 30, isSealed: true)
         let names = fixture.disk.segmentNames
         for name in names {
@@ -423,7 +426,7 @@ import World
     }
 
     private func checkMissing(_ disk: FakeDisk, _ fixture: Fixture, _ name: String) throws {
-        // The first segment leaves no gap behind; what it held is reported lost all the same.
+        // A missing first segment leaves no gap, but its entries are still reported lost.
         let (journal, recovery) = try open(disk)
         for group in recovery.groups { try readAll(journal, group, fixture, name) }
         for (id, expected) in fixture.model.groups {
@@ -443,7 +446,7 @@ import World
         disk.change(last) { $0 = a }
         let error = #expect(throws: JournalError.self) { _ = try open(disk) }
         guard case .misnamed = error else { throw try #require(error) }
-        #expect("\(try #require(error))".contains("give the files back the names"))
+        #expect("\(try #require(error))".contains("restore the original file names"))
     }
 
     @Test func `a segment of another node is refused`() throws {
@@ -471,7 +474,7 @@ import World
         }
     }
 
-    /// Bit by bit, so that it does not lean on the code it checks.
+    /// Computes the checksum bit by bit, independently of the code under test.
     private func checksumOfHeader(_ bytes: [UInt8]) -> UInt32 {
         var remainder: UInt32 = ~0
         for byte in bytes[0..<40] {
@@ -499,7 +502,7 @@ import World
         #expect(throws: JournalError.duplicate(file: copy, other: name)) { _ = try open(disk) }
     }
 
-    @Test func `files that don't belong are reported and left alone`() throws {
+    @Test func `unknown files are reported and left alone`() throws {
         let disk = FakeDisk()
         _ = try create(on: disk)
         disk.add("\(folder)/notes.txt", [1, 2, 3])
@@ -511,7 +514,7 @@ import World
     }
 }
 
-/// Minutes: each byte of a small journal, one after the other.
+/// These tests take minutes: they damage each byte of a small journal in turn.
 @Suite struct DamageSlowTests {
     @Test(arguments: [false, true])
     func `a flipped bit in any byte is noticed`(isSealed: Bool) throws {

@@ -1,16 +1,16 @@
 import World
 
-/// A disk in memory that loses what was not synced, in any part and order, when it is told to.
+/// An in-memory disk whose simulated crash loses any subset of the unsynced changes.
 ///
-/// Unlike `VirtualDisk` it has neither time nor dice: a test crashes it at each operation in turn, and
-/// looks at the same crash with other changes kept.
+/// Unlike `VirtualDisk` it has no clock and no randomness. A test crashes it at each operation in
+/// turn, and repeats a crash with other changes kept.
 ///
 /// `@unchecked Sendable`: each test uses its disk from one thread.
 final class FakeDisk: FileSystem, @unchecked Sendable {
     final class Inode {
-        /// As a reader sees it.
+        /// The contents that a reader sees.
         var bytes: [UInt8] = []
-        /// As it is after a crash that keeps nothing else.
+        /// The contents after a crash that loses all unsynced changes.
         var durable: [UInt8] = []
         var pending: [Change] = []
 
@@ -31,11 +31,11 @@ final class FakeDisk: FileSystem, @unchecked Sendable {
     private var pendingNames: [NameChange] = []
 
     private(set) var operationCount = 0
-    /// From this operation on nothing returns; what it does may be kept by the crash, or not.
+    /// The number of the first operation that fails. The crash may or may not keep its effect.
     var crashAt: Int?
     var isCrashed: Bool { operationCount >= crashAt ?? .max }
     var byteCountMax = Int.max
-    /// The next write takes this many bytes and then finds the disk full.
+    /// The next write stores this many bytes, and then fails with a full disk.
     var byteCountBeforeFull: Int?
     var syncError: FileError.Kind?
     var openError: FileError.Kind?
@@ -46,7 +46,7 @@ final class FakeDisk: FileSystem, @unchecked Sendable {
 
     static let crash = FileError.Kind.other(code: -1)
 
-    /// The disk after a crash. `keeps` is asked for each unsynced change.
+    /// The disk after a crash. `keeps` is called for each unsynced change.
     func crashed(keeping keeps: () -> Bool) -> FakeDisk {
         var names = durableNames
         for change in pendingNames where keeps() {
@@ -73,7 +73,7 @@ final class FakeDisk: FileSystem, @unchecked Sendable {
         return disk
     }
 
-    /// What a process finds that was killed: nothing is lost, and nothing is durable.
+    /// The disk after the process was killed. No write is lost, although none was synced.
     func afterKill() -> FakeDisk {
         crashed { true }
     }
@@ -244,7 +244,7 @@ final class FakeFile: File, @unchecked Sendable {
     func syncData() throws(FileError) {
         try disk.step("sync", path)
         if let kind = disk.syncError {
-            // As Linux does: what could not be written counts as clean from now on.
+            // As on Linux, pages whose write failed count as clean from now on.
             inode.pending = []
             throw disk.error(kind, "sync", path)
         }

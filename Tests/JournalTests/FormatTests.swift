@@ -2,9 +2,9 @@ import Journal
 import Testing
 import World
 
-/// The bytes on disk. A change here is a new format version.
+/// Tests of the on-disk format. Any change here needs a new format version.
 @Suite struct FormatTests {
-    @Test func `segments look as they always have`() throws {
+    @Test func `the segment format is unchanged`() throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
         let batch = Batch()
@@ -36,11 +36,11 @@ import World
             look(checkpoint + 16, 32) == "2200000000000000" + "0000000000000000"
                 + "0100000000000000" + "0100000000000000")
         #expect(look(checkpoint + 48, 4) == "0a000000")
-        // Behind it the seal, and then the batch; its payloads,
+        // The seal follows, and then the batch, which begins with its payloads.
         let batchStart = 3 * 4096
         #expect(look(batchStart, 16) == "886d2721" + "030000000000" + "0000" + "0800" + "0100")
         #expect(look(batchStart + 16, 12) == "6f6e65" + "74776f" + "7468726565" + "00")
-        // and its directory, twice.
+        // The batch ends with two copies of its directory.
         let directories = [batchStart + 6 * 512, batchStart + 7 * 512]
         #expect(look(directories[1], 16) == "011cfa81" + "030000000000" + "0700" + "0800" + "0100")
         #expect(

@@ -4,7 +4,7 @@ import Testing
 import TestSupport
 import World
 
-/// What a journal should hold, kept the plain way.
+/// A naive model of a journal's contents.
 struct Model: Equatable {
     struct Entry: Equatable {
         var term: UInt64
@@ -85,7 +85,8 @@ struct Model: Equatable {
     }
 }
 
-/// All payloads that were ever written, acknowledged or not. (group, index, term) names one.
+/// All payloads that were ever written, acknowledged or not. Each is identified by (group, index,
+/// term).
 struct Payloads {
     struct Identity: Hashable {
         var group: UInt64
@@ -106,12 +107,12 @@ struct Payloads {
     }
 }
 
-/// Draws a history: what a few groups would do, truncations, snapshots and releases among it.
+/// Generates a random history of a few groups, including truncations, snapshots and releases.
 struct History {
     var draws: Draws
     var model = Model()
     var payloads = Payloads()
-    /// A term is used once for each time that entries are replaced, as Raft does.
+    /// Each replacement of entries uses a new term, as in Raft.
     private var term: UInt64 = 1
     var groupCount = 3
     var releasePercent = 13
@@ -174,8 +175,8 @@ struct History {
         (0..<count).map { _ in UInt8(truncatingIfNeeded: draws.next()) }
     }
 
-    /// A removed group's entries may come again under the same identity only with the same bytes,
-    /// so terms go on.
+    /// Advances the term. A removed group's entries may reuse an identity only with the same bytes,
+    /// so terms never restart.
     mutating func nextTerm() { term += 1 }
 }
 
@@ -221,7 +222,7 @@ extension Journal {
         try write(batch)
     }
 
-    /// All that the journal would say to a runtime; nil where a payload is lost.
+    /// Reads the journal's whole contents as a model. Returns nil if a payload is lost.
     func contents(of recovery: Recovery) throws(JournalError) -> Model? {
         var model = Model()
         for group in recovery.groups {

@@ -3,7 +3,7 @@ import RandomDraws
 import Testing
 import World
 
-/// Segments are bounded, used again, and freed of slow groups.
+/// Tests that segments are bounded and recycled, and that slow groups don't pin them.
 @Suite struct SpaceTests {
     private func entry(_ group: UInt64, _ index: UInt64, byteCount: Int = 1000, term: UInt64 = 1)
         -> Model.Step
@@ -15,7 +15,7 @@ import World
                 payload: Array(repeating: UInt8(truncatingIfNeeded: index), count: byteCount)))
     }
 
-    @Test func `segments are used again, and their number stays`() throws {
+    @Test func `segments are recycled, and their count stays the same`() throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
         for index in 1...400 as ClosedRange<UInt64> {
@@ -30,7 +30,7 @@ import World
         #expect(read.entries.map(\.payload) == [Array(repeating: UInt8(400 & 255), count: 1000)])
     }
 
-    @Test func `a full journal refuses entries, takes releases, and goes on`() throws {
+    @Test func `a full journal rejects entries, accepts releases, and then resumes`() throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
         var index: UInt64 = 1
@@ -56,7 +56,7 @@ import World
         #expect(recovery.findings.isEmpty || !recovery.findings.contains { $0.isAlarming })
     }
 
-    @Test func `entries do not fill what a full journal keeps for releases`() throws {
+    @Test func `entries do not use the space that a full journal reserves for releases`() throws {
         let journal = try create(on: FakeDisk())
         var index: UInt64 = 1
         for term in 1...8 as ClosedRange<UInt64> {
@@ -72,7 +72,7 @@ import World
         try journal.write([entry(1, index), .release(group: 1, below: index)])
     }
 
-    @Test func `a full journal is freed of a slow group while it refuses entries`() throws {
+    @Test func `a full journal copies a slow group forward while it rejects entries`() throws {
         var settings = Settings.small
         settings.segmentByteCount = 256 << 10
         settings.segmentCountMax = 12
@@ -109,15 +109,15 @@ import World
         #expect(try reopened.read(group: 1, from: 1, byteCountMax: 1).entries.count == 1)
     }
 
-    @Test func `what a full disk left behind is sealed before its segment is`() throws {
+    @Test func `a partial write on a full disk is sealed before the next segment begins`() throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
-        // Header, checkpoint and seal; then up to the fourth block from the end.
+        // After the header, checkpoint and seal, fill up to the fourth block from the end.
         for index in 1...9 as ClosedRange<UInt64> { try journal.write([entry(1, index)]) }
         disk.byteCountBeforeFull = 2048
         let error = try #require(throws: JournalError.self) { try journal.write([entry(1, 10)]) }
         #expect(error.isFull)
-        // This one doesn't fit any more.
+        // This batch no longer fits into the segment.
         try journal.write((10...22).map { entry(1, $0) })
         #expect(disk.segmentNames.count == 2)
         let (reopened, recovery) = try open(disk.afterKill())
@@ -128,7 +128,7 @@ import World
     }
 
     @Test(arguments: 0..<30 as Range<UInt64>)
-    func `a disk that fills up at any moment costs nothing`(seed: UInt64) throws {
+    func `a disk that fills up at any moment loses nothing`(seed: UInt64) throws {
         var history = History(seed: seed)
         var disk = FakeDisk()
         var journal = try create(on: disk)
@@ -147,7 +147,8 @@ import World
             }
             disk.byteCountBeforeFull = nil
             disk.byteCountMax = .max
-            // Power fails right after an attempt that found the disk full: it may be there whole.
+            // Power fails right after a write that found the disk full. That batch may be recovered
+            // completely.
             let steps = [history.append(1, at: history.model[1].lastIndex + 1)]
             try? journal.write(steps)
             if journal.state(of: 1)?.lastIndex == history.model[1].lastIndex + 1 {
@@ -226,7 +227,7 @@ import World
         }
     }
 
-    @Test func `groups are as many as a checkpoint can list`() throws {
+    @Test func `the number of groups is limited by the checkpoint's size`() throws {
         let disk = FakeDisk()
         let journal = try create(on: disk)
         var group: UInt64 = 1
@@ -244,8 +245,8 @@ import World
         #expect(recovery.groups.count == Int(group) - 1)
     }
 
-    /// Else a node could only end, and would again after each start.
-    @Test func `where no group can be made, those that there are vote, and make room`() throws {
+    /// Otherwise the node would have to exit, and again after each restart.
+    @Test func `when no new group fits, existing groups can still vote and free space`() throws {
         let disk = FakeDisk()
         var settings = Settings.small
         settings.segmentCountMax = 20
@@ -259,7 +260,7 @@ import World
         var next: UInt64 = 1
         while (try? journal.write([state(next, term: 1)])) != nil { next += 1 }
         let groups = 1..<next
-        // Terms in all logs, until there are too many.
+        // Add terms to all logs, until there are too many.
         var term: UInt64 = 1
         let error = try #require(throws: JournalError.self) {
             while term < 1000 {
@@ -275,13 +276,13 @@ import World
         let (_, recovery) = try open(disk.crashed { false }, settings)
         #expect(recovery.groups.count == groups.count)
         #expect(recovery.groups.allSatisfy { $0.hardState.term == term && $0.lastIndex == term })
-        // A group that goes makes room for another.
+        // Removing a group frees space for another.
         #expect(throws: JournalError.self) { try journal.write([state(next, term: 1)]) }
         try journal.write([.remove(group: 1)])
         try journal.write([state(next, term: 1)])
     }
 
-    @Test func `a new journal takes nothing from the spares of an old one`() throws {
+    @Test func `a new journal ignores the spares of an old journal`() throws {
         let disk = FakeDisk()
         var journal = try create(on: disk)
         for index in 1...200 as ClosedRange<UInt64> {
@@ -311,7 +312,7 @@ import World
         #expect(recovery.groups.first?.lastIndex == 300)
     }
 
-    @Test func `reading says what was released and what it doesn't know`() throws {
+    @Test func `reading reports released entries and unknown groups`() throws {
         let journal = try create(on: FakeDisk())
         for index in 1...9 as ClosedRange<UInt64> { try journal.write([entry(1, index)]) }
         try journal.write([.release(group: 1, below: 5)])

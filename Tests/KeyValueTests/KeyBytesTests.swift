@@ -34,7 +34,7 @@ import Testing
         #expect(reader.isAtEnd && reader.byte() == nil && reader.ordered() == nil)
     }
 
-    @Test func `a number cut short, or of too many bytes, is none`() {
+    @Test func `a truncated or overlong number is read as nil`() {
         for end in 0..<4 {
             var reader = KeyReader(Self.ordered(70_000)[..<end])
             #expect(reader.ordered() == nil)

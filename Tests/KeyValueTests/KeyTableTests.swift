@@ -2,7 +2,7 @@ import KeyValue
 import Testing
 
 @Suite struct KeyTableTests {
-    @Test func `each key has the number of its first coming, also when the table has grown`() {
+    @Test func `keys keep their insertion numbers when the table grows`() {
         var table = KeyTable()
         for round in 0..<2 {
             for number in 0..<1_000 {
@@ -19,7 +19,7 @@ import Testing
         #expect(unsafe table.add(key.span.bytes) == 0)
     }
 
-    @Test func `keys are ordered byte by byte, a beginning before what it begins`() {
+    @Test func `keys are ordered bytewise, with a prefix before longer keys`() {
         var table = KeyTable()
         let keys: [[UInt8]] = [[], [0], [0, 0], [1], [1, 255], [2], [255]]
         for key in keys { _ = unsafe table.add(key.span.bytes) }

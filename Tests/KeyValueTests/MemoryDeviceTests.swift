@@ -10,7 +10,7 @@ import Testing
         try store.write(batch)
     }
 
-    @Test func `a power cut leaves the flushed batches and any whole ones behind them, in order`()
+    @Test func `a power cut keeps the flushed batches and a prefix of the later batches`()
         throws
     {
         var seen: Set<Int> = []
@@ -32,7 +32,7 @@ import Testing
         #expect(seen == [4, 6, 8, 10])
     }
 
-    @Test func `a flush that ends after the cut has not happened`() throws {
+    @Test func `a flush that completes after the power cut has no effect`() throws {
         final class Box: Sendable { let time = Atomic<UInt64>(0) }
         let box = Box()
         var conditions = MemoryDevice.Conditions()
@@ -47,7 +47,7 @@ import Testing
             let store = MemoryStore(on: device)
             try Self.put(1, in: store)
             try store.flush()
-            // Written after either cut.
+            // This batch is written after both power cut times.
             try Self.put(2, in: store)
             try store.flush()
             device.losePower(at: cut) { _ in 0 }
@@ -57,9 +57,9 @@ import Testing
 
     @Test func `a refused write changes nothing`() throws {
         var conditions = MemoryDevice.Conditions()
-        conditions.write = { () throws(StoreError) in throw StoreError(.full, "no room") }
+        conditions.write = { () throws(StoreError) in throw StoreError(.full, "no space") }
         let store = MemoryStore(on: MemoryDevice(conditions))
-        #expect(throws: StoreError(.full, "no room")) { try Self.put(1, in: store) }
+        #expect(throws: StoreError(.full, "no space")) { try Self.put(1, in: store) }
         #expect(try store.pairs().isEmpty)
     }
 

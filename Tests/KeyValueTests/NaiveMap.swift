@@ -1,6 +1,6 @@
 import KeyValue
 
-/// What a store should hold, told naively.
+/// A naive model of a store's contents.
 struct NaiveMap: Equatable {
     var pairs: [Pair] = []
 

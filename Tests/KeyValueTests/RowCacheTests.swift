@@ -3,7 +3,7 @@ import RandomDraws
 import Testing
 
 @Suite struct RowCacheTests {
-    /// What is known of a key: nothing, that it has no value, or its value.
+    /// Looks up a key: nil for a miss, `.some(nil)` for a cached absence, or the value.
     private func known(_ key: [UInt8], in cache: inout RowCache) -> [UInt8]?? {
         unsafe cache.withValue(of: key.span.bytes) { value in
             guard let value else { return .none }
@@ -16,11 +16,11 @@ import Testing
         unsafe cache.put(key.span.bytes, value.span.bytes)
     }
 
-    /// Far more rows than there is room for, in rows of all lengths, changed and taken away.
+    /// Inserts, changes and removes far more rows than fit, in all sizes.
     @Test(arguments: 0..<20 as Range<UInt64>)
-    func `what is known is what was put last`(seed: UInt64) {
+    func `a cache hit returns the latest value`(seed: UInt64) {
         var draws = Draws(seed: seed)
-        // One of them has huge pages, and room for all.
+        // With seed 0 the cache uses huge pages, and holds all rows.
         var cache = RowCache(byteCountMax: seed == 0 ? 1 << 30 : (2 + Int(seed) % 5) * 128 << 10)
         var rows: [[UInt8]: [UInt8]?] = [:]
         var foundCount = 0
@@ -48,7 +48,7 @@ import Testing
         #expect(foundCount > 1_000)
     }
 
-    @Test func `rows that are asked for stay while others come and go`() {
+    @Test func `frequently read rows stay while others are evicted`() {
         var cache = RowCache(byteCountMax: 8 * 128 << 10)
         let asked = (0..<100).map { Array("asked \($0)".utf8) }
         for key in asked { put(key, at: key, in: &cache) }
@@ -63,7 +63,7 @@ import Testing
         #expect(known(Array("other 199999".utf8), in: &cache) != nil)
     }
 
-    @Test func `most of the memory is rows`() {
+    @Test func `most of the memory holds rows`() {
         var cache = RowCache(byteCountMax: 64 * 128 << 10)
         let rows = (0..<200_000).map { Array("a key of twenty-odd bytes \($0)".utf8) }
         for row in rows { put(row, at: row, in: &cache) }
@@ -71,7 +71,7 @@ import Testing
         #expect(2 * 32 * keptCount > 64 * 128 << 10 * 8 / 10)
     }
 
-    @Test func `without room for two blocks nothing is kept, and what is too long never is`() {
+    @Test func `a cache below two blocks keeps nothing, and oversized rows are never cached`() {
         var small = RowCache(byteCountMax: 128 << 10)
         put([1], at: [1], in: &small)
         #expect(known([1], in: &small) == nil)

@@ -2,9 +2,9 @@ import KeyValue
 import RandomDraws
 import Testing
 
-/// Random operations against every store and a naive map: whatever one of them answers, all must.
+/// Runs random operations against every store and a naive map. All results must agree.
 @Suite struct StoreModelTests {
-    /// Keys of few bytes, so that they meet; some are prefixes of others, some are empty.
+    /// Generates short keys, so that they collide. Some are prefixes of others, and some are empty.
     static func key(_ generator: inout Draws) -> [UInt8] {
         let bytes: [UInt8] = [0, 1, 0x7f, 0x80, 0xff]
         return (0..<generator.below(4)).map { _ in bytes[generator.below(bytes.count)] }
@@ -75,7 +75,7 @@ import Testing
     }
 
     @Test(arguments: TestedStore.all, 0..<30 as Range<UInt64>)
-    func `pending writes are read on top of what is stored`(
+    func `pending writes are read on top of the stored rows`(
         _ tested: TestedStore, _ seed: UInt64
     ) throws {
         try tested.withStore { store in
@@ -110,7 +110,9 @@ import Testing
     }
 
     @Test(arguments: TestedStore.all)
-    func `a load is visible, sorted, and refused over what is there`(_ tested: TestedStore) throws {
+    func `a bulk load is visible and sorted, and must not overlap existing rows`(
+        _ tested: TestedStore
+    ) throws {
         try tested.withStore { store in
             var batch = WriteBatch()
             batch.put([1], [1])

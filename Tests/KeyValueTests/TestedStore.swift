@@ -2,7 +2,7 @@ import KeyValue
 import RocksDB
 import TestSupport
 
-/// The stores that every test of the protocol goes over.
+/// The store implementations that every test of the protocol runs against.
 enum TestedStore: CaseIterable, Sendable {
     case memory
     case rocks

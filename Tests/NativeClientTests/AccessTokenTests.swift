@@ -6,7 +6,7 @@ import Testing
         .admin, authority: (0..<32).map { UInt8($0) }, account: 7,
         secret: (0..<32).map { UInt8(255 - $0) })
 
-    @Test func `a token is read as it was written, and never changes its form`() throws {
+    @Test func `a token round-trips, and its format never changes`() throws {
         let text = Self.token.text
         #expect(try AccessToken(parsing: text) == Self.token)
         #expect(
@@ -14,7 +14,7 @@ import Testing
                 + "-vn49_b19PPy8fDv7u3s6-rp6Ofm5eTj4uHgyYO1qw")
     }
 
-    @Test func `a letter that was mistyped or lost is told`() throws {
+    @Test func `a mistyped or missing character is detected`() throws {
         let text = Array(Self.token.text)
         for place in 12..<text.count {
             var other = text

@@ -7,10 +7,10 @@ import TestCertificates
 import Testing
 import World
 
-/// A client and nodes of which some say nothing.
+/// Tests with a client and several nodes, some of which never respond.
 @Suite struct FirstToAnswerTests {
-    /// Says that it is a node, and answers each request with its number, as late as it may, or lets
-    /// nobody in.
+    /// A fake node. It answers each request with its own number, as late as it may, or refuses all
+    /// clients.
     final class Node: Sendable {
         let endpoint: Endpoint
         private let listener: any Listener
@@ -33,8 +33,8 @@ import World
 
         private let counter: Counter
         var linkCount: Int { counter.count.withLock { $0 } }
-        /// When it was found. Taken on the loop: a test that waits for an answer waits for a thread
-        /// as well, which others may have.
+        /// When a client last connected. The time is taken on the loop, because a test that waits
+        /// for an answer also waits for a thread, which other tests may hold.
         var foundAt: Instant? { counter.last.withLock { $0 } }
 
         func close() { listener.close() }
@@ -99,7 +99,8 @@ import World
         func linkClosed(_ link: any MessageLink, reason: NetworkError) {}
     }
 
-    /// Takes no connection and refuses none, as a machine without power: its listener's queue is full.
+    /// Neither accepts nor refuses connections, like a machine without power: its listen queue is
+    /// full.
     final class Silence {
         let endpoint: Endpoint
         private var descriptors: [Int32]
@@ -147,7 +148,7 @@ import World
         return (answer, began)
     }
 
-    @Test func `nodes that say nothing cost a part of a second each`() async throws {
+    @Test func `each unresponsive node costs only a fraction of a second`() async throws {
         let loop = try EventLoop(name: "client")
         defer { loop.stop() }
         let cluster = try Cluster("a")
@@ -158,12 +159,12 @@ import World
         #expect(answer == [3])
         let time = try #require(node.foundAt) - began
         #expect(time >= ClusterClient.attemptDelay * 2)
-        #expect(time < .seconds(4), "six seconds each, before")
+        #expect(time < .seconds(4), "unresponsive nodes should be tried in parallel")
         withExtendedLifetime(dead) {}
         node.close()
     }
 
-    @Test func `a node that answers at once is the only one that is asked`() async throws {
+    @Test func `a node that answers at once is the only one contacted`() async throws {
         let loop = try EventLoop(name: "client")
         defer { loop.stop() }
         let cluster = try Cluster("a")
@@ -174,7 +175,7 @@ import World
         for node in nodes { node.close() }
     }
 
-    @Test func `a node that has no other answer yet is not taken for a dead one`() async throws {
+    @Test func `a node that holds a waiting read is not mistaken for a dead one`() async throws {
         let (loop, nodes) = (try EventLoop(name: "client"), try EventLoop(name: "nodes"))
         defer { for loop in [loop, nodes] { loop.stop() } }
         let cluster = try Cluster("a")
@@ -189,7 +190,7 @@ import World
         node.close()
     }
 
-    @Test func `who refuses is passed over at once, and all who do are named`() async throws {
+    @Test func `a node that is down is skipped, and all failures are listed`() async throws {
         let loop = try EventLoop(name: "client")
         defer { loop.stop() }
         let cluster = try Cluster("a")
@@ -204,15 +205,15 @@ import World
         do {
             _ = try await self.answer(
                 [gone.endpoint, other.endpoint], of: cluster, on: loop)
-            Issue.record("somebody answers")
+            Issue.record("no node should answer")
         } catch ClientError.unreachable(let attempts) {
             #expect(attempts.map(\.endpoint) == [gone.endpoint, other.endpoint])
             let words = "\(ClientError.unreachable(attempts))"
-            #expect(words.hasPrefix("no node can be reached: \(gone.endpoint): nobody listens"))
+            #expect(words.hasPrefix("no node can be reached: \(gone.endpoint): connection refused"))
         }
     }
 
-    @Test func `a node that has no leader was reached, and is not said not to be`() async throws {
+    @Test func `a node without a leader is not reported as unreachable`() async throws {
         let loop = try EventLoop(name: "client")
         defer { loop.stop() }
         let cluster = try Cluster("a")
@@ -223,12 +224,12 @@ import World
                 [node.endpoint], of: cluster, within: .seconds(2), on: loop)
         }
         #expect(error.map { "\($0)" } == "no node can answer now: \(node.endpoint): nobody leads")
-        #expect(node.linkCount > 1, "it may be over in a moment")
+        #expect(node.linkCount > 1, "the client retries, because a leader may be elected soon")
         node.close()
     }
 
-    /// Of which there are as many as processors.
-    @Test func `an answer does not wait for common threads that others hold`() async throws {
+    /// The shared thread pool has one thread for each processor.
+    @Test func `an answer does not wait for a busy shared thread pool`() async throws {
         let loop = try EventLoop(name: "client")
         defer { loop.stop() }
         let cluster = try Cluster("a")

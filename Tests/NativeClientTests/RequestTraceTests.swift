@@ -2,7 +2,7 @@ import NativeClient
 import Schema
 import Testing
 
-/// Traces that somebody outside has begun.
+/// Tests for traces that an external caller has started.
 @Suite struct RequestTraceTests {
     @Test func `a traceparent names a trace and a span`() throws {
         let trace = try RequestTrace.parsing(
@@ -14,13 +14,13 @@ import Testing
                     span: 0xb7ad_6b71_6920_3331))
     }
 
-    @Test func `one of a later version may go on behind what is known`() throws {
+    @Test func `a later version may add fields after the known ones`() throws {
         let trace = try RequestTrace.parsing(
             "01-00000000000000010000000000000002-0000000000000003-01-more")
         #expect(trace == RequestTrace(high: 1, low: 2, span: 3))
     }
 
-    @Test func `what its owner does not record is not followed either`() throws {
+    @Test func `a trace that its sender does not record is ignored`() throws {
         let trace = try RequestTrace.parsing(
             "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-00")
         #expect(trace == nil)
@@ -36,7 +36,7 @@ import Testing
         "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01-more",
         "00-+af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01",
     ])
-    func `anything else is none`(text: String) {
+    func `an invalid traceparent is rejected`(text: String) {
         #expect(throws: RequestTrace.Malformed.self) { try RequestTrace.parsing(text) }
     }
 }

@@ -6,7 +6,7 @@ import Testing
 import World
 
 @Suite struct CertificateAgeTests {
-    @Test func `a certificate is to be renewed once two thirds of its life are over`() throws {
+    @Test func `a certificate is due for renewal after two thirds of its lifetime`() throws {
         let cluster = ClusterID(high: 1, low: 2)
         let now = WallTime(nanosecondsSince1970: 1_800_000_000_000_000_000)
         let (authority, _) = try Authority.make(for: cluster, at: now)
@@ -22,7 +22,7 @@ import World
         #expect(age.isGood(at: age.end))
     }
 
-    @Test func `a certificate from a clock that was ahead is to be renewed, and not good yet`()
+    @Test func `a certificate from a clock that was ahead is due for renewal, and not valid yet`()
         throws
     {
         let cluster = ClusterID(high: 1, low: 2)
@@ -37,7 +37,7 @@ import World
         #expect(!age.isDue(at: ahead) && age.isGood(at: ahead))
     }
 
-    @Test func `a request with a key that there is names that key`() throws {
+    @Test func `a certificate request for an existing key contains that key`() throws {
         let (request, key) = try KeyRequest.make()
         #expect(try KeyRequest(key: key).keyHash == request.keyHash)
     }

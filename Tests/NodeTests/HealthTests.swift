@@ -4,13 +4,13 @@ import Testing
 import World
 
 @Suite struct HealthTests {
-    @Test func `a node without trouble is well`() {
+    @Test func `a node without problems is healthy`() {
         let health = Health(NodeLook(node: 1))
         #expect(health.state == .well)
         #expect(health.problems.isEmpty)
     }
 
-    @Test func `who is not ready fails, and says why`() {
+    @Test func `a node that is not ready is failing, and says why`() {
         let health = Health(NodeLook(node: 1, obstacle: "group 0 has no leader"))
         #expect(health.state == .failing)
         #expect(health.problems.map(\.message) == ["group 0 has no leader"])
@@ -20,7 +20,7 @@ import World
         arguments: [
             (DiskState.full, Health.State.failing), (.slow, .degraded), (.damaged, .degraded),
         ] as [(DiskState, Health.State)])
-    func `a disk in trouble is told with what to do`(_ disk: DiskState, _ state: Health.State) {
+    func `a bad disk is reported with what to do`(_ disk: DiskState, _ state: Health.State) {
         var look = NodeLook(node: 1)
         look.host.disk = disk
         let health = Health(look)
@@ -29,7 +29,7 @@ import World
         #expect(health.problems.first?.message.contains("this node's disk") == true)
     }
 
-    @Test func `replicas that are made anew, a clock that is off and few days left degrade`() {
+    @Test func `fenced replicas, a wrong clock and an expiring certificate degrade health`() {
         var look = NodeLook(node: 1)
         look.host.fenced = [7]
         look.host.isClockOff = true
@@ -37,10 +37,10 @@ import World
         let health = Health(look)
         #expect(health.state == .degraded)
         #expect(health.problems.map(\.part) == ["replicas", "clock", "certificate"])
-        #expect(health.problems.last?.message.contains("ends in 2 days") == true)
+        #expect(health.problems.last?.message.contains("expires in 2 days") == true)
     }
 
-    @Test func `memory near its bound is told before commands are refused`() {
+    @Test func `memory near its limit is reported before commands are refused`() {
         var look = NodeLook(node: 1)
         look.host.entryByteCountMax = 1000
         look.host.entryByteCount = 901
@@ -49,7 +49,7 @@ import World
         #expect(Health(look).problems.isEmpty)
     }
 
-    @Test func `what only informs leaves a node well`() {
+    @Test func `an informational problem leaves a node healthy`() {
         var look = NodeLook(node: 1)
         look.host.installing = [3]
         let health = Health(look)

@@ -9,12 +9,12 @@ import TestSupport
 import Testing
 import World
 
-// Who asks for what is counted in its middle.
+// The count of unauthenticated requests is internal to the module.
 @testable import Node
 
-/// The door for native clients, and for nodes that join.
+/// Tests for the service that native clients and joining nodes connect to.
 @Suite struct NativeServiceTests {
-    @Test func `strangers have so many requests under way, over however many links`() async throws {
+    @Test func `unauthenticated requests are limited across all connections`() async throws {
         try await withFolder { path in
             let cluster = ClusterID(high: 1, low: 1)
             let now = SystemClock.shared.wallTime()
@@ -56,7 +56,7 @@ import World
                 registry.write(to: &metrics)
                 return String(decoding: metrics, as: UTF8.self).contains(text)
             }
-            // As many as may be are under way, until one more has been refused.
+            // Fill the limit for pending requests, until one more request has been refused.
             for _ in 0..<NativeService.strangerRequestCountMax {
                 #expect(service.beginsStrangerRequest())
             }
@@ -65,7 +65,7 @@ import World
             async let answer = client.ask(.standing(ClientStanding(node: 1)))
             while !isSeen("=\"overloaded\"") { try await Task.sleep(for: .milliseconds(5)) }
             service.strangerRequestEnded()
-            // Let through, to a control group that has nothing.
+            // The request now reaches the control group, which is still empty.
             do { _ = try await answer } catch {
                 #expect("\(error)".contains("there is no cluster here yet"))
             }

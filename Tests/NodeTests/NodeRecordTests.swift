@@ -22,7 +22,7 @@ import World
         #expect(NodeRecord(record.text) == record)
     }
 
-    @Test func `peers that have moved are where an operator says, if there are such`() throws {
+    @Test func `an operator's new addresses apply only to known peers`() throws {
         var record = NodeRecord(
             cluster: ClusterID(high: 1, low: 2), node: 3, incarnation: Incarnation(4),
             store: StoreID(high: 5, low: 6), isFounder: false,
@@ -33,7 +33,7 @@ import World
         #expect(throws: NodeRecord.NoNumber.self) { try record.placePeers(at: ["b": place]) }
     }
 
-    @Test func `a record from before there were former stores is read`() throws {
+    @Test func `an older record without former stores can be read`() throws {
         let record = NodeRecord(
             cluster: ClusterID(high: 1, low: 2), node: 3, incarnation: Incarnation(4),
             store: StoreID(high: 5, low: 6), isFounder: true)
@@ -42,7 +42,7 @@ import World
         #expect(NodeRecord(String(record.text[..<comma]) + "}") == record)
     }
 
-    @Test func `a record from before numbers told who was removed goes by its peers`() {
+    @Test func `an older record derives the highest node number from its peers`() {
         var record = NodeRecord(
             cluster: ClusterID(high: 1, low: 2), node: 3, incarnation: Incarnation(4),
             store: StoreID(high: 5, low: 6), isFounder: true,
@@ -53,7 +53,7 @@ import World
         #expect(NodeRecord(text)?.nodeLast == 7)
     }
 
-    @Test func `any part of a record that is missing makes it none`() throws {
+    @Test func `a truncated record or an unknown version is rejected`() throws {
         let text = NodeRecord(
             cluster: ClusterID(high: 1, low: 2), node: 3, incarnation: Incarnation(4),
             store: StoreID(high: 5, low: 6), isFounder: true

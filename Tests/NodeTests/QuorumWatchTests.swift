@@ -12,7 +12,7 @@ import World
         Instant(nanoseconds: 1_000_000_000) + duration
     }
 
-    @Test func `a group without a leader says once which nodes it needs, and when it is over`() {
+    @Test func `a leaderless group is reported once with the nodes it needs, and on recovery`() {
         var watch = QuorumWatch()
         let (led, lost) = ([group(4, isLed: true)], [group(4, isLed: false)])
         #expect(watch.look(led, reached: [1, 2, 3], at: after(.zero)) == [])
@@ -20,7 +20,7 @@ import World
         #expect(
             watch.look(lost, reached: [1], at: after(.seconds(6))) == [
                 "group 4 has no leader: it needs 2 of its nodes (1 2 3), of which (2 3) are not "
-                    + "reached from here"
+                    + "reachable from here"
             ])
         #expect(watch.look(lost, reached: [1], at: after(.seconds(60))) == [])
         #expect(
@@ -29,7 +29,7 @@ import World
             ])
     }
 
-    @Test func `an election is nothing to speak of`() {
+    @Test func `a normal election is not reported`() {
         var watch = QuorumWatch()
         for second in 0..<20 {
             let group = group(0, isLed: second % 4 == 3)

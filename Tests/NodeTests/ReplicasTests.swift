@@ -8,13 +8,13 @@ import TestCertificates
 import Testing
 import World
 
-// Fails when no disk could be asked to.
+// The test makes the host fail directly, because no real disk can be made to fail on demand.
 @testable import Cluster
 @testable import Replication
 
-/// A node's replicas, for the rest of its process.
+/// Tests for `Replicas`, through which the rest of a process accesses a node's replicas.
 @Suite struct ReplicasTests {
-    /// Ends the node with the first proposal to the map, which then gets no answer.
+    /// Makes the node fail at the first proposal to the map group, which then gets no answer.
     final class Fault: ReplicaObserver {
         private let host: ReplicaHost
 
@@ -30,7 +30,7 @@ import World
         func took(_ report: StateReport) {}
     }
 
-    @Test func `who waits for a node that fails is told why, and so is who asks later`()
+    @Test func `pending and later requests to a failed node get the reason`()
         async throws
     {
         try await withFolder { path in

@@ -5,7 +5,7 @@ import Testing
 @Suite struct SpanTests {
     private let entry = Span.Entry(group: 1, term: 2, index: 3)
 
-    @Test func `a span is what OpenTelemetry's collectors read`() {
+    @Test func `a span is encoded as OpenTelemetry's collectors expect`() {
         let span = Span(
             "command", of: entry, id: entry.root, parent: 0, start: 5, end: 9, count: 4)
         #expect(
@@ -22,7 +22,7 @@ import Testing
                 + #"{"key":"cairn.count","value":{"intValue":"4"}}]}]}]}]}"#)
     }
 
-    @Test func `nodes name an entry's trace alike, and their spans of it apart`() {
+    @Test func `nodes derive the same trace ID for an entry, and distinct span IDs`() {
         let same = Span.Entry(group: 1, term: 2, index: 3)
         func name(_ entry: Span.Entry) -> [UInt64] { [entry.trace.high, entry.trace.low] }
         #expect(name(entry) == name(same))

@@ -29,7 +29,7 @@ import Testing
         Cluster("a hundred nodes in five zones", 100, zones: 5),
     ]
 
-    /// Rules (1) and (2).
+    /// Checks rule 1 (distinct nodes and zones) and rule 2 (shares by weight).
     private func check(_ table: PlacementTable) {
         let zones = Dictionary(
             uniqueKeysWithValues: table.members.map { ($0.node, $0.zone ?? "node \($0.node)") })
@@ -39,10 +39,10 @@ import Testing
             #expect(Set(owners).count == table.copyCount)
             #expect(Set(owners.map { zones[$0] }).count == zoneCount)
         }
-        #expect(table.excesses.allSatisfy { $0 < 0.01 }, "no node is a hundredth over its share")
+        #expect(table.excesses.allSatisfy { $0 < 0.01 }, "no node is 1 % over its share")
     }
 
-    @Test(arguments: clusters) func `spreads copies by zones and weights`(_ cluster: Cluster) {
+    @Test(arguments: clusters) func `spreads replicas by zones and weights`(_ cluster: Cluster) {
         check(PlacementTable(for: cluster.members, after: nil))
     }
 
@@ -58,7 +58,7 @@ import Testing
             let next = PlacementTable(for: members, after: table)
             check(next)
             let change = PlacementChange(from: table, to: next)
-            // Rounding to whole partitions may cost a few.
+            // Rounding to whole partitions may cost a few moves.
             #expect(change.moveCount <= change.moveCountLeast + change.moveCountLeast / 20 + 2)
         }
     }
@@ -100,7 +100,7 @@ import Testing
         }
     }
 
-    @Test func `refuses bytes that are no table`() {
+    @Test func `refuses bytes that aren't a valid table`() {
         let table = PlacementTable(for: Self.clusters[3].members, after: nil)
         var bytes = table.encoded
         #expect(PlacementTable(members: table.members, encoded: Array(bytes.dropLast())) == nil)

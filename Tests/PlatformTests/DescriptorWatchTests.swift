@@ -5,7 +5,7 @@ import Testing
 import World
 
 @Suite struct DescriptorWatchTests {
-    @Test func `a watch fires when its descriptor can be read, and no more when it is told not to`()
+    @Test func `a watch fires while its descriptor is readable, until it is disabled`()
         async throws
     {
         let loop = try EventLoop(name: "test")
@@ -23,7 +23,8 @@ import World
                 let count = Atomic(0)
                 let made = DescriptorWatch(descriptor: near, on: loop) { readiness in
                     #expect(readiness == .readable)
-                    // Level-triggered: unread bytes bring it back, until it is told to rest.
+                    // The watch is level-triggered: unread bytes fire it again until it is
+                    // disabled.
                     guard count.add(1, ordering: .relaxed).newValue == 3 else { return }
                     watch.withLock { $0?.watch(for: []) }
                     loop.run { loop.run { done.resume() } }
@@ -39,7 +40,7 @@ import World
                 watch.withLock { $0 = nil }
                 let made = DescriptorWatch(descriptor: near, on: loop) { readiness in
                     #expect(readiness == [.readable, .writable])
-                    // Released in its own callback.
+                    // The watch is released in its own callback.
                     guard watch.withLock({ $0.take() }) != nil else { return }
                     done.resume()
                 }

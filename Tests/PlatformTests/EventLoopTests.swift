@@ -30,7 +30,7 @@ import World
         #expect(await counter.count == 8001)
     }
 
-    @Test func `work runs in the order in which it was handed over, from many threads`() throws {
+    @Test func `work from many threads runs in submission order`() throws {
         let loop = try EventLoop(name: "test")
         let seen = Mutex<[Int]>([])
         for number in 0..<10_000 { loop.run { seen.withLock { $0.append(number) } } }
@@ -38,7 +38,7 @@ import World
         #expect(seen.withLock { $0 } == Array(0..<10_000))
     }
 
-    @Test func `stopping runs what was handed over, and what that hands over in turn`() throws {
+    @Test func `stopping runs the submitted work, and any work that it submits`() throws {
         let loop = try EventLoop(name: "test")
         let count = Atomic(0)
         loop.run {
@@ -77,7 +77,7 @@ import World
         for (milliseconds, after) in fired { #expect(after >= .milliseconds(milliseconds)) }
     }
 
-    @Test func `what a timer hands over runs, though nobody wakes the loop`() async throws {
+    @Test func `work that a timer submits runs without another wake-up`() async throws {
         let loop = try EventLoop(name: "test")
         defer { loop.stop() }
         await withCheckedContinuation { done in
@@ -129,7 +129,7 @@ import World
         #expect(count.load(ordering: .relaxed) == 1)
     }
 
-    @Test func `entering an actor off its loop ends the process`() async {
+    @Test func `entering an actor off its loop traps`() async {
         await #expect(processExitsWith: .failure) {
             let loop = try EventLoop(name: "test")
             Counter(loop: loop).addFromCallback()

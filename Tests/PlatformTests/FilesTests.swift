@@ -39,7 +39,7 @@ import World
         }
     }
 
-    @Test func `what was gathered from many buffers is read back in one piece`() throws {
+    @Test func `a gathered write is read back in one piece`() throws {
         let file = try files.open("a", OpenMode(.mustBeNew))
         try file.write([buffer([1, 2]), buffer([]), buffer([3]), buffer([])], at: 5)
         #expect(try content(file) == [0, 0, 0, 0, 0, 1, 2, 3])
@@ -54,7 +54,7 @@ import World
         #expect(try content(file) == expected)
     }
 
-    @Test func `reading past the end gives less, and behind it nothing`() throws {
+    @Test func `a read across the end of the file is short, and a read past it is empty`() throws {
         let file = try files.open("a", OpenMode(.mustBeNew))
         try file.write([buffer([1, 2, 3])], at: 0)
         #expect(try content(file, at: 2) == [3])
@@ -80,7 +80,7 @@ import World
         #expect(try content(file, at: 8192) == [UInt8](repeating: 0, count: 100))
     }
 
-    @Test func `preallocated room reads as zeros and counts as size`() throws {
+    @Test func `preallocated space reads as zeros and counts towards the size`() throws {
         let file = try files.open("a", OpenMode(.createIfMissing))
         try file.write([buffer([1])], at: 0)
         try file.preallocate(byteCount: 10_000)
@@ -90,7 +90,7 @@ import World
         #expect(try file.byteCount() == 10_000)
     }
 
-    @Test func `each way of opening takes the file as it says`() throws {
+    @Test func `each open mode behaves as documented`() throws {
         #expect(kind { _ = try files.open("a", OpenMode(.mustExist)) } == .notFound)
         _ = try files.open("a", OpenMode(.createIfMissing))
         _ = try files.open("a", OpenMode(.mustExist))
@@ -118,7 +118,7 @@ import World
         #expect(kind { try files.syncFolder("nothing") } == .notFound)
     }
 
-    @Test func `a file replaced by a folder is told apart, both ways`() throws {
+    @Test func `using a file as a folder, or a folder as a file, gives distinct errors`() throws {
         _ = try files.open("a", OpenMode(.mustBeNew))
         try files.remove("a")
         try files.makeFolder("a")
@@ -141,7 +141,7 @@ import World
         #expect(kind { try files.syncFolder(path) } == .notPermitted)
     }
 
-    @Test func `a file that may not be opened is refused with who should own it`() throws {
+    @Test func `a permission error says which user should own the file`() throws {
         guard getuid() != 0 else {
             print("skipped: root may open everything")
             return
@@ -153,11 +153,11 @@ import World
             Issue.record("it was opened")
         } catch {
             #expect(error.kind == .notPermitted)
-            #expect("\(error)".contains("let the user that runs cairn own the data folder"))
+            #expect("\(error)".contains("the user that runs cairn must own the data"))
         }
     }
 
-    @Test func `a full disk is told from other errors, and nothing before it is lost`() throws {
+    @Test func `a full disk has its own error, and earlier writes are kept`() throws {
         let disk = SmallDisk(at: folder.path, byteCount: 1 << 20)
         guard disk != nil else {
             print("skipped: this user may not mount a small disk")
@@ -175,17 +175,20 @@ import World
         withExtendedLifetime(disk) {}
     }
 
-    @Test func `more than a file may hold is a full disk too, not the end of the process`() throws {
+    @Test
+    func `exceeding the file size limit counts as a full disk, and does not kill the process`()
+        throws
+    {
         let file = try files.open("a", OpenMode(.mustBeNew))
         #expect(kind { try file.preallocate(byteCount: .max) } == .full)
         #expect(kind { try file.write([buffer([1])], at: .max - 1) } != nil)
     }
 
-    @Test func `a folder that is not there cannot be opened`() {
+    @Test func `a missing folder cannot be opened`() {
         #expect(kind { _ = try SystemFiles(root: folder.path + "/none") } == .notFound)
     }
 
-    @Test func `a released file gives its descriptor back`() throws {
+    @Test func `a released file closes its descriptor`() throws {
         for _ in 0..<2000 { _ = try files.open("a", OpenMode(.createIfMissing)) }
         for _ in 0..<2000 { _ = try files.list(".") }
         let descriptor = dup(0)
@@ -193,7 +196,7 @@ import World
         #expect(descriptor < 1500)
     }
 
-    @Test func `using files on a loop that may not block ends the process`() async {
+    @Test func `using files on a non-blocking loop traps`() async {
         await #expect(processExitsWith: .failure) {
             let files = try SystemFiles(root: "/tmp")
             let loop = try EventLoop(name: "test")

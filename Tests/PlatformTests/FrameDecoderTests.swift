@@ -10,7 +10,7 @@ import Testing
         return (0..<4).map { header[$0] } + message
     }
 
-    /// Decodes `bytes`, handed over in pieces of these sizes in turn.
+    /// Decodes `bytes`, split into pieces of the given sizes in turn.
     static func decode(
         _ bytes: [UInt8], pieces: [Int] = [.max], byteCountMessageMax: Int = 1000,
         stopAfter countMax: Int = .max
@@ -35,7 +35,7 @@ import Testing
         return (messages, nil)
     }
 
-    @Test func `the layout is the one that is drawn`() {
+    @Test func `the wire format matches the documented layout`() {
         #expect(FrameDecoder.preface == Self.preface)
         #expect(Self.frame([9, 8]) == [2, 0, 0, 0, 9, 8])
         let header = FrameDecoder.header(byteCount: 0x0102_0304)
@@ -43,7 +43,7 @@ import Testing
     }
 
     @Test(arguments: 0..<200 as Range<UInt64>)
-    func `messages come out as they went in, however the bytes are cut`(_ seed: UInt64) {
+    func `messages round-trip, however the bytes are split`(_ seed: UInt64) {
         var random = Draws(seed: seed)
         let messages = (0..<20).map { _ in
             random.bytes(
@@ -77,8 +77,8 @@ import Testing
         #expect(decoder.byteCountHeld < 100)
     }
 
-    @Test func `another protocol is known by its first wrong byte, another version by its number`()
-    {
+    @Test
+    func `another protocol is detected at its first wrong byte, another version by its number`() {
         #expect(Self.decode(Array("GET /".utf8)).error == .notOurs)
         #expect(Self.decode([0x63, 0x61, 0]).error == .notOurs)
         #expect(Self.decode([0x63, 0x61, 0], pieces: [1]).error == .notOurs)
@@ -99,13 +99,13 @@ import Testing
         }
     }
 
-    @Test func `who wants no more messages is shown none`() {
+    @Test func `decoding stops when the callback returns false`() {
         let bytes = Self.preface + Self.frame([1]) + Self.frame([2]) + Self.frame([3])
         #expect(Self.decode(bytes, stopAfter: 2).messages == [[1], [2]])
     }
 
     @Test(arguments: 0..<200 as Range<UInt64>)
-    func `garbage never shows a message longer than allowed, nor holds more than came`(
+    func `garbage never yields an oversized message, and memory is bounded by the input`(
         _ seed: UInt64
     ) {
         var random = Draws(seed: seed)

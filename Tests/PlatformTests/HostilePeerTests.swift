@@ -6,7 +6,7 @@ import TestCertificates
 import Testing
 import World
 
-/// Peers that mean no good, or are broken.
+/// Tests with malicious or broken peers.
 @Suite(.timeLimit(.minutes(5))) final class HostilePeerTests {
     let loop: EventLoop
     let settings: StreamSettings
@@ -21,7 +21,8 @@ import World
     deinit { loop.stop() }
 
     @Test(arguments: 0..<10 as Range<UInt64>)
-    func `random bytes to a TLS listener are refused, whole or cut off`(_ seed: UInt64) async throws
+    func `random bytes to a TLS listener are rejected, complete or truncated`(_ seed: UInt64)
+        async throws
     {
         let server = try Server(on: loop, tls: Cluster("ours").tls("one"), settings: settings)
         var random = Draws(seed: seed)
@@ -44,7 +45,7 @@ import World
         _ = try await loop.connect(to: relay.endpoint, tls: cluster.tls("two"), recorder)
         await recorder.untilOpen()
         let accepted = try await server.next()
-        // A record of the right shape whose seal cannot be right.
+        // Send a well-formed TLS record with an invalid authentication tag.
         await relay.sayToFar([0x17, 3, 3, 0, 100] + [UInt8](repeating: 9, count: 100))
         guard case .garbage = await accepted.recorder.untilClosed() else {
             Issue.record("\(accepted.recorder.notes.reasons)")
@@ -55,13 +56,13 @@ import World
         _ = await recorder.untilClosed()
     }
 
-    @Test func `a peer that never stops sending holds up nobody else of the loop`() async throws {
+    @Test func `a peer that never stops sending does not starve the loop`() async throws {
         let cluster = try Cluster("ours")
         let received = Mutex(0)
-        /// How much had come when another had its turn.
+        /// The number of bytes that had arrived when other work got its turn.
         let turn = Mutex(0)
         let loop = loop
-        // Slower than what comes, so that there is always more to read.
+        // The handler is slower than the sender, so that there is always more to read.
         let server = try Server(on: loop, tls: cluster.tls("one"), settings: settings) {
             Recorder(
                 keepsBytes: false,
@@ -97,7 +98,7 @@ import World
         _ = await accepted.recorder.untilClosed()
     }
 
-    @Test func `peers that come and go at once leave nothing behind`() async throws {
+    @Test func `peers that connect and disconnect at once leak nothing`() async throws {
         let server = try Server(on: loop, settings: settings, keepsStreams: false)
         let tlsServer = try Server(
             on: loop, tls: Cluster("ours").tls("one"), settings: settings, keepsStreams: false)
@@ -110,7 +111,8 @@ import World
                 if round % 2 == 0 { peer.reset() }
             }
         }
-        // Whoever was accepted is gone again once the lowest free descriptor is back.
+        // All accepted connections are closed once the lowest free descriptor is back to its old
+        // value.
         var after = Int32.max
         while after > before + 40 && !Task.isCancelled {
             await loop.perform {}
@@ -120,7 +122,7 @@ import World
         #expect(after <= before + 40)
     }
 
-    @Test func `without descriptors a listener waits, says so, and goes on when there are some`()
+    @Test func `a listener without descriptors reports that, waits, and resumes later`()
         async
     {
         await #expect(processExitsWith: .success) {
@@ -128,7 +130,8 @@ import World
             let server = try Server(on: loop)
             let peer = RawPeer(connectedTo: server.listener.endpoint)
             let first = try await server.next()
-            // On the loop, so that the listener can't accept the connection before the limit is set.
+            // Connect on the loop, so that the listener can't accept the connection before the
+            // limit is set.
             let late = await loop.perform {
                 defer { limitDescriptors(to: 0) }
                 return RawPeer(connectedTo: server.listener.endpoint)
@@ -137,7 +140,7 @@ import World
             let before = clock()
             _ = try await server.nextRefusal()
             let processorTime = clock() - before
-            // Before any check: the report of a crash needs descriptors.
+            // Restore the limit before any check, because a crash report needs descriptors.
             limitDescriptors(to: 1_024)
             precondition(refusal == .tooManyOpenFiles)
             // A busy loop would have used all of the delay.

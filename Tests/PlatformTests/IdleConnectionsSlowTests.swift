@@ -6,7 +6,7 @@ import World
 
 @Suite(.serialized, .timeLimit(.minutes(2))) struct IdleConnectionsSlowTests {
     @Test func `ten thousand idle plain connections cost at most two KiB each`() async {
-        // A process of its own, so that nobody else's memory is counted, nor its descriptors used.
+        // Use a separate process, so that other tests' memory and descriptors don't count.
         let result = await #expect(
             processExitsWith: .success, observing: [\.standardOutputContent]
         ) {
@@ -30,8 +30,8 @@ import World
     }
 }
 
-/// Opens connections to one listener, sees that one written to still answers, and counts memory:
-/// the server's side alone with plain peers, both sides with TLS.
+/// Opens connections to one listener, checks that a connection still responds, and measures memory.
+/// With plain peers only the server side counts; with TLS both sides do.
 private func openIdle(_ countWanted: Int, tls: TLS?, byteCountMax: Int) async throws {
     var limit = rlimit()
     unsafe getrlimit(__rlimit_resource_t(7), &limit)
@@ -39,7 +39,7 @@ private func openIdle(_ countWanted: Int, tls: TLS?, byteCountMax: Int) async th
     limit.rlim_cur = wanted
     limit.rlim_max = max(limit.rlim_max, wanted)
     if unsafe setrlimit(__rlimit_resource_t(7), &limit) != 0 {
-        // Who may not raise the limit does it with as many as it allows.
+        // Without permission to raise the hard limit, open as many connections as it allows.
         unsafe getrlimit(__rlimit_resource_t(7), &limit)
         limit.rlim_cur = limit.rlim_max
         unsafe setrlimit(__rlimit_resource_t(7), &limit)

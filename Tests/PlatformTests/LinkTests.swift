@@ -6,7 +6,7 @@ import Testing
 import World
 
 @Suite(.timeLimit(.minutes(5))) final class LinkTests: Sendable {
-    /// Notes what a link tells.
+    /// Records the callbacks of a message connection.
     final class Recorder: LinkHandler {
         struct Notes: Sendable {
             var openCount = 0
@@ -18,7 +18,7 @@ import World
         let notes = Mutex(Notes())
         let react: @Sendable (any MessageLink, [UInt8]?) -> Void
 
-        /// `react` gets each message, and nil once at the opening.
+        /// `react` gets each message, and nil once when the connection opens.
         init(react: @escaping @Sendable (any MessageLink, [UInt8]?) -> Void = { _, _ in }) {
             self.react = react
         }
@@ -120,7 +120,8 @@ import World
         #expect(near.notes.withLock { $0.reasons } == [.closed])
     }
 
-    @Test func `a message too long is refused by the sender, and ends the link at the receiver`()
+    @Test
+    func `an oversized message is rejected by the sender, and closes the receiver's connection`()
         async throws
     {
         var small = LinkSettings.patient
@@ -137,12 +138,12 @@ import World
         await until { !far.notes.withLock { $0.reasons.isEmpty } }
         #expect(
             far.notes.withLock { $0.reasons }
-                == [.garbage(reason: "a message of 101 bytes, where 100 are allowed")])
+                == [.garbage(reason: "a message of 101 bytes exceeds the limit of 100")])
         await until { !near.notes.withLock { $0.reasons.isEmpty } }
         #expect(await loop.perform { link.send([], [1]) } == .refused)
     }
 
-    @Test func `the longest message fits on a link whose stream allows less`() async throws {
+    @Test func `the longest message fits even if the stream's settings allow less`() async throws {
         var settings = LinkSettings.patient
         settings.stream.byteCountUnsentMax = 1000
         let far = Recorder()
@@ -162,7 +163,8 @@ import World
         #expect(far.notes.withLock { $0.reasons } == [.reset])
     }
 
-    @Test func `a link opens for the client only when the server has accepted its certificate`()
+    @Test
+    func `a connection opens for the client only when the server has accepted its certificate`()
         async throws
     {
         let ours = try Cluster("ours")
@@ -177,7 +179,7 @@ import World
     }
 
     @Test(arguments: 0..<20 as Range<UInt64>)
-    func `garbage is refused before anybody is told of a link`(_ seed: UInt64) async throws {
+    func `garbage is rejected before the connection is reported`(_ seed: UInt64) async throws {
         let listener = try listen { _ in
             Issue.record("a link was opened")
             return nil
@@ -192,7 +194,7 @@ import World
                 == [.garbage(reason: "the peer does not speak this protocol")])
     }
 
-    @Test func `who never says what it speaks is cut off in time, on either side`() async throws {
+    @Test func `a peer that never sends its preface times out, on either side`() async throws {
         var settings = LinkSettings.patient
         settings.stream.connectTimeout = .milliseconds(100)
         let listener = try listen(settings: settings) { _ in Recorder() }
@@ -210,7 +212,8 @@ import World
         #expect(near.notes.withLock { $0.openCount } == 0)
     }
 
-    @Test func `a handler that ends its link is shown no more messages, and hears of the end once`()
+    @Test
+    func `a handler that closes its connection gets no more messages, and one close callback`()
         async throws
     {
         for isAbort in [false, true] {

@@ -55,12 +55,12 @@ import Testing
             ], byteCountMax: nil),
     ]
 
-    @Test(arguments: stories) func `the least bound counts`(_ story: Story) {
+    @Test(arguments: stories) func `the lowest limit applies`(_ story: Story) {
         let memory = ProcessMemory { story.files[$0] }
         #expect(memory.byteCountMax == story.byteCountMax)
     }
 
-    @Test func `this process may use some`() throws {
+    @Test func `this process has a memory limit`() throws {
         let byteCountMax = try #require(ProcessMemory().byteCountMax)
         #expect(byteCountMax > 1 << 20)
     }

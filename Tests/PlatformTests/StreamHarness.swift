@@ -3,7 +3,7 @@ import Platform
 import Synchronization
 import World
 
-/// Notes what a stream tells, for a test that waits for it on another thread.
+/// Records the callbacks of a stream, for a test that waits on another thread.
 final class Recorder: StreamHandler {
     enum Event {
         case opened
@@ -46,8 +46,8 @@ final class Recorder: StreamHandler {
 
     var notes: Notes { state.withLock { $0.notes } }
 
-    /// Waits until the notes are as wanted. A wait in vain ends with the suite's time limit, and
-    /// then gives the notes as they are.
+    /// Waits until the recorded events satisfy the condition. If the suite's time limit expires
+    /// first, returns the events so far.
     func until(_ condition: @escaping @Sendable (Notes) -> Bool) async -> Notes {
         await withTaskCancellationHandler {
             await withCheckedContinuation { done in
@@ -117,7 +117,7 @@ final class Recorder: StreamHandler {
     }
 }
 
-/// A listener whose streams go to recorders, and what it refused.
+/// A listener that gives each accepted stream a recorder, and records rejected connections.
 final class Server: Sendable {
     struct Accepted: Sendable {
         let stream: any ByteStream
@@ -171,7 +171,7 @@ final class Server: Sendable {
 
     deinit { listener.close() }
 
-    /// The next stream that was accepted; then the server forgets it.
+    /// Removes and returns the next accepted stream.
     func next() async throws -> Accepted {
         try await until { $0.accepted.isEmpty ? nil : $0.accepted.removeFirst() }
     }
@@ -205,7 +205,7 @@ final class Server: Sendable {
 }
 
 extension StreamSettings {
-    /// On a machine with much else to do only a test of the timeouts may meet them.
+    /// Settings with long timeouts, so that only timeout tests hit them on a busy machine.
     static var patient: StreamSettings {
         var settings = StreamSettings()
         settings.connectTimeout = .seconds(60)
@@ -223,7 +223,7 @@ extension LinkSettings {
 }
 
 extension EventLoop {
-    /// Runs `body` on the loop and waits for what it returns.
+    /// Runs `body` on the loop and returns its result.
     func perform<Result: Sendable>(_ body: @escaping @Sendable () -> Result) async -> Result {
         await withCheckedContinuation { done in
             run { done.resume(returning: body()) }
@@ -247,7 +247,7 @@ extension ByteStream {
     }
 }
 
-/// Passes on what two ends say to each other, and may cut in.
+/// A TCP proxy between two endpoints, which can inject bytes.
 final class Relay: Sendable {
     private final class Ends: Sendable {
         let near = Mutex<(any ByteStream)?>(nil)
@@ -258,7 +258,7 @@ final class Relay: Sendable {
     private let ends = Ends()
     private let server: Server
 
-    /// Where the near end connects to.
+    /// The address that the client connects to.
     var endpoint: Endpoint { server.listener.endpoint }
 
     init(to endpoint: Endpoint, on loop: EventLoop) async throws {
@@ -287,7 +287,7 @@ final class Relay: Sendable {
         await loop.perform { [ends] in _ = ends.far.withLock { $0 }?.write(bytes) }
     }
 
-    /// Ends both connections, as a network does that knows nothing of TLS.
+    /// Closes both connections at the TCP level, without TLS close_notify.
     func hangUp() async {
         await loop.perform { [ends] in
             ends.near.withLock { $0 }?.close()
@@ -296,7 +296,7 @@ final class Relay: Sendable {
     }
 }
 
-/// A peer without manners: plain blocking calls on a socket.
+/// A peer that uses plain blocking socket calls, and follows no protocol.
 final class RawPeer: Sendable {
     let descriptor: Int32
 
@@ -331,7 +331,7 @@ final class RawPeer: Sendable {
         }
     }
 
-    /// Up to `count` bytes; fewer only when the other side has ended.
+    /// Receives `count` bytes, or fewer if the other side has closed.
     func receive(_ count: Int) -> [UInt8] {
         var bytes = [UInt8](repeating: 0, count: count)
         var filled = 0

@@ -77,7 +77,7 @@ import World
     }
 
     @Test(arguments: Kind.allCases)
-    func `a slow reader makes writing pause, then be refused, and is caught up with later`(
+    func `a slow reader causes a pause, then rejected writes, and catches up later`(
         _ kind: Kind
     ) async throws {
         let tls = try kind.tls()
@@ -93,7 +93,7 @@ import World
         let accepted = try await server.next()
         await loop.perform { accepted.stream.pauseReading() }
         let piece = [UInt8](repeating: 7, count: 10_000)
-        // The kernel takes some, so it needs several turns until nothing more goes out.
+        // The kernel buffers some bytes, so it takes several turns until writes stall.
         var sentCount = 0
         var outcomes: [WriteOutcome] = []
         while outcomes.last != .refused {
@@ -115,7 +115,7 @@ import World
     }
 
     @Test(arguments: Kind.allCases)
-    func `what a handler leaves lying is shown again with what follows, up to a bound`(
+    func `unconsumed bytes are delivered again with later bytes, up to a limit`(
         _ kind: Kind
     ) async throws {
         let tls = try kind.tls()
@@ -146,8 +146,8 @@ import World
         _ = await accepted.recorder.untilClosed()
     }
 
-    @Test func `a handler that never uses what it is shown costs no processor time`() async {
-        // A process of its own, so that only this is measured.
+    @Test func `a handler that never consumes its input costs no processor time`() async {
+        // Use a separate process, so that only this test is measured.
         await #expect(processExitsWith: .success) {
             let loop = try EventLoop(name: "test")
             var settings = StreamSettings.patient
@@ -167,7 +167,7 @@ import World
         }
     }
 
-    @Test func `a peer that is gone in the middle of a write ends the stream`() async throws {
+    @Test func `a peer that disconnects during a write closes the stream`() async throws {
         let server = try Server(on: loop)
         let accepted: Server.Accepted
         do {
@@ -186,7 +186,7 @@ import World
         #expect(accepted.recorder.notes.reasons.count == 1)
     }
 
-    @Test func `a peer that has ended its side still gets what was accepted for it`() async throws {
+    @Test func `a peer that has half-closed still gets the queued bytes`() async throws {
         let server = try Server(on: loop) {
             Recorder(react: { stream, event in
                 guard event == .received else { return }
@@ -201,7 +201,7 @@ import World
         #expect(await accepted.recorder.untilClosed() == .closedByPeer)
     }
 
-    @Test func `aborting shows the peer a reset, so that nothing passes for complete`() async throws
+    @Test func `aborting resets the connection, so that the peer sees no clean close`() async throws
     {
         let server = try Server(on: loop)
         let recorder = Recorder()
@@ -217,7 +217,7 @@ import World
         #expect(await accepted.recorder.untilClosed() == .reset)
     }
 
-    @Test func `closing ends within its time when the peer reads nothing`() async throws {
+    @Test func `closing times out when the peer reads nothing`() async throws {
         var settings = StreamSettings.patient
         settings.closeTimeout = .milliseconds(50)
         let server = try Server(on: loop, settings: settings)
@@ -232,7 +232,7 @@ import World
         withExtendedLifetime(peer) {}
     }
 
-    @Test func `a stream without a byte ends after its idle time, a busy one does not`()
+    @Test func `an idle stream times out, and a busy stream does not`()
         async throws
     {
         var settings = StreamSettings.patient
@@ -244,7 +244,9 @@ import World
         #expect(quiet.receive(1) == [])
     }
 
-    @Test func `nobody listening, unknown names and silent hosts are told apart`() async throws {
+    @Test func `refused connections, unknown names and silent hosts give distinct errors`()
+        async throws
+    {
         let free: Endpoint
         do {
             let server = try Server(on: loop)
@@ -267,7 +269,7 @@ import World
     }
 
     @Test func `names are looked up, and each address is tried`() async throws {
-        // Listens on IPv4 only, while the name may well mean IPv6 first.
+        // The server listens on IPv4 only, while the name may resolve to IPv6 first.
         let server = try Server(on: loop)
         let recorder = Recorder()
         let client = await loop.connect(
@@ -297,7 +299,7 @@ import World
         #expect(failure(Endpoint(host: "a name", port: 0)) == .unknownName("a name"))
     }
 
-    @Test func `connections past the bound are closed at once, and counted out when they end`()
+    @Test func `connections over the limit are closed at once, and closed ones free their slots`()
         async throws
     {
         var settings = StreamSettings.patient
@@ -340,7 +342,7 @@ import World
     }
 
     @Test(arguments: Kind.allCases, Deed.allCases)
-    func `a handler may end its stream in any callback, and hears of the end once`(
+    func `a handler may close its stream in any callback, and gets one close callback`(
         _ kind: Kind, _ deed: Deed
     ) async throws {
         let tls = try kind.tls()
@@ -398,7 +400,7 @@ import World
     }
 
     @Test(arguments: Kind.allCases)
-    func `streams are released once they have ended, whoever let go of them when`(
+    func `closed streams are released, whenever their owners dropped them`(
         _ kind: Kind
     ) async throws {
         let tls = try kind.tls()
@@ -409,7 +411,7 @@ import World
                 let recorder = Recorder()
                 let client = Weak(
                     await loop.connect(to: server.listener.endpoint, tls: tls, recorder))
-                // Nobody but the stream itself refers to it now.
+                // No outside reference to the stream is left now.
                 let accepted = try await server.next()
                 await recorder.untilOpen()
                 #expect(client.isAlive)
@@ -426,7 +428,7 @@ import World
         #expect(watched.count { $0.isAlive } == 0)
     }
 
-    @Test func `a loop that stops drops what still lives on it`() async throws {
+    @Test func `a stopping loop drops its remaining streams`() async throws {
         let loop = try EventLoop(name: "short")
         var watched: [Weak] = []
         do {
@@ -435,7 +437,7 @@ import World
             watched.append(Weak(await loop.connect(to: server.listener.endpoint, recorder)))
             await recorder.untilOpen()
             watched.append(try await Weak(server.next().stream))
-            // Waits for a handshake that nobody answers.
+            // This stream waits for a handshake that is never answered.
             watched.append(
                 try await Weak(
                     loop.connect(
@@ -446,7 +448,7 @@ import World
         #expect(watched.count { $0.isAlive } == 0)
     }
 
-    @Test func `giving up while connecting is safe at any moment`() async throws {
+    @Test func `cancelling while connecting is safe at any moment`() async throws {
         let server = try Server(on: loop)
         for host in ["127.0.0.1", "localhost", "no-such-host.invalid"] {
             for turns in 0..<4 {

@@ -18,14 +18,14 @@ import World
 
     deinit { loop.stop() }
 
-    /// What the client heard in the end, and what the server's log would say.
+    /// Connects a client and a server, and returns the close reason that each side saw.
     private func meet(
         client clientTLS: TLS?, server serverTLS: TLS?, expecting expected: PeerName? = nil,
         settings: StreamSettings = .patient
     ) async throws -> (client: NetworkError, server: NetworkError) {
         let server = try Server(on: loop, tls: serverTLS, settings: settings)
         let recorder = Recorder(react: { stream, event in
-            // What a client may write before it hears that it was not accepted.
+            // A client may write before it learns that it was rejected.
             if event == .opened { _ = stream.write([1, 2, 3]) }
         })
         _ = await loop.connect(
@@ -39,7 +39,7 @@ import World
         return failure
     }
 
-    @Test func `both sides learn who the other is`() async throws {
+    @Test func `both sides learn the peer's identity`() async throws {
         let server = try Server(on: loop, tls: ours.tls("two"))
         let recorder = Recorder()
         let client = try await loop.connect(
@@ -71,7 +71,8 @@ import World
         #expect("\(ends.server)".contains("compare the clocks"))
     }
 
-    @Test func `a certificate of another cluster is refused as that, by either side`() async throws
+    @Test func `another cluster's certificate is rejected with that reason, by either side`()
+        async throws
     {
         let good = try ours.tls("one")
         let foreign = try theirs.tls("one", trusting: ours)
@@ -89,7 +90,7 @@ import World
         #expect("\(ends.server)".contains("unknown ca"))
     }
 
-    @Test func `the right cluster's other node is not whom we asked for`() async throws {
+    @Test func `an unexpected node of the same cluster is rejected`() async throws {
         let ends = try await meet(
             client: ours.tls("one"), server: ours.tls("three"), expecting: ours.peer("two"))
         #expect(
@@ -101,7 +102,7 @@ import World
         }
     }
 
-    @Test func `a fingerprint of the authority is enough to know its servers by`() async throws {
+    @Test func `the authority's fingerprint is enough to authenticate its servers`() async throws {
         var credentials = try ours.credentials("two")
         credentials.chain += credentials.authority
         let server = try Server(on: loop, tls: TLS(forClients: credentials))
@@ -116,7 +117,7 @@ import World
         #expect(await accepted.recorder.untilClosed() == .closedByPeer)
     }
 
-    @Test func `a fingerprint lets in no other authority's servers, and no expired ones`()
+    @Test func `a pinned fingerprint rejects other authorities' servers and expired certificates`()
         async throws
     {
         let pinned = try TLS(pinning: ours.fingerprint)
@@ -148,7 +149,7 @@ import World
         #expect(try await server.nextRefusal() == .untrusted(.noCertificate))
     }
 
-    @Test func `an older TLS than 1.3 is refused, unless it was asked for`() async throws {
+    @Test func `TLS below 1.3 is rejected, unless it is enabled`() async throws {
         let server = try Server(on: loop, tls: ours.tls("one"))
         _ = openSSLClient(server.listener.endpoint, "-tls1_2")
         guard case .handshakeFailed = try await server.nextRefusal() else {
@@ -161,7 +162,7 @@ import World
         #expect(try await lenient.nextRefusal() == .untrusted(.noCertificate))
     }
 
-    /// What the command says until the server hangs up.
+    /// Runs `openssl s_client`, and returns its output once the server hangs up.
     private func openSSLClient(_ endpoint: Endpoint, _ options: String...) -> String {
         let command =
             "openssl s_client -ign_eof -connect \(endpoint) \(options.joined(separator: " ")) "
@@ -173,8 +174,7 @@ import World
         return String(decoding: bytes[..<count], as: UTF8.self)
     }
 
-    @Test func `a plain peer and a TLS peer do not understand each other, and say so`() async throws
-    {
+    @Test func `a plain peer and a TLS peer fail to connect, with a clear error`() async throws {
         var settings = StreamSettings.patient
         settings.closeTimeout = .milliseconds(100)
         let server = try Server(on: loop, tls: ours.tls("one"), settings: settings)
@@ -186,13 +186,13 @@ import World
         }
     }
 
-    @Test func `a handshake that stays half done ends in time, on either side`() async throws {
+    @Test func `an incomplete handshake times out, on either side`() async throws {
         var settings = StreamSettings.patient
         settings.connectTimeout = .milliseconds(100)
         let server = try Server(on: loop, tls: ours.tls("one"), settings: settings)
         let silent = RawPeer(connectedTo: server.listener.endpoint)
         #expect(try await server.nextRefusal() == .timedOut(after: .milliseconds(100)))
-        // The first bytes of a ClientHello, and then nothing.
+        // Send the first bytes of a ClientHello, and then nothing.
         let half = RawPeer(connectedTo: server.listener.endpoint)
         half.send([0x16, 3, 1, 1, 0, 1, 0, 0, 0xfc, 3, 3])
         #expect(try await server.nextRefusal() == .timedOut(after: .milliseconds(100)))
@@ -210,7 +210,7 @@ import World
         withExtendedLifetime((silent, half)) {}
     }
 
-    @Test func `an end without a goodbye is no end to be trusted`() async throws {
+    @Test func `a close without close_notify is not a clean close`() async throws {
         let server = try Server(on: loop, tls: ours.tls("one"))
         let relay = try await Relay(to: server.listener.endpoint, on: loop)
         let recorder = Recorder()
@@ -224,7 +224,8 @@ import World
         #expect(await recorder.untilClosed() == .reset)
     }
 
-    @Test func `new certificates count for new connections, and old connections stay`() async throws
+    @Test func `new certificates apply to new connections, and old connections stay open`()
+        async throws
     {
         let tls = try ours.tls("before")
         let server = try Server(on: loop, tls: tls)
@@ -292,7 +293,7 @@ import World
         #expect(throws: FileError.self) {
             try TLSCredentials(authorityFile: "/none", chainFile: "/none", keyFile: "/none")
         }
-        // Still the first.
+        // The first certificate is still in use.
         let server = try Server(on: loop, tls: tls)
         let recorder = Recorder()
         let client = try await loop.connect(

@@ -1,12 +1,13 @@
 import RaftCluster
 import Testing
 
-/// Small scopes, walked to the end. `cairn-sim explore` walks larger ones.
+/// Explores small scopes exhaustively. `cairn-sim explore` covers larger ones.
 @Suite struct ExplorationSlowTests {
     struct Story: CustomTestStringConvertible, Sendable {
         let testDescription: String
         let scope: Exploration.Scope
-        /// Or the scope does not reach what it is for.
+        /// The minimum number of states. With fewer, the scope misses the cases that it is meant to
+        /// cover.
         let stateCountMin: Int
 
         init(_ text: String, _ stateCountMin: Int, _ change: (inout Exploration.Scope) -> Void) {

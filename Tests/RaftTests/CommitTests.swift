@@ -2,12 +2,12 @@ import Raft
 import Testing
 
 @Suite struct CommitTests {
-    @Test func `who was a witness is rebuilt before it is a full member`() throws {
+    @Test func `a former witness is rebuilt before it becomes a full member`() throws {
         var group = try Group(3, describe: { if $0.id == 3 { $0.isWitness = true } })
         group.elect(1)
         group.propose("a", to: 1)
         group.run(ticks: 2)
-        // It does not hear that it is taken out, nor, for a while, that it is there again.
+        // Member 3 misses its removal and, for a while, its re-addition.
         group.isolate(3)
         let members = [Member(1), Member(2)]
         group.step(
@@ -53,7 +53,7 @@ import Testing
     @Test func `an entry of an old term is never committed by counting`() throws {
         var group = try Group(3)
         group.elect(1)
-        // 1 appends an entry that nobody gets.
+        // Member 1 appends an entry that no other member receives.
         group.isolate(1)
         group.propose("old", to: 1)
         group.settle()
@@ -66,7 +66,7 @@ import Testing
         for _ in 0..<30 where group.replica(1).role != .leader { group.elect(1) }
         let replica = group.replica(1)
         #expect(replica.role == .leader)
-        // All of it is committed together with the entry of the new term.
+        // All earlier entries are committed together with the entry of the new term.
         #expect(replica.term(at: replica.commit) == replica.term)
     }
 
@@ -78,7 +78,7 @@ import Testing
         group.settle()
         group.heal()
         group.tick(1, times: 0)
-        // A later term of the same leader, whose own entry has index 3.
+        // The same member leads a later term, whose first entry has index 3.
         group.crash(1)
         try group.restart(1)
         group.crash(3)
@@ -91,7 +91,7 @@ import Testing
         #expect(group.replica(1).lastIndex == 3)
         group.persist(1)
         group.network.removeAll()
-        // 2 has entry 2, of the old term, and not entry 3.
+        // Member 2 has entry 2, of the old term, but not entry 3.
         let answer = Acknowledgement(
             round: 1, match: 2, received: 2, durable: 2, diskProbeAgeTicks: 0)
         group.step(
@@ -142,8 +142,9 @@ import Testing
         #expect(group.network.map(\.to) == [1])
     }
 
-    /// The old write of index 2 completes after index 2 was replaced, and must not vouch for it.
-    @Test func `an older write's completion does not vouch for an entry rewritten since`() throws {
+    /// The old write of index 2 completes after index 2 was replaced, and must not make the new
+    /// entry count as durable.
+    @Test func `an older write's completion does not cover an entry rewritten since`() throws {
         var group = try Group(3)
         func append(_ term: Term, _ entries: [Entry]) -> Message.Body {
             .append(
@@ -166,7 +167,7 @@ import Testing
         #expect(group.replica(2).durableIndex == 1)
     }
 
-    @Test func `a commit index beyond what matches is not believed`() throws {
+    @Test func `a commit index beyond what matches is not trusted`() throws {
         var group = try Group(3)
         let entries = [
             Entry(index: 1, term: 1, payload: .empty), Entry(index: 2, term: 1, payload: .empty),
@@ -180,12 +181,13 @@ import Testing
                         Append(
                             previousIndex: 0, previousTerm: 0, entries: entries[...], commit: 0,
                             round: 1)))))
-        // Another leader, which has seen nothing of this log, and has committed 2.
+        // A heartbeat from another leader, which has not verified this log and has committed index
+        // 2.
         let heartbeat = Heartbeat(
             round: 1, commit: 2, durable: 2, diskProbeAgeTicks: 0, asksQuiescence: false)
         group.step(2, .receive(group.message(from: 3, to: 2, term: 2, .heartbeat(heartbeat))))
         #expect(group.replica(2).commit == 0)
-        // Nor what an append says of entries that it does not reach.
+        // An append's commit index also doesn't apply to entries beyond that append.
         let append = Append(
             previousIndex: 0, previousTerm: 0, entries: entries[..<1], commit: 2, round: 1)
         group.step(2, .receive(group.message(from: 3, to: 2, term: 2, .append(append))))
@@ -205,7 +207,7 @@ import Testing
         #expect(group.violations.isEmpty)
     }
 
-    @Test func `what is committed is applied only once it is durable here`() throws {
+    @Test func `a committed entry is applied only once it is locally durable`() throws {
         var group = try Group(3)
         group.elect(1)
         group.propose("a", to: 1)
@@ -218,7 +220,7 @@ import Testing
         #expect(group[1].applies.flatMap { $0 }.map(\.index) == [2])
     }
 
-    @Test func `a contradiction with what is committed freezes the member`() throws {
+    @Test func `an entry that contradicts a committed entry freezes the member`() throws {
         var group = try Group(3)
         group.elect(1)
         group.propose("a", to: 1)

@@ -26,7 +26,7 @@ import Testing
             ])
     }
 
-    @Test func `a full disk does not keep a vote back behind entries that find no room`() throws {
+    @Test func `a vote on a full disk does not wait for entries that don't fit`() throws {
         var group = try Group(3)
         let append = Append(
             previousIndex: 0, previousTerm: 0,
@@ -44,7 +44,7 @@ import Testing
                 .voteAnswer(
                     VoteAnswer(isPreVote: false, campaignTerm: 2, round: 7, isGranted: true))
             ])
-        // Of the entry nothing is said before it is durable.
+        // The entry isn't acknowledged before it is durable.
         #expect(group.replica(2).durableIndex == 0)
         group.persist(2)
         #expect(group.replica(2).durableIndex == 1)
@@ -71,7 +71,7 @@ import Testing
             if case .voteAnswer(let answer) = body { return answer.isGranted }
             return false
         }
-        // One of the two, never both: the first answer never left if it was not durable.
+        // Only one candidate gets the vote: the first answer was never sent unless it was durable.
         #expect(grants.map(\.to) == [isDurable ? 1 : 3])
     }
 
@@ -107,9 +107,9 @@ import Testing
         #expect(group.replica(1).role == .leader)
     }
 
-    /// Or it could lose the term in a crash, win it again, and fill the same places of the log anew.
-    @Test func `nobody leads before its own vote is durable, though all others have voted`() throws
-    {
+    /// Otherwise the leader could lose the term in a crash, win it again, and write different
+    /// entries at the same indexes.
+    @Test func `no member leads before its own vote is durable, though all others voted`() throws {
         var group = try Group(3)
         group.step(1, .campaign)
         while group.deliver() || group.persist(2) || group.persist(3) {}
@@ -118,7 +118,7 @@ import Testing
         #expect(group.replica(1).role == .leader)
     }
 
-    @Test func `a refused pre-vote teaches the term`() throws {
+    @Test func `a refused pre-vote updates the term`() throws {
         var group = try Group(3)
         group.elect(1)
         group.isolate(3)
@@ -136,7 +136,7 @@ import Testing
         #expect(group.replica(3).term == group.replica(2).term)
     }
 
-    @Test func `a pre-vote moves nobody's term`() throws {
+    @Test func `a pre-vote changes no member's term`() throws {
         var group = try Group(3)
         group.isolate(1)
         group.tick(1, times: 200)
@@ -144,8 +144,9 @@ import Testing
         #expect(group.replica(1).role == .preCandidate)
     }
 
-    /// It went ahead in a campaign that it lost; the others are content, and it hears no leader.
-    @Test func `a member ahead in terms is taken back in by a new election`() throws {
+    /// The member raised its term in a failed campaign. The others still have their leader, but it
+    /// hears none.
+    @Test func `a member with a higher term rejoins through a new election`() throws {
         var group = try Group(3)
         group.elect(1)
         let refusal = VoteAnswer(isPreVote: true, campaignTerm: 1, round: 1, isGranted: false)
@@ -156,7 +157,7 @@ import Testing
         #expect(group.replica(leader).term > 7)
     }
 
-    @Test func `a candidate ahead in terms is elected by voters behind`() throws {
+    @Test func `a candidate with a higher term is elected by voters with lower terms`() throws {
         var group = try Group(3)
         let refusal = VoteAnswer(isPreVote: true, campaignTerm: 1, round: 1, isGranted: false)
         group.step(1, .receive(group.message(from: 3, to: 1, term: 7, .voteAnswer(refusal))))
@@ -166,7 +167,7 @@ import Testing
         #expect(group.replica(1).role == .leader && group.replica(1).term == 8)
     }
 
-    @Test func `late grants of an older round count nowhere`() throws {
+    @Test func `late grants of an older round don't count`() throws {
         var group = try Group(3)
         group.step(1, .campaign)
         group.deliver { $0.to == 2 }
@@ -178,7 +179,7 @@ import Testing
         #expect(group.replica(1).role == .preCandidate)
     }
 
-    @Test func `a member that returns from a long partition disturbs nobody`() throws {
+    @Test func `a member that returns from a long partition disrupts no other member`() throws {
         var group = try Group(3)
         group.elect(1)
         let term = group.replica(1).term
@@ -269,7 +270,7 @@ import Testing
         group.crash(1)
         group.run(ticks: 200)
         #expect(group.leader == nil)
-        // They ask for a leader, which moves no term.
+        // Members 2 and 3 search for a leader with pre-votes, which raise no term.
         for id in [2, 3] as [NodeID] {
             let campaigns = group.sent(from: id) { body in
                 if case .voteRequest(let request) = body { !request.isPreVote } else { false }
@@ -280,7 +281,9 @@ import Testing
     }
 
     @Test(arguments: 0..<20 as Range<UInt64>)
-    func `a follower whose link to the leader ends is elected within a few ticks`(seed: UInt64)
+    func `a follower that loses its connection to the leader is elected within a few ticks`(
+        seed: UInt64
+    )
         throws
     {
         var group = try Group(3, seed: seed)
@@ -288,7 +291,7 @@ import Testing
         group.run(ticks: 1)
         group.crash(1)
         for id in [2, 3] as [NodeID] { group.step(id, .unreachable(1)) }
-        // One after the other, so that they split no votes.
+        // Tick the members one after the other, so that they don't split the vote.
         for _ in 0..<(3 * group.settings.lostLeaderTicks) {
             for id in [2, 3] as [NodeID] {
                 group.tick(id)
@@ -299,7 +302,7 @@ import Testing
     }
 
     @Test(arguments: 0..<20 as Range<UInt64>)
-    func `votes that were split in a hurry are asked for again, less and less soon`(seed: UInt64)
+    func `split votes after a lost connection are retried with backoff`(seed: UInt64)
         throws
     {
         var group = try Group(5, seed: seed)
@@ -312,14 +315,15 @@ import Testing
         let asked = group.sent(from: 2) {
             if case .voteRequest(let request) = $0 { request.isPreVote } else { false }
         }
-        // To four members, in about the rounds that there are without a hurry.
+        // Each round goes to four members, and there are about as many rounds as with the normal
+        // timeout.
         #expect(asked.count <= 4 * 20)
         group.isLost = { _ in false }
         group.run(ticks: 60)
         #expect(group.leader != nil)
     }
 
-    @Test func `one that alone has lost its link moves nobody, and is calm once it hears again`()
+    @Test func `a single disconnected follower causes no election, and recovers on a heartbeat`()
         throws
     {
         var group = try Group(3)
@@ -340,7 +344,7 @@ import Testing
         #expect(group.sent(from: 2) { if case .voteRequest = $0 { true } else { false } }.isEmpty)
     }
 
-    @Test func `with leases a closed link hurries nobody`() throws {
+    @Test func `with leases a closed connection does not shorten the election timeout`() throws {
         var settings = Settings()
         settings.usesLeases = true
         var group = try Group(3, settings: settings)
@@ -389,7 +393,7 @@ import Testing
         return group
     }
 
-    @Test func `a lost log votes for whoever has as much as it had, and for nobody else`() throws {
+    @Test func `a member with a lost log votes only for a log that covers the loss`() throws {
         var group = try Self.damaged(3, Loss(through: 2, term: 1))
         for _ in 0..<20 { group.tick(2) }
         for (lastTerm, lastIndex, isVoting) in [(1, 1, false), (1, 2, true)]
@@ -407,7 +411,7 @@ import Testing
         }
     }
 
-    @Test func `of two members the one that has all leads the one that lost its log`() throws {
+    @Test func `in a group of two, the intact member leads the one that lost its log`() throws {
         var group = try Self.damaged(2, Loss(through: 2, term: 1))
         group.crash(1)
         try group.restart(1)
@@ -416,7 +420,7 @@ import Testing
         #expect(group[2].replica.abstains == false)
     }
 
-    @Test func `a damaged log neither votes nor refuses until it is whole again`() throws {
+    @Test func `a damaged log neither votes nor refuses until it is repaired`() throws {
         var group = try Self.damaged(3, Loss(through: 2))
         group.forgetSent()
         let request = VoteRequest(

@@ -1,15 +1,16 @@
 import Raft
 
-/// A group of members in one process, with everything around them under the test's hand: messages
-/// lie in `network` until delivered, writes in `disk` until persisted, applies until applied.
+/// A group of members in one process, whose environment the test controls. Messages stay in
+/// `network` until they are delivered, writes stay pending until they are persisted, and entries
+/// until they are applied.
 ///
-/// `settle` does all of it until nothing is left; the finer steps are there for the tests that are
-/// about what happens in between.
+/// `settle` does all of this until nothing is pending. The finer steps are for tests of the
+/// intermediate states.
 struct Group {
     struct Node {
         var replica: Replica
         var store: Store
-        /// Handed out and not yet durable.
+        /// Writes that were handed out and are not yet durable.
         var writes: [Write] = []
         var applies: [Entries] = []
         /// Applied commands, in order, with their indexes.
@@ -20,20 +21,20 @@ struct Group {
         var logReads: [LogRead] = []
         var snapshots: [SnapshotStep] = []
         var isUp = true
-        /// Snapshots that this node serves, and the part of one that it has received.
+        /// Snapshots that this node serves, and the part of a snapshot that it has received.
         var served: [SnapshotID: [Entry]] = [:]
         var received: [Entry] = []
         var lives: UInt64 = 0
     }
 
-    /// What survives a crash.
+    /// The data that survives a crash.
     struct Store {
         var id: NodeID
         var incarnation: Incarnation
         var hardState = HardState()
         var base: LogBase
         var entries: [Entry] = []
-        /// The state that is flushed, and its place.
+        /// The position of the flushed state, and its entries.
         var flushed: LogBase
         var flushedState: [Entry] = []
         var acquaintances: [NodeID] = []
@@ -84,21 +85,21 @@ struct Group {
 
     private(set) var nodes: [Node] = []
     var settings: Settings
-    /// Sent and not yet delivered, oldest first.
+    /// Messages that were sent and not yet delivered, oldest first.
     var network: [Message] = []
-    /// Links on which messages are lost.
+    /// Connections on which messages are lost.
     var cut: Set<Link> = []
     struct Link: Hashable {
         let from: NodeID
         let to: NodeID
     }
-    /// Messages that are lost as well.
+    /// Selects further messages to drop.
     var isLost: (Message) -> Bool = { _ in false }
-    /// Everything that was ever sent.
+    /// Every message that was ever sent.
     private(set) var sent: [Message] = []
     let seed: UInt64
 
-    /// Members 1 to `count`, of which the first `voters` vote.
+    /// Creates members 1 to `count`, of which the first `voters` vote.
     init(
         _ count: Int, voters: Int? = nil, settings: Settings = Settings(), seed: UInt64 = 1,
         describe: (inout Member) -> Void = { _ in }
@@ -129,7 +130,7 @@ struct Group {
         nodes.append(Node(replica: replica, store: store))
     }
 
-    /// An empty member that knows nothing of the group.
+    /// Adds an empty member that doesn't know the group.
     mutating func addStranger(_ id: NodeID, incarnation: Incarnation) throws {
         try add(Store(id: id, incarnation: incarnation, membership: .empty))
     }
@@ -172,7 +173,7 @@ struct Group {
         for _ in 0..<times { for id in ids { step(id, .tick) } }
     }
 
-    /// Ticks everybody and settles after each tick.
+    /// Ticks all members and settles after each tick.
     mutating func run(ticks: Int) {
         for _ in 0..<ticks {
             for node in nodes { step(node.store.id, .tick) }
@@ -183,7 +184,7 @@ struct Group {
     /// Lets `id` win an election: the others have waited long enough for their leader.
     mutating func elect(_ id: NodeID) {
         for node in nodes where node.store.id != id && node.replica.role == .follower {
-            // Silent ticks only: whoever starts to ask for votes itself is out of the way below.
+            // Let the election timeout pass. Any vote requests that this causes are dropped below.
             for _ in 0..<settings.electionTicks { step(node.store.id, .tick) }
         }
         network.removeAll()
@@ -191,7 +192,7 @@ struct Group {
         settle()
     }
 
-    /// A message as a member would send it, for tests that speak for one.
+    /// Builds a message as a member would send it, for tests that impersonate a member.
     func message(
         from: NodeID, to: NodeID, term: Term, _ body: Message.Body, incarnation: Incarnation? = nil
     ) -> Message {
@@ -206,7 +207,7 @@ struct Group {
         step(id, .propose(proposal, [command(text)]))
     }
 
-    // MARK: The surroundings
+    // MARK: The environment
 
     /// Delivers the oldest message that matches; returns whether there was one.
     @discardableResult
@@ -245,7 +246,7 @@ struct Group {
         let place = place(id)
         guard nodes[place].isUp, !nodes[place].logReads.isEmpty else { return false }
         let read = nodes[place].logReads.removeFirst()
-        // Through the writes that are still under way, as a journal would.
+        // Include the pending writes in the read, as a journal would.
         var store = nodes[place].store
         for write in nodes[place].writes { store.perform(write) }
         var entries: [Entry] = []
@@ -260,7 +261,7 @@ struct Group {
         return true
     }
 
-    /// The state in bytes: one for each entry.
+    /// Carries out the next snapshot step. A snapshot has one byte for each entry of the state.
     @discardableResult
     mutating func snapshot(_ id: NodeID) -> Bool {
         let place = place(id)
@@ -317,7 +318,7 @@ struct Group {
         step(id, .flushed(index))
     }
 
-    /// Loses everything that is not durable. Of the writes under way, the first `kept` survive.
+    /// Loses everything that is not durable. Of the pending writes, the first `kept` survive.
     mutating func crash(_ id: NodeID, keepingWrites kept: Int = 0) {
         let place = place(id)
         for write in nodes[place].writes.prefix(kept) { nodes[place].store.perform(write) }
@@ -336,7 +337,7 @@ struct Group {
         nodes[place].lives = lives
     }
 
-    /// A new disk: another incarnation, and nothing on it.
+    /// Replaces the member's disk with an empty one that has a new incarnation.
     mutating func wipe(_ id: NodeID, incarnation: Incarnation) throws {
         crash(id)
         let place = place(id)
@@ -344,7 +345,8 @@ struct Group {
         try restart(id)
     }
 
-    /// What is on the disk past its entries can't be read any more: another incarnation.
+    /// Simulates a damaged disk: the entries after the stored ones are unreadable, and the store
+    /// gets a new incarnation.
     mutating func damage(
         _ id: NodeID, through index: LogIndex, incarnation: Incarnation
     ) throws {
@@ -355,7 +357,7 @@ struct Group {
         try restart(id)
     }
 
-    /// Both ways.
+    /// Cuts the member's connections in both directions.
     mutating func isolate(_ id: NodeID) {
         for node in nodes where node.store.id != id { sever(id, node.store.id) }
     }
@@ -367,7 +369,7 @@ struct Group {
 
     mutating func heal() { cut.removeAll() }
 
-    // MARK: Questions
+    // MARK: Queries
 
     var leader: NodeID? {
         nodes.filter { $0.isUp && $0.replica.role == .leader }

@@ -11,7 +11,7 @@ import Testing
         group.elect(1)
         group.propose("a", to: 1)
         group.settle()
-        // 3 has lost everything; 2 never heard of "a", if it could win with 3's vote.
+        // Member 3 loses everything. If its vote counted, a member without "a" could be elected.
         group.crash(1)
         try group.wipe(3, incarnation: 0x99)
         for _ in 0..<15 { group.tick(2) }
@@ -54,7 +54,7 @@ import Testing
         #expect(group.violations.isEmpty)
     }
 
-    /// The log of 3 goes back behind what it had acknowledged, under the same incarnation.
+    /// Member 3's log is rolled back below its acknowledged index, under the same incarnation.
     @Test func `a rolled-back voter is noticed, loses its vote and gets it back`() throws {
         var group = try Group(3)
         group.elect(1)
@@ -74,7 +74,8 @@ import Testing
         #expect(group.violations.isEmpty)
     }
 
-    /// With 2 silent, 1 can't commit what would take the vote from 3, and needs it to be elected.
+    /// With member 2 silent, member 1 can't commit the demotion of member 3, and needs 3's vote to
+    /// be elected.
     @Test func `a rolled-back voter that the quorum needs keeps its vote`() throws {
         var group = try Group(3)
         group.elect(1)
@@ -96,7 +97,7 @@ import Testing
         #expect(group.violations.isEmpty)
     }
 
-    @Test func `whoever lost what was never committed votes again once a later term is there`()
+    @Test func `a member that lost uncommitted entries votes again once it has a later term`()
         throws
     {
         var group = try Group(3)
@@ -115,7 +116,7 @@ import Testing
         #expect(!group.replica(3).abstains)
     }
 
-    @Test func `who is a voter again votes, whatever the store that was damaged had promised`()
+    @Test func `a readmitted voter votes, whatever its damaged store had promised`()
         throws
     {
         var group = try Group(3)
@@ -133,7 +134,7 @@ import Testing
         #expect(group.violations.isEmpty)
     }
 
-    @Test func `who alone has the group's data knows it`() throws {
+    @Test func `a member knows when it has the only replica of the group's data`() throws {
         var group = try Group(2, settings: SnapshotTests.compacting)
         group.elect(1)
         for number in 1...5 { group.propose("\(number)", to: 1, as: ProposalID(UInt64(number))) }
@@ -141,7 +142,7 @@ import Testing
         group.flush(1)
         group.settle()
         #expect(group.replica(1).isCopied == true && group.replica(2).isCopied == true)
-        // 2 has given up a damaged state, and waits for a snapshot.
+        // Member 2 has discarded a damaged state, and waits for a snapshot.
         group.crash(2)
         var store = Group.Store(id: 2, incarnation: 0x22, membership: .empty)
         store.loss = Loss(through: group.replica(1).lastIndex, term: group.replica(1).term)
@@ -184,8 +185,8 @@ import Testing
         #expect(!group[1].notices.contains(.memberDistrusted(2)))
     }
 
-    /// While it is on its way out, the old half of the joint configuration still has its seat.
-    @Test func `in the joint configuration that demotes it, neither of its lives has a vote`()
+    /// While the member is being demoted, the old half of the joint configuration still lists it.
+    @Test func `in the joint configuration that demotes it, neither incarnation votes`()
         throws
     {
         var group = try Group(3)

@@ -54,7 +54,7 @@ import Testing
         #expect(voters(group, 1) == [1, 2, 3])
     }
 
-    @Test func `a newcomer that falls behind after its promotion is put back, and comes again`()
+    @Test func `a newcomer that falls behind after its promotion is demoted, and promoted again`()
         throws
     {
         var settings = Settings()
@@ -88,7 +88,7 @@ import Testing
         #expect(voters(group, 1) == [1, 2, 3, 4])
     }
 
-    @Test func `a newcomer's probation ends before its group goes quiet`() throws {
+    @Test func `a newcomer's probation ends before its group becomes quiescent`() throws {
         var settings = Settings()
         settings.quiescenceTicks = 10
         settings.putBackTicks = 50
@@ -192,7 +192,7 @@ import Testing
         group.elect(1)
         group.propose("a", to: 1)
         group.settle()
-        // To 1 alone: the new half is 1, the old half needs three of five.
+        // Shrink to member 1: the new half is that member, and the old half needs three of five.
         change(&group, at: 1, voters: [1])
         for id in [3, 4, 5] as [NodeID] { group.sever(1, id) }
         let commit = group.replica(1).commit
@@ -208,7 +208,7 @@ import Testing
         var group = try Group(5)
         group.elect(1)
         change(&group, at: 1, voters: [1, 2])
-        // 2 has the joint entry, the others have not; 1 is gone.
+        // Only member 2 receives the joint entry, and member 1 crashes.
         group.deliver { $0.to == 2 && { if case .append = $0 { true } else { false } }($0.body) }
         group.persist(2)
         group.network.removeAll()
@@ -220,7 +220,7 @@ import Testing
             group.step(2, .campaign)
             group.settle()
         }
-        // Three of the old five would vote for it, but of the new two only itself.
+        // Three of the old five would vote for member 2, but only one of the new two: itself.
         #expect(group.replica(2).role != .leader)
     }
 
@@ -254,7 +254,7 @@ import Testing
         #expect(group.leader == leader && group.replica(leader).term == term)
     }
 
-    @Test func `who is removed knows it at once, and keeps nobody waiting`() throws {
+    @Test func `a removed member learns of it at once, and fails its pending proposals`() throws {
         var group = try Group(3)
         group.elect(1)
         group.propose("a", to: 3)
@@ -267,7 +267,7 @@ import Testing
         #expect(group[3].answers[2]?.last == .unknown)
     }
 
-    @Test func `a removed member that did not hear of it disturbs nobody`() throws {
+    @Test func `a removed member that did not hear of it disrupts no other member`() throws {
         var group = try Group(4)
         group.elect(1)
         group.isolate(4)
@@ -295,7 +295,7 @@ import Testing
         group.elect(1)
         group.crash(2)
         group.run(ticks: 60)
-        // 1 and 3 are two of three, but 3 has no vote.
+        // Members 1 and 3 are two of three, but member 3 has no vote.
         #expect(group.leader == nil)
         try group.restart(2)
         group.elect(1)

@@ -52,7 +52,7 @@ import Testing
         #expect(group.replica(1).windowByteCount > 7_000)
     }
 
-    @Test func `a batch is taken as a whole or not at all`() throws {
+    @Test func `a batch is accepted as a whole or not at all`() throws {
         var settings = Settings()
         settings.commandByteCountMax = 10
         var group = try Group(1, settings: settings)
@@ -108,7 +108,7 @@ import Testing
         #expect(group.violations.isEmpty)
     }
 
-    @Test func `a full disk takes nothing in and hands leadership over`() throws {
+    @Test func `a leader with a full disk refuses proposals and transfers leadership`() throws {
         var group = try Group(3)
         group.elect(1)
         group.step(1, .disk(DiskHealth(probeAgeTicks: 0, takesWrites: false)))

@@ -12,7 +12,7 @@ import Testing
         return group
     }
 
-    @Test func `an idle group goes quiet together and sends nothing`() throws {
+    @Test func `an idle group becomes quiescent together and sends nothing`() throws {
         var group = try quiet()
         #expect(group.nodes.allSatisfy { $0.replica.isQuiescent })
         group.forgetSent()
@@ -23,13 +23,13 @@ import Testing
         #expect(group.leader == 1)
     }
 
-    @Test func `a quiet group holds nothing of its log in memory`() throws {
+    @Test func `a quiescent group holds no entries in memory`() throws {
         let group = try quiet()
         #expect(group.nodes.allSatisfy { $0.replica.windowByteCount == 0 })
     }
 
     @Test(arguments: [1, 3] as [NodeID])
-    func `a proposal wakes it`(at id: NodeID) throws {
+    func `a proposal wakes a quiescent group`(at id: NodeID) throws {
         var group = try quiet()
         group.propose("b", to: id, as: 2)
         group.run(ticks: 3)
@@ -40,14 +40,14 @@ import Testing
     }
 
     @Test(arguments: [1, 3] as [NodeID])
-    func `a read wakes it`(at id: NodeID) throws {
+    func `a read wakes a quiescent group`(at id: NodeID) throws {
         var group = try quiet()
         group.step(id, .read(9))
         group.run(ticks: 3)
         #expect(group[id].reads[9] == .ready(2))
     }
 
-    @Test func `a quiet group elects another leader once its members are woken`() throws {
+    @Test func `a quiescent group elects another leader once its members are woken`() throws {
         var group = try quiet()
         group.crash(1)
         group.run(ticks: 100)
@@ -57,7 +57,7 @@ import Testing
         #expect(group.leader == 2 || group.leader == 3)
     }
 
-    @Test func `the caller of a quiet leader says whose disks are bad`() throws {
+    @Test func `the caller of a quiescent leader names the members with bad disks`() throws {
         var settings = Settings()
         settings.quiescenceTicks = 10
         var group = try Group(3, settings: settings)
@@ -70,7 +70,7 @@ import Testing
         #expect(group.replica(1).bestSuccessor(avoiding: [2]) == 3)
     }
 
-    @Test func `a group with a member behind does not go quiet`() throws {
+    @Test func `a group with an unreachable, lagging member does not become quiescent`() throws {
         var settings = Settings()
         settings.quiescenceTicks = 10
         var group = try Group(3, settings: settings)
@@ -81,7 +81,7 @@ import Testing
         #expect(!group.replica(1).isQuiescent && !group.replica(2).isQuiescent)
     }
 
-    @Test func `nor does one with a member that answers and lacks the last entries`() throws {
+    @Test func `a group with a reachable, lagging member does not become quiescent`() throws {
         var settings = Settings()
         settings.quiescenceTicks = 10
         var group = try Group(3, settings: settings)
@@ -96,7 +96,7 @@ import Testing
         #expect(!group[1].notices.contains(.quiesced))
     }
 
-    @Test func `who missed the request to be quiet comes to rest without an election`() throws {
+    @Test func `a member that missed the request becomes quiescent without an election`() throws {
         var group = try quiet()
         let term = group.replica(1).term
         group.step(3, .wake)
@@ -106,7 +106,7 @@ import Testing
     }
 
     @Test(arguments: [1, 3] as [NodeID])
-    func `who lost what it had is made whole by a quiet group`(_ id: NodeID) throws {
+    func `a quiescent group restores a wiped member`(_ id: NodeID) throws {
         var group = try quiet()
         try group.wipe(id, incarnation: 0x99)
         group[id].store.acquaintances = [1, 2, 3]
@@ -118,7 +118,7 @@ import Testing
         #expect(group.violations.isEmpty)
     }
 
-    @Test func `who has nobody to take it in asks less and less often`() throws {
+    @Test func `a wiped member that finds no leader backs off`() throws {
         var group = try quiet()
         for id in [1, 2] as [NodeID] { group.crash(id) }
         try group.wipe(3, incarnation: 0x99)

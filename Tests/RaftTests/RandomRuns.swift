@@ -2,8 +2,8 @@ import Raft
 import RandomDraws
 import Testing
 
-/// Members under everything that may happen to them, in random order, checked after every step:
-/// messages lost, doubled and reordered, crashes at every persistence boundary, slow disks, reads,
+/// Runs members through random events, and checks them after every step. The events are lost,
+/// duplicated and reordered messages, crashes at every persistence boundary, slow disks, reads,
 /// transfers, compaction, and either membership changes or wiped disks.
 @Suite struct RandomRunsSlow {
     @Test(arguments: 0..<150 as Range<UInt64>)
@@ -30,15 +30,15 @@ private struct World {
     var draws: Draws
     let memberCount: Int
     let seed: UInt64
-    /// What was ever applied at an index, anywhere.
+    /// The entry that any member has applied at each index.
     var committed: [LogIndex: Entry] = [:]
     var committedLast = LogIndex.zero
     var leaders: [Term: NodeID] = [:]
     var nextID: UInt64 = 1
-    /// How far the group had committed when the read was asked.
+    /// The group's commit index when each read was requested.
     var asked: [ReadID: LogIndex] = [:]
-    /// Whose disk was wiped, and under which incarnation it is to come back. One at a time: two are
-    /// more than a group of three stands.
+    /// The member whose disk was wiped, and its new incarnation. Only one is wiped at a time,
+    /// because a group of three can't tolerate two.
     var wiped: (id: NodeID, incarnation: Incarnation)?
     var changesMembership: Bool { seed % 2 == 0 }
     /// How much of each member's state was checked.
@@ -77,7 +77,7 @@ private struct World {
             try move(lossPercent: lossPercent, crashPerMille: crashPerMille)
             try check()
         }
-        // Once everything is well again, progress.
+        // Once all faults have ended, the group must make progress.
         group.heal()
         for node in group.nodes where !node.isUp { try group.restart(node.store.id) }
         for node in group.nodes { checked[node.store.id] = 0 }
@@ -142,7 +142,7 @@ private struct World {
         guard !group.network.isEmpty else { return }
         let place = draws.below(3) == 0 ? draws.below(group.network.count) : 0
         let message = group.network[place]
-        if draws.below(20) != 0 { group.network.remove(at: place) }  // else doubled
+        if draws.below(20) != 0 { group.network.remove(at: place) }  // else duplicated
         if group.network.count > 500 { group.network.removeFirst(250) }
         guard draws.below(100) >= lossPercent else { return }
         guard !group.cut.contains(Group.Link(from: message.from, to: message.to)) else { return }

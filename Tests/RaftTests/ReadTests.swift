@@ -25,7 +25,7 @@ import Testing
         #expect(group[3].reads[7] == .refused(leader: 1))
     }
 
-    @Test func `none is served before the leader's first commit in its term`() throws {
+    @Test func `no read is served before the leader's first commit in its term`() throws {
         var group = try Group(3)
         group.step(1, .campaign)
         while group.replica(1).role != .leader,
@@ -48,7 +48,7 @@ import Testing
         group.elect(1)
         group.tick(1)
         while group.deliver(where: { $0.from == 1 }) {}
-        let old = group.network  // answers to a round of before the read
+        let old = group.network  // answers to a round from before the read
         group.network.removeAll()
         group.step(1, .read(7))
         for answer in old { group.step(1, .receive(answer)) }
@@ -90,7 +90,7 @@ import Testing
         #expect(group.commands(3) == ["a"])
     }
 
-    @Test func `an answer to an attempt of before the read confirms nothing`() throws {
+    @Test func `an answer to an earlier attempt does not confirm a newer read`() throws {
         var group = try Group(3)
         group.elect(1)
         group.step(3, .read(7))
@@ -107,7 +107,7 @@ import Testing
         #expect(group[3].reads[8] == .ready(1))
     }
 
-    @Test func `a lost question is asked again`() throws {
+    @Test func `a lost read request is retried`() throws {
         var group = try Group(3)
         group.elect(1)
         group.step(3, .read(7))
@@ -181,7 +181,7 @@ import Testing
         group.isolate(1)
         let leaseTicks = group.settings.leaseTicks
         group.tick(1, times: leaseTicks - 1)
-        #expect(!group.replica(1).holdsLease)  // of the round before
+        #expect(!group.replica(1).holdsLease)  // the previous round's lease has expired
         for answer in answers { group.step(1, .receive(answer)) }
         #expect(group.replica(1).holdsLease)
         group.tick(1)
@@ -198,14 +198,15 @@ import Testing
         #expect(group.replica(1).role == .leader)
     }
 
-    @Test func `a lease is over before any follower would vote, at the stated drift`() {
+    @Test func `a lease expires before any follower would vote, at the stated drift`() {
         var settings = Settings()
         for drift in [0, 5, 10, 25, 50] {
             for ticks in 4...60 {
                 settings.electionTicks = ticks
                 settings.clockDriftPercent = drift
-                // A follower refuses for at least `ticks - 1` of its ticks, the first of which may
-                // come at once; the leader's are longer by the drift, and the last has begun.
+                // A follower refuses votes for at least `ticks - 1` of its ticks, because its first
+                // tick may come at once. The leader's ticks are longer by the drift, and its last
+                // tick has already begun.
                 let refused = (ticks - 1) * 100
                 let leased = settings.leaseTicks * (100 + drift)
                 #expect(leased <= refused)

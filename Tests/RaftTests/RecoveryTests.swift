@@ -2,7 +2,8 @@ import Raft
 import Testing
 
 @Suite struct RecoveryTests {
-    /// Five members; 1, 2 and 3 are gone, and 4 has an entry that only 1 has too.
+    /// Creates five members and crashes 1, 2 and 3. Member 4 has an entry that only member 1 also
+    /// has.
     private func lost() throws -> Group {
         var group = try Group(5)
         group.elect(1)
@@ -29,7 +30,7 @@ import Testing
         #expect(group.replica(5).recoveryReport.atRisk == nil)
     }
 
-    @Test func `the survivors go on in a new epoch`() throws {
+    @Test func `the survivors continue in a new epoch`() throws {
         var group = try lost()
         group.step(4, .recover(plan(1)))
         group.run(ticks: 10)
@@ -50,7 +51,7 @@ import Testing
         group.step(4, .receive(group.message(from: 5, to: 4, term: 20, .voteRequest(request))))
         group.forgetSent()
         group.step(4, .recover(plan(1)))
-        group.persist(4)  // the vote of before
+        group.persist(4)  // the earlier vote
         #expect(group.replica(4).role == .follower)
         #expect(group.sent(from: 4) { _ in true }.isEmpty)
         group.persist(4)
@@ -64,7 +65,7 @@ import Testing
         group.propose("new", to: 4, as: 9)
         group.run(ticks: 3)
         for id in [1, 2, 3] as [NodeID] { try group.restart(id) }
-        // One word of the new epoch to each is enough.
+        // One message from the new epoch to each old member is enough.
         for id in [1, 2, 3] as [NodeID] {
             let request = VoteRequest(
                 isPreVote: false, campaignTerm: group.replica(4).term, round: 1,
@@ -96,7 +97,7 @@ import Testing
         group.flush(2)
         for id in [1, 2] as [NodeID] { group.crash(id) }
         group.heal()
-        group.run(ticks: 20)  // until it misses its leader
+        group.run(ticks: 20)  // until its leader times out
         group.step(3, .recover(RecoveryPlan(voters: [Member(3, incarnation: 0x33)], epoch: 1)))
         group.settle()
         try group.restart(2)
@@ -109,14 +110,15 @@ import Testing
         group.run(ticks: 30)
         #expect(group[2].notices.contains(.rebuildNeeded(2)))
         #expect(group.violations.isEmpty)
-        // Rebuilt, it comes back by itself.
+        // After a rebuild, the member rejoins automatically.
         try group.wipe(2, incarnation: 0x99)
         group.run(ticks: 120)
         #expect(group.replica(3).membership.configuration.incoming.voters == [2, 3])
         #expect(group.commands(2) == group.commands(3))
     }
 
-    /// Its state has what can't be compared any more, and would be counted for what it is not.
+    /// The member's state contains entries that can't be compared any more, and would wrongly count
+    /// as matching.
     @Test func `an old member acknowledges nothing below where its log begins`() throws {
         var settings = Settings()
         settings.keptByteCount = 0
@@ -131,7 +133,7 @@ import Testing
         #expect(group.replica(2).baseIndex == 6)
         for id in [1, 2] as [NodeID] { group.crash(id) }
         group.heal()
-        group.run(ticks: 20)  // until it misses its leader
+        group.run(ticks: 20)  // until its leader times out
         group.step(3, .recover(RecoveryPlan(voters: [Member(3, incarnation: 0x33)], epoch: 1)))
         group.settle()
         group.forgetSent()
@@ -174,8 +176,8 @@ import Testing
         #expect(group.replica(1).term.epoch == 0)
     }
 
-    /// The operator may reach it only, and the leader may be well.
-    @Test func `who hears a leader says so, and refuses`() throws {
+    /// The operator may reach only this member, while the leader is healthy.
+    @Test func `a member that hears a leader reports it, and refuses to recover`() throws {
         var group = try Group(3)
         group.elect(1)
         group.run(ticks: 3)
@@ -194,8 +196,9 @@ import Testing
         #expect(group.leader == 2)
     }
 
-    /// The only member, with a log that it can't believe any more: another store, and no quorum.
-    @Test func `a member whose store was damaged can be told to go on with what is left`() throws {
+    /// The only member has a log that it can't trust: its store has a new incarnation, so there is
+    /// no quorum.
+    @Test func `a member whose store was damaged can recover with the remaining entries`() throws {
         var group = try Group(1)
         group.elect(1)
         group.propose("kept", to: 1)

@@ -43,7 +43,7 @@ import Testing
         #expect(group.replica(3).lastIndex == 201)
     }
 
-    @Test func `what is in flight is bounded in bytes and in messages`() throws {
+    @Test func `appends in flight are bounded in bytes and in messages`() throws {
         var settings = Self.small
         settings.inflightMessageCountMax = 3
         var group = try Group(3, settings: settings)
@@ -70,7 +70,7 @@ import Testing
             group.settle()
             #expect(group.replica(1).windowByteCount <= 1_300)
         }
-        // It catches up from the disk, a message at a time.
+        // The follower catches up from the leader's disk, one message at a time.
         group.heal()
         for _ in 0..<5 {
             group.run(ticks: 2)
@@ -80,8 +80,8 @@ import Testing
         #expect(group.commands(3).count == 500)
     }
 
-    /// 1 has thirty entries of term 1 that nobody else has, the leader of term 3 has ten of term 2:
-    /// one rejection passes all of them.
+    /// Member 1 has thirty entries of term 1 that no other member has. The leader of term 3 has ten
+    /// entries of term 2. One rejection skips all of them.
     @Test func `a rejection skips whole terms`() throws {
         var group = try Group(3)
         group.elect(1)
@@ -119,7 +119,7 @@ import Testing
         #expect(group.commands(2) == ["a"] && group.commands(3) == ["a"])
     }
 
-    @Test func `doubled and reordered appends are taken once, in order`() throws {
+    @Test func `duplicated and reordered appends are stored once, in order`() throws {
         var group = try Group(3)
         group.elect(1)
         for number in 1...4 { group.propose("\(number)", to: 1, as: ProposalID(UInt64(number))) }
@@ -142,7 +142,7 @@ import Testing
         #expect(group.commands(2) == ["a", "b"])
     }
 
-    @Test func `entries that don't follow each other are no message of a leader`() throws {
+    @Test func `an append with non-consecutive entries is ignored`() throws {
         var group = try Group(3)
         let entries = [
             Entry(index: 1, term: 1, payload: .empty), Entry(index: 3, term: 1, payload: .empty),

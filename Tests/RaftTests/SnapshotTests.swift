@@ -11,7 +11,7 @@ import Testing
         return settings
     }()
 
-    /// Three members, of which 3 lacks everything and the others have compacted it away.
+    /// Creates three members. Member 3 lacks all entries, and the others have compacted them.
     private func behind(_ settings: Settings = Self.compacting) throws -> Group {
         var group = try Group(3, settings: settings)
         group.elect(1)
@@ -24,8 +24,9 @@ import Testing
         return group
     }
 
-    /// The store lists them all, and a group that is idle but for its elections never has many bytes.
-    @Test func `a log of many terms is cut, however short it is`() throws {
+    /// The store lists all terms, and a group that only holds elections never reaches the size
+    /// limit.
+    @Test func `a log with many terms is compacted, however short it is`() throws {
         var group = try Group(3)
         for round in 0..<12 {
             group.elect(NodeID(UInt64(round % 2 + 1)))
@@ -66,7 +67,7 @@ import Testing
         #expect(group.replica(1).lastIndex - group.replica(1).baseIndex < 20)
     }
 
-    @Test func `the log is cut only behind what is flushed`() throws {
+    @Test func `the log is compacted only up to the flushed index`() throws {
         var group = try Group(1, settings: Self.compacting)
         group.elect(1)
         group.propose("a", to: 1)
@@ -86,7 +87,7 @@ import Testing
         var group = try Group(3, settings: settings)
         group.elect(1)
         group.run(ticks: 2)
-        // 3 is heard, but its appends get lost.
+        // Member 3 stays reachable, but appends to it are lost.
         func lose(_ group: inout Group) {
             while true {
                 group.network.removeAll { message in
@@ -129,7 +130,7 @@ import Testing
         settings.snapshotLogByteCountMax = 400
         var group = try behind(settings)
         group.heal()
-        /// All but the building.
+        /// Advances everything except the building of the snapshot.
         func goOn(_ group: inout Group) {
             group.tick(1, 2, 3)
             while group.deliver() || group.persist(1) || group.persist(2) || group.persist(3)
@@ -154,10 +155,10 @@ import Testing
         #expect(group.commands(3) == group.commands(1))
     }
 
-    @Test func `a snapshot that its owner has lost is built anew`() throws {
+    @Test func `a snapshot that its owner has lost is rebuilt`() throws {
         var group = try behind()
         group.heal()
-        // Until the first piece is asked for.
+        // Run until the first piece is requested.
         for _ in 0..<30 where group[1].served.isEmpty || group[1].snapshots.isEmpty {
             group.tick(1, 2, 3)
             while group.deliver() || group.persist(1) || group.persist(3)
@@ -199,7 +200,7 @@ import Testing
         #expect(Set(offsets) == [0, 3, 6, 9, 12, 15, 18])
     }
 
-    @Test func `a snapshot that is partly stored goes on where it stopped, after a crash too`()
+    @Test func `a partly stored snapshot resumes where it stopped, even after a crash`()
         throws
     {
         var group = try behind()
@@ -250,7 +251,7 @@ import Testing
                 .offerSnapshot(SnapshotDescription(base: base, byteCount: 10))))
     }
 
-    /// 3 has entries 1 to 4 of term 1, of which 1 is committed.
+    /// Creates a group in which member 3 has entries 1 to 4 of term 1. Only entry 1 is committed.
     private func withTail() throws -> Group {
         var group = try Group(3)
         group.elect(1)
@@ -317,7 +318,7 @@ import Testing
         #expect(group.violations.isEmpty)
     }
 
-    @Test func `a witness takes its place in the log from an offer, and nothing else`() throws {
+    @Test func `a witness takes only its log position from a snapshot offer`() throws {
         var group = try Group(3, settings: Self.compacting, describe: { $0.isWitness = $0.id == 3 })
         group.elect(1)
         group.isolate(3)
@@ -332,7 +333,7 @@ import Testing
         #expect(group.sent(from: 3) { if case .pullSnapshot = $0 { true } else { false } }.isEmpty)
     }
 
-    @Test func `a member with a state takes no snapshot that has none`() throws {
+    @Test func `a full member ignores a snapshot without state`() throws {
         var group = try withTail()
         let membership = group.replica(3).membership
         let base = LogBase(index: 9, term: 1, membership: membership, membershipIndex: 0)
@@ -362,7 +363,7 @@ import Testing
         #expect(group.violations.isEmpty)
     }
 
-    @Test func `a crash between installing a snapshot and writing so to the log loses nothing`()
+    @Test func `a crash between installing a snapshot and recording it in the log loses nothing`()
         throws
     {
         var group = try behind()
@@ -389,7 +390,8 @@ import Testing
         for number in 1...20 { group.propose("\(number)", to: 1, as: ProposalID(UInt64(number))) }
         group.run(ticks: 3)
         group.heal()
-        // Asks its disk for what 3 lacks, and compacts before the disk has answered.
+        // The leader reads the entries that member 3 lacks from disk, and compacts before the read
+        // completes.
         for _ in 0..<10 where group[1].logReads.isEmpty {
             for id in [1, 2, 3] as [NodeID] { group.tick(id) }
             while group.deliver() {}

@@ -59,7 +59,7 @@ import Testing
         #expect(group.commands(leader) == ["a"])
     }
 
-    @Test func `a reported stall is as good as one the core sees itself`() throws {
+    @Test func `a reported stall counts like one that the core detects itself`() throws {
         var group = try Group(3)
         group.elect(1)
         group.run(ticks: 2)
@@ -76,7 +76,7 @@ import Testing
         #expect(group.leader == 1)
     }
 
-    @Test func `learners, witnesses and strangers are no targets`() throws {
+    @Test func `learners, witnesses and non-members can't be transfer targets`() throws {
         var group = try Group(4, voters: 3, describe: { $0.isWitness = $0.id == 3 })
         group.elect(1)
         group.run(ticks: 2)
@@ -88,7 +88,7 @@ import Testing
         #expect(group.leader == 1)
     }
 
-    @Test func `a late word to campaign from a leader of before is ignored`() throws {
+    @Test func `a late request to campaign from a former leader is ignored`() throws {
         var group = try Group(3)
         group.elect(1)
         group.step(1, .transferLeadership(to: 2))

@@ -8,8 +8,8 @@ internal import RocksDB
 internal import Synchronization
 package import World
 
-/// Nodes as production has them, in this process: threads, journals and RocksDB below a folder,
-/// and mutual TLS over loopback between them. They run until they are stopped.
+/// Production nodes in this process: threads, journals and RocksDB in a folder, and mutual TLS over
+/// loopback. They run until they are stopped.
 package struct RealCluster: Sendable {
     package static let group: UInt64 = 7
 
@@ -21,11 +21,11 @@ package struct RealCluster: Sendable {
         package init() {}
     }
 
-    /// In the order of their ids.
+    /// The hosts, in the order of their node IDs.
     package let hosts: [ReplicaHost]
 
-    /// Starts on what is in the folder, or founds a cluster there. The calls back may come at any
-    /// time, on any thread.
+    /// Starts from the data in the folder, or founds a cluster there. The callbacks may be called
+    /// at any time, on any thread.
     package init(
         in folder: String, _ configuration: Configuration = Configuration(),
         whenFailed: @escaping @Sendable (NodeFailure) -> Void,
@@ -63,7 +63,7 @@ package struct RealCluster: Sendable {
         self.hosts = hosts
     }
 
-    /// The host that leads, once there is one.
+    /// Waits for a leader, and returns its host.
     package func leader() async throws -> ReplicaHost {
         for _ in 0..<1000 {
             for (place, host) in hosts.enumerated() {
@@ -75,7 +75,7 @@ package struct RealCluster: Sendable {
         throw NoLeader()
     }
 
-    /// Stops all of them, so that their folders may go.
+    /// Stops all nodes, so that their folders can be deleted.
     package func stop() async {
         for host in hosts {
             await withCheckedContinuation { stopped in
@@ -84,7 +84,7 @@ package struct RealCluster: Sendable {
         }
     }
 
-    /// One node, on what is in the folder or anew.
+    /// Starts one node, from the data in its folder or as a new node.
     package static func start(
         _ setup: NodeSetup, in place: String, world: World,
         whenFailed: @escaping @Sendable (NodeFailure) -> Void,
@@ -115,13 +115,14 @@ package struct RealCluster: Sendable {
 
     private static let startedName = "started"
 
-    /// Whether a node never started here: what a killed one left half made is made again.
+    /// Creates the node's folder. Returns true if no node has finished starting there, so that a
+    /// killed node's partial files are created again.
     package static func makeFolder(_ place: String) throws -> Bool {
         unsafe mkdir(place, 0o700)
         return unsafe access("\(place)/\(startedName)", F_OK) != 0
     }
 
-    /// A node has started here.
+    /// Records that a node has started in this folder.
     package static func keep(_ place: String) throws {
         let descriptor = unsafe open("\(place)/\(startedName)", O_CREAT | O_WRONLY, 0o600)
         guard descriptor >= 0 else { throw CannotWrite(path: place, code: errno) }
@@ -133,8 +134,8 @@ package struct RealCluster: Sendable {
     package struct CannotWrite: Error { let path: String, code: Int32 }
 }
 
-/// One of loopback that nobody listens at now, with as many behind it. None that the system gives to
-/// whoever connects: somebody would have it before it is used.
+/// Returns the first of `count` consecutive free loopback ports. They are below the ephemeral
+/// range, where an outgoing connection could take them before they are used.
 package func freePort(count: UInt16 = 1) throws -> UInt16 {
     for _ in 0..<1000 {
         let port = portNext.withLock { next in
@@ -146,7 +147,7 @@ package func freePort(count: UInt16 = 1) throws -> UInt16 {
     throw NoPort()
 }
 
-/// Test programs that run at the same time begin at different places.
+/// The next port to try. Test programs that run at the same time start at different ports.
 private let portNext = Mutex(10_000 + UInt16(getpid() % 200) * 100)
 
 private func isFree(_ port: UInt16) -> Bool {

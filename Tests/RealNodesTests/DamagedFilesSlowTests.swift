@@ -3,27 +3,28 @@ import RealNodes
 import TestSupport
 import Testing
 
-/// Files that somebody has laid hands on, or a disk has, are handed to a node that starts, on a real
-/// file system and with a real RocksDB, while the two others of its cluster go on writing.
+/// Starts a node on files that a user or a disk has damaged, with a real file system and a real
+/// RocksDB. The two other nodes of its cluster keep writing.
 ///
-/// Either it says what is wrong, gets well by itself, and votes again with everything that was
-/// acknowledged; or it refuses to start with a sentence that says why and what to do, and changes
-/// nothing. Each is done twice: the second start finds nothing worse than the first one left.
+/// There are two valid outcomes. The node reports the damage, repairs itself, and votes again with
+/// all acknowledged data. Or it refuses to start, says why and what to do, and changes nothing.
+/// Each start is done twice, to check that the first start makes nothing worse.
 @Suite(.serialized) struct DamagedFilesSlowTests {
-    @Test func `a node whose journal is damaged says so and is whole again`() throws {
+    @Test func `a node whose journal is damaged reports it and recovers`() throws {
         try Trio.run { try $0.heals(Self.journalDamages) }
     }
 
-    @Test func `a node whose store is damaged says so and is whole again`() throws {
+    @Test func `a node whose store is damaged reports it and recovers`() throws {
         try Trio.run { try $0.heals(Self.storeDamages) }
     }
 
-    @Test func `a node on files that are not for it refuses to start, and leaves them`() throws {
+    @Test func `a node refuses to start on files that it can't use, and leaves them alone`() throws
+    {
         try Trio.run { try $0.refuses(Self.refusals) }
     }
 
-    /// What is done to the node's folder, and what has to be in what the node then says; nil where
-    /// nothing is lost by it.
+    /// A way to damage the node's folder, and the text that the node's report must contain; nil if
+    /// the damage loses nothing.
     struct Damage: Sendable {
         let name: String
         let says: String?
@@ -54,8 +55,9 @@ import Testing
         Damage("the newest segment zeroed", says: "the header is damaged") {
             try $0.change($0.segments.last) { $0 = Data(count: $0.count) }
         },
-        // Not the newest one: where little follows them there, they look like a torn tail.
-        Damage("blocks zeroed in the middle of a segment", says: "are damaged") {
+        // Avoid the newest segment: with little data after them, zeroed blocks there look like a
+        // torn tail.
+        Damage("blocks zeroed in the middle of a segment", says: "damaged sectors") {
             try $0.change($0.segments.dropLast().last) { bytes in
                 let start = bytes.end / 2 / 4096 * 4096
                 bytes.replaceSubrange(start..<start + 8192, with: Data(count: 8192))
@@ -64,13 +66,13 @@ import Testing
         Damage("a bit flipped in a segment's header", says: "the header is damaged") {
             try $0.change($0.segments.last) { $0[20] ^= 1 }
         },
-        Damage("a bit flipped in the head of a sector", says: "are damaged") {
+        Damage("a bit flipped in the head of a sector", says: "damaged sectors") {
             try $0.change($0.segments.last) { $0[8192 + 5] ^= 1 }
         },
-        Damage("a bit flipped in the payload of a sector", says: "are damaged") {
+        Damage("a bit flipped in the payload of a sector", says: "damaged sectors") {
             try $0.change($0.segments.last) { $0[8192 + 100] ^= 1 }
         },
-        Damage("a bit flipped in the last record", says: "are damaged") {
+        Damage("a bit flipped in the last record", says: "damaged sectors") {
             try $0.change($0.segments.last) { $0[$0.end - 4096 + 30] ^= 1 }
         },
         Damage("the oldest segment emptied", says: "is empty") {
@@ -79,16 +81,16 @@ import Testing
         Damage("the newest segment emptied", says: "is empty") {
             try $0.change($0.segments.last) { $0 = Data() }
         },
-        Damage("all segments emptied", says: "does not know any more") {
+        Damage("all segments emptied", says: "has lost this node's votes") {
             for segment in try $0.segments { try $0.change(segment) { $0 = Data() } }
         },
         Damage("a segment missing in the middle", says: "are missing") {
             try $0.remove($0.segments[1])
         },
-        Damage("the newest segment missing", says: "has gone back") {
+        Damage("the newest segment missing", says: "was rolled back") {
             try $0.remove($0.segments.last)
         },
-        Damage("what was written last zeroed", says: "has gone back") {
+        Damage("what was written last zeroed", says: "was rolled back") {
             try $0.change($0.segments.last) { bytes in
                 let start = 4096
                 bytes.replaceSubrange(start..<bytes.count, with: Data(count: bytes.count - start))
@@ -102,17 +104,17 @@ import Testing
         Damage("a file that does not belong there", says: "does not belong here") {
             try $0.add("journal/notes.txt")
         },
-        Damage("the word on whose the folder is emptied", says: "written anew") {
+        Damage("the identity file emptied", says: "rewritten") {
             try $0.remove("journal/notes.txt")
             try $0.change("identity") { $0 = Data() }
         },
-        Damage("the word on whose the folder is flipped", says: "written anew") {
+        Damage("a bit flipped in the identity file", says: "rewritten") {
             try $0.change("identity") { $0[30] ^= 4 }
         },
-        Damage("the word on whose the folder is missing", says: "written anew") {
+        Damage("the identity file missing", says: "rewritten") {
             try $0.remove("identity")
         },
-        Damage("snapshots that are none", says: nil) {
+        Damage("invalid snapshot files", says: nil) {
             try $0.add("snapshots/7-900000000-1.incoming")
             try $0.add("snapshots/7-900000000-2.built")
             try $0.add("snapshots/notes.txt")
@@ -120,7 +122,7 @@ import Testing
     ]
 
     static let storeDamages = [
-        Damage("CURRENT missing", says: "CURRENT, which says how it fits, is missing") {
+        Damage("CURRENT missing", says: "CURRENT file is missing") {
             try $0.remove("state/CURRENT")
         },
         Damage("CURRENT of garbage", says: "it was moved to state-damaged") {
@@ -146,7 +148,7 @@ import Testing
             for table in try folder.tables { try folder.change(table) { $0 = Data() } }
         },
         Damage("a bit flipped in the tables", says: "damaged") { folder in
-            // One that was being written when the node was killed may be empty.
+            // A table that was being written when the node was killed may be empty.
             for table in try folder.tables {
                 try folder.change(table) { if $0.count > 60 { $0[60] ^= 1 } }
             }
@@ -156,24 +158,24 @@ import Testing
                 try folder.change(table) { $0 = Data(count: $0.count) }
             }
         },
-        Damage("the whole store missing", says: "was gone") { try $0.remove("state") },
+        Damage("the whole store missing", says: "folder was missing") { try $0.remove("state") },
     ]
 
     static let refusals = [
-        Damage("two segments swapped", says: "under another's name; give the files back") {
+        Damage("two segments swapped", says: "under the wrong name; restore the original") {
             let (first, second) = ($0.url(try $0.segments[0]), $0.url(try $0.segments[1]))
             let third = $0.url("journal/third")
             try FileManager.default.moveItem(at: first, to: third)
             try FileManager.default.moveItem(at: second, to: first)
             try FileManager.default.moveItem(at: third, to: second)
         },
-        Damage("a segment of another node", says: "put the files back to the node") {
+        Damage("a segment of another node", says: "return the files to the node") {
             let other = $0.neighbour
             let segment = try other.segments[0]
             let bytes = try Data(contentsOf: other.url(segment))
             try bytes.write(to: $0.url(try $0.segments[0]))
         },
-        Damage("a segment twice", says: "claim to be the same; move the copy") {
+        Damage("a segment twice", says: "have the same segment number") {
             let segment = try $0.segments[0]
             try FileManager.default.copyItem(
                 at: $0.url(segment), to: $0.url(segment.dropLast(16) + "000000ff.journal"))
@@ -187,29 +189,30 @@ import Testing
         Damage("no segment at all", says: "there is no journal in journal; if this node had one") {
             for segment in try $0.segments { try $0.remove(segment) }
         },
-        Damage("a folder of a newer format", says: "start the newer program that wrote it") {
+        Damage("a folder of a newer format", says: "start the newer release that wrote it") {
             try $0.change("identity") { bytes in
                 bytes[8] = 2
                 bytes.replaceSubrange(64..<68, with: crc32c(bytes[0..<64]))
             }
         },
-        Damage("another node's folder", says: "belongs to node 1, by its file `identity`") {
+        Damage("another node's folder", says: "belongs to node 1 (see its file `identity`") {
             let bytes = try Data(contentsOf: $0.neighbour.url("identity"))
             try bytes.write(to: $0.url("identity"))
         },
-        Damage("a folder of before the disk was replaced", says: "than the one that it had last") {
+        Damage("a folder from before the disk was replaced", says: "is not the one it last used")
+        {
             try $0.change("identity") { bytes in
                 bytes[40] ^= 1
                 bytes.replaceSubrange(64..<68, with: crc32c(bytes[0..<64]))
             }
         },
-        Damage("no permission to a segment", says: "let the user that runs cairn own") {
+        Damage("no permission to a segment", says: "user that runs cairn must own") {
             try $0.forbid($0.segments.last)
         },
-        Damage("no permission to the journal", says: "let the user that runs cairn own") {
+        Damage("no permission to the journal", says: "user that runs cairn must own") {
             try $0.forbid("journal")
         },
-        Damage("no permission to the snapshots", says: "let the user that runs cairn own") {
+        Damage("no permission to the snapshots", says: "user that runs cairn must own") {
             try $0.forbid("snapshots")
         },
         Damage("no permission to the store", says: "Permission denied") { try $0.forbid("state") },
@@ -219,7 +222,7 @@ import Testing
         Damage("no permission to CURRENT", says: "Permission denied") {
             try $0.forbid("state/CURRENT")
         },
-        Damage("no permission to the identity", says: "let the user that runs cairn own") {
+        Damage("no permission to the identity", says: "user that runs cairn must own") {
             try $0.forbid("identity")
         },
     ]
@@ -242,7 +245,7 @@ import Testing
 
 /// Three nodes, each in a process: two work, and the third is damaged.
 ///
-/// It runs as another user if the tests run as root, whom no permission stops.
+/// The third node runs as another user if the tests run as root, because root bypasses permissions.
 final class Trio {
     private let root: String
     private let ports: String
@@ -279,14 +282,14 @@ final class Trio {
         _ = try lookUntilWhole("at first")
     }
 
-    /// Until the third node has several segments, the newest of which holds batches that the others
-    /// have heard of, and a state that is on the disk: of two tables only the newer one may not
-    /// count yet.
+    /// Waits until the third node has several segments and a state on disk. The newest segment must
+    /// hold batches that the other nodes know of. Two tables are needed, because the newer table
+    /// may not count yet.
     private func ripen() throws {
         for _ in 0..<1500 {
             let segments = try folder.segments.suffix(3)
             if try segments.count == 3 && folder.tables.count >= 2 {
-                // The node may recycle one of them meanwhile.
+                // The node may recycle one of the segments meanwhile.
                 let ends = segments.compactMap { name in
                     (try? Data(contentsOf: folder.url(name)))?.lastBatch
                 }
@@ -301,7 +304,7 @@ final class Trio {
         for child in others + [third].compactMap(\.self) { _ = child.kill() }
     }
 
-    /// What was acknowledged last.
+    /// The last number that was acknowledged.
     private var acknowledged: UInt64 {
         let bytes = (try? Data(contentsOf: URL(filePath: "\(root)/acknowledged"))) ?? Data()
         return bytes.reversed().reduce(0) { $0 << 8 | UInt64($1) }
@@ -319,9 +322,10 @@ final class Trio {
         return folder
     }
 
-    /// Starts the third node, waits until it is well, and returns what it noticed.
+    /// Starts the third node, waits until it is healthy, and returns its notices.
     ///
-    /// Damage that no group can be blamed for ends the node once; the next start knows of it.
+    /// Damage that can't be attributed to a group stops the node once; the next start knows about
+    /// it.
     private func lookUntilWhole(_ name: String, mayEnd: Bool = false) throws -> [String] {
         let acknowledged = acknowledged
         let child = try begin()
@@ -335,7 +339,7 @@ final class Trio {
                 try #require(found != nil, "\(name): \(line)")
                 #expect(found ?? 0 >= acknowledged, "\(name)")
             case "whole": return noticed
-            case "failed" where mayEnd && line.contains("rebuild this copy from another"):
+            case "failed" where mayEnd && line.contains("rebuild this replica from another"):
                 _ = stop()  // its port is free once it is gone
                 return try [line] + lookUntilWhole(name)
             default:
@@ -349,7 +353,7 @@ final class Trio {
 
     func heals(_ damages: [DamagedFilesSlowTests.Damage]) throws {
         for damage in damages {
-            // The cluster has to get on meanwhile, or nothing would be shown.
+            // The cluster has to make progress meanwhile, or the test would prove nothing.
             let before = acknowledged
             try ripen()
             let folder = stop()
@@ -384,7 +388,7 @@ final class Trio {
         }
     }
 
-    /// Why the third node does not start.
+    /// Starts the third node, and returns the reason why it fails.
     func failure() throws -> String {
         let child = try begin()
         defer { _ = stop() }
@@ -392,7 +396,7 @@ final class Trio {
             if line.hasPrefix("failed ") { return line }
             if line == "whole" { return "it started" }
         }
-        return "it ended without a word"
+        return "it exited without a message"
     }
 }
 
@@ -415,7 +419,7 @@ struct NodeFolder {
             .map { "\(folder)/\($0)" }
     }
 
-    /// The oldest first.
+    /// The journal's segments, oldest first.
     var segments: [String] {
         get throws { try names("journal").filter { $0.hasPrefix("journal/0") } }
     }
@@ -426,14 +430,14 @@ struct NodeFolder {
         let url = url(try #require(name))
         var bytes = try Data(contentsOf: url)
         body(&bytes)
-        // In place, so that it still belongs to whom it belonged to.
+        // Write in place, so that the file keeps its owner.
         let file = try FileHandle(forWritingTo: url)
         try file.truncate(atOffset: 0)
         try file.write(contentsOf: bytes)
         try file.close()
     }
 
-    /// A file that belongs to the node.
+    /// Adds a file that the node's user owns.
     func add(_ name: String) throws {
         let owner = try FileManager.default.attributesOfItem(atPath: path)[.ownerAccountID]
         try Data("notes".utf8).write(to: url(name))
@@ -448,7 +452,7 @@ struct NodeFolder {
         try permit(url(#require(name)).path, 0, owner: 0)
     }
 
-    /// What root owns, it owns only if the tests run as root.
+    /// Sets a file's mode. Sets its owner too, but only if the tests run as root.
     func permit(_ path: String, _ mode: Int, owner: UInt32 = 0) throws {
         var attributes: [FileAttributeKey: Any] = [.posixPermissions: mode]
         if geteuid() == 0 { attributes[.ownerAccountID] = owner }
@@ -460,7 +464,7 @@ struct NodeFolder {
         try FileManager.default.copyItem(atPath: path, toPath: copy)
     }
 
-    /// With the owners that the files had.
+    /// Restores the folder from a copy, with the files' original owner.
     func takeBack(_ copy: String) throws {
         let owner = try FileManager.default.attributesOfItem(atPath: path)[.ownerAccountID]
         try FileManager.default.removeItem(atPath: path)
@@ -472,8 +476,8 @@ struct NodeFolder {
         }
     }
 
-    /// Of what a node must not touch when it refuses to start: names and sizes. What RocksDB does with
-    /// its own files is its business, and a segment that was being made is worth nothing.
+    /// The names and sizes of the files that a node must not touch when it refuses to start.
+    /// RocksDB's own files are excluded, and so are unfinished segments, which hold no data.
     func fingerprint() throws -> [String] {
         try FileManager.default.subpathsOfDirectory(atPath: path).sorted()
             .filter { !$0.hasPrefix("state/") && !$0.hasPrefix("journal/new-") }
@@ -485,8 +489,8 @@ struct NodeFolder {
 }
 
 extension Data {
-    /// Of a segment: behind the batch that was written last. Each sector has its batch's number at
-    /// its start; what follows the last one is of an earlier use of the file.
+    /// The offset after a segment's last batch. Each sector starts with its batch's number. The
+    /// data after the last batch is from an earlier use of the file.
     fileprivate var end: Int {
         let last = lastBatch
         return (sectors.last { batch(at: $0) == last } ?? 4096) / 4096 * 4096 + 4096

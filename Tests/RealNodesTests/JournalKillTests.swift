@@ -6,16 +6,16 @@ import Testing
 import World
 import victim
 
-/// A process that writes to a real journal on a real file system is killed at random moments, again
-/// and again. What it had reported is there, and what it wrote at the end is whole.
+/// Repeatedly kills, at random moments, a process that writes to a real journal on a real file
+/// system. Every batch that it reported must survive, and its last batch must not be partial.
 @Suite struct JournalKillTests {
-    @Test func `what a killed process had reported is there`() throws {
+    @Test func `batches that a killed process had reported survive`() throws {
         try withFolder { try killAndCheck(in: $0, roundCount: 25) }
     }
 }
 
 @Suite struct JournalKillSlowTests {
-    @Test func `what a killed process had reported is there, hundreds of times`() throws {
+    @Test func `batches that a killed process had reported survive hundreds of kills`() throws {
         try withFolder { try killAndCheck(in: $0, roundCount: 400) }
     }
 }
@@ -28,7 +28,7 @@ private func killAndCheck(in folder: String, roundCount: Int) throws {
         let child = try Child("victim", ["journal", folder])
         let lineCount = draws.below(60)
         for _ in 0..<lineCount { reported = try #require(child.readLine().flatMap { UInt64($0) }) }
-        // Somewhere in the middle of what it does next.
+        // Spin, so that the kill comes in the middle of the process's next operation.
         for _ in 0..<draws.below(200_000) { _ = draws.next() }
         reported = child.kill().last.flatMap { UInt64($0) } ?? reported
         let last = try check(files, round)
@@ -39,9 +39,10 @@ private func killAndCheck(in folder: String, roundCount: Int) throws {
     #expect(reported > 0)
 }
 
-/// Returns the number of the last batch that is there.
+/// Checks the journal, and returns the number of its last batch.
 private func check(_ files: SystemFiles, _ round: Int) throws -> UInt64 {
-    // Killed so early that there is no journal, it is made here; then there is nothing to check.
+    // If the process was killed before it created the journal, this creates it, and there is
+    // nothing to check.
     let (journal, recovery) = try JournalScript.open(files)
     let last = JournalScript.lastNumber(in: recovery)
     #expect(!recovery.findings.contains { $0.isAlarming }, "round \(round): \(recovery.findings)")

@@ -2,18 +2,18 @@ import TestSupport
 import Testing
 import victim
 
-/// Real nodes, with journal, RocksDB and links, are killed at random moments of their start and of
-/// their work, and started again on the same files. Each start counts every state's digest anew
-/// and asks for what was acknowledged before.
+/// Kills real nodes, with journal, RocksDB and connections, at random moments of their startup and
+/// their work, and restarts them on the same files. Each start recomputes every state's digest, and
+/// reads the writes that were acknowledged before.
 @Suite struct KillTests {
-    @Test func `what a killed node had acknowledged is there`() throws {
+    @Test func `writes that a killed node had acknowledged survive`() throws {
         try withFolder { try killAndCheck(in: $0, nodeCount: 3, roundCount: 25) }
     }
 }
 
 @Suite struct KillSlowTests {
     @Test(arguments: [1, 3])
-    func `what killed nodes had acknowledged is there, hundreds of times`(nodeCount: Int) throws {
+    func `acknowledged writes survive hundreds of kills`(nodeCount: Int) throws {
         try withFolder { try killAndCheck(in: $0, nodeCount: nodeCount, roundCount: 200) }
     }
 }
@@ -40,7 +40,8 @@ private func killAndCheck(in folder: String, nodeCount: Int, roundCount: Int) th
             default: Issue.record("round \(round): \(line)")
             }
         }
-        // Now and then before it has said anything, often in the middle of its work.
+        // Sometimes kill the process before its first output, but usually in the middle of its
+        // work.
         for _ in 0..<Int.random(in: 0..<400, using: &random) {
             guard let line = child.readLine() else { break }
             try take(line)

@@ -5,11 +5,11 @@ import Schema
 import Testing
 import VirtualWorld
 
-/// States that are damaged, or given up.
+/// Tests for damaged and abandoned states.
 extension ApplierTests {
-    /// In what was written last, and in the row that says how far it is applied.
+    /// The bit flips either in the last row written, or in the row with the applied index.
     @Test(arguments: [true, false])
-    func `a state is read through, and a bit that flipped silently is found`(isLast: Bool) throws {
+    func `a scrub of the state finds a silently flipped bit`(isLast: Bool) throws {
         let subject = filled("a")
         func check() -> SnapshotReport? {
             guard
@@ -19,7 +19,7 @@ extension ApplierTests {
             return subject.keep(.check(source)).first
         }
         guard case .checked? = check() else {
-            Issue.record("it is well")
+            Issue.record("the intact state should pass the scrub")
             return
         }
         _ = subject.carryOut(.writeOut)
@@ -27,15 +27,15 @@ extension ApplierTests {
             isLast ? $0 - 1 : 0
         }
         guard case .damaged? = check() else {
-            Issue.record("it is not")
+            Issue.record("the damage should be found")
             return
         }
     }
 
-    @Test func `a state that was given up is nothing, now and after a restart`() throws {
+    @Test func `a discarded state is empty, also after a restart`() throws {
         let subject = filled("a")
         guard case .retired? = subject.carryOut(.retire(Self.group, isWiped: true)).first else {
-            Issue.record("it is retired")
+            Issue.record("the replica should be retired")
             return
         }
         #expect(try MemoryStore(on: subject.device).pairs().isEmpty)
@@ -44,7 +44,7 @@ extension ApplierTests {
         #expect(try MemoryStore(on: subject.device).pairs().isEmpty)
     }
 
-    @Test func `a replica that is retired without damage to its state keeps it, durably`() throws {
+    @Test func `a retired replica with an undamaged state keeps it durably`() throws {
         let subject = filled("a")
         let before = try #require(try subject.audit())
         _ = subject.carryOut(.retire(Self.group, isWiped: false))
@@ -52,7 +52,7 @@ extension ApplierTests {
         #expect(try subject.audit() == before)
     }
 
-    @Test func `a row that can't be read costs its group, and no other`() throws {
+    @Test func `an unreadable row affects only its own group`() throws {
         let subject = filled("a")
         let other: UInt64 = 2
         subject.enter { _ = try $0.open(other, founding: .founding(.empty)) }
@@ -69,19 +69,19 @@ extension ApplierTests {
             case .damaged(Self.group, .stateUnreadable, isGivenUp: true) = reports[0],
             case .applied(other, 1, _, _) = reports[1]
         else {
-            Issue.record("said once, and no more is done for it: \(reports)")
+            Issue.record("expected one report, and no more work for the group: \(reports)")
             return
         }
         guard
             case .retired? = subject.carryOut(.retire(Self.group, isWiped: true)).first
         else {
-            Issue.record("then it begins anew")
+            Issue.record("the group should restart from scratch")
             return
         }
         #expect(try subject.audit() == nil)
     }
 
-    @Test func `a question that meets what can't be read costs no more than its answer`() throws {
+    @Test func `a query that hits an unreadable row fails without other effects`() throws {
         let subject = filled("a")
         _ = subject.carryOut(.writeOut)
         _ = subject.device.damage(.unreadable, in: GroupKeys(group: Self.group).all) { $0 - 1 }
@@ -100,7 +100,7 @@ extension ApplierTests {
         #expect(subject.open() != 0)
     }
 
-    @Test func `what a group that is given up had pending is not waited for`() throws {
+    @Test func `pending changes of an abandoned group no longer trigger a flush`() throws {
         let subject = Subject("a")
         let session = subject.open()
         _ = subject.request(session, 1, Self.put([1], [1]))
@@ -113,13 +113,13 @@ extension ApplierTests {
         #expect(subject.outcome.isFlushDue)
         #expect(subject.request(session, 19, Self.expect([1], nil)) == nil)
         guard case .damaged? = subject.outcome.reports.first else {
-            Issue.record("its row can't be read")
+            Issue.record("the row should be unreadable")
             return
         }
         #expect(!subject.outcome.isFlushDue)
     }
 
-    @Test func `a state that can't be read at the start is given up, and that is said`() throws {
+    @Test func `a state that is unreadable at startup is discarded and reported`() throws {
         let subject = filled("a")
         _ = subject.carryOut(.writeOut)
         _ = subject.device.damage(.unreadable, in: GroupKeys(group: Self.group).all) { _ in 0 }
@@ -135,7 +135,7 @@ extension ApplierTests {
         }
     }
 
-    @Test func `a flipped bit that no checksum shows is one the digest shows`() throws {
+    @Test func `the digest reveals a flipped bit that no checksum detects`() throws {
         let subject = filled("a")
         _ = subject.carryOut(.writeOut)
         _ = subject.device.damage(.silent, in: GroupKeys(group: Self.group).all) { $0 - 1 }

@@ -3,12 +3,12 @@ import Schema
 import Testing
 import VirtualWorld
 
-// How much of the sessions is kept in memory shows nowhere else.
+// The size of the session cache is only visible inside the module.
 @testable import Replication
 
-/// Requests that come again, and sessions that end.
+/// Tests for retried requests and expiring sessions.
 extension ApplierTests {
-    @Test func `a request that comes again gets its first answer and is not done twice`() throws {
+    @Test func `a retried request gets its first answer and is not executed twice`() throws {
         let subject = Subject()
         let session = subject.open()
         let step = [Self.expect([1], nil), Self.put([1], [10])]
@@ -18,7 +18,7 @@ extension ApplierTests {
         #expect(try subject.value([1]) == [11])
     }
 
-    @Test func `requests that overtake each other are each done once`() throws {
+    @Test func `reordered requests are each executed once`() throws {
         let subject = Subject()
         let session = subject.open()
         for number in [3, 1, 2, 1, 3] as [UInt64] {
@@ -41,7 +41,7 @@ extension ApplierTests {
         #expect(try subject.value([1]) == [2])
     }
 
-    @Test func `long answers give way to later ones, and are then not known any more`() throws {
+    @Test func `large answers are evicted by later ones, and their outcome is lost`() throws {
         let subject = Subject()
         let session = subject.open()
         func get(_ number: UInt64) -> Sessions.Outcome? {
@@ -58,7 +58,7 @@ extension ApplierTests {
         look()
         let audit = try #require(try subject.audit())
         #expect(audit.kept == audit.counted)
-        // From the rows alone.
+        // After a restart, the sessions are read from their rows.
         subject.flush()
         subject.machine.kill()
         subject.start()
@@ -72,7 +72,7 @@ extension ApplierTests {
         #expect(get(8) == .done(bytes) && get(7) == .forgotten)
     }
 
-    @Test func `what is known of sessions is bounded, and forgetting it changes nothing`() {
+    @Test func `the session cache is bounded, and clearing it changes nothing`() {
         let subject = Subject(sessionCountMax: 2)
         let sessions = (1...5).map { _ in subject.open() }
         for number in 1...3 as ClosedRange<UInt64> {
@@ -90,7 +90,7 @@ extension ApplierTests {
         }
     }
 
-    @Test func `a silent session expires, and its requests are never done`() throws {
+    @Test func `an idle session expires, and its requests are never executed`() throws {
         let subject = Subject()
         let session = subject.open(time: Self.hour)
         #expect(subject.request(session, 1, time: Self.hour, Self.put([1], [2])) == Self.isDone)
@@ -98,10 +98,10 @@ extension ApplierTests {
         #expect(subject.request(session, 2, time: 3 * Self.hour, Self.put([1], [3])) == .expired)
         #expect(subject.request(session, 1, time: 3 * Self.hour, Self.put([1], [3])) == .expired)
         #expect(try subject.value([1]) == [2])
-        #expect(other != session, "no name is given twice")
+        #expect(other != session, "no session ID is used twice")
     }
 
-    @Test func `a session that is opened after a recovery has no name of before`() {
+    @Test func `a session opened after a recovery does not reuse an earlier ID`() {
         let subject = Subject()
         let epoch = Term(epoch: 2, founder: 0)
         let open = Command(kind: .openSession)
@@ -109,14 +109,14 @@ extension ApplierTests {
         #expect(subject.request(2 << 48 | 1, 1, Self.put([1], [2])) == Self.isDone)
     }
 
-    @Test func `past the limit a new session takes the place of the longest silent`() {
+    @Test func `at the limit a new session evicts the longest idle one`() {
         let subject = Subject()
         let first = subject.open(time: Self.hour)
         let second = subject.open(time: Self.hour + 1)
         for _ in 2..<Sessions.countMax { _ = subject.open(time: Self.hour + 1) }
         let open = Command(kind: .openSession, time: Self.hour + Sessions.evictionAge)
         guard case .opened(let newest) = subject.apply(open) else {
-            Issue.record("the first has been silent for long enough")
+            Issue.record("the first session has been idle long enough to be evicted")
             return
         }
         #expect(subject.apply(open) == .tooManySessions)
@@ -125,7 +125,7 @@ extension ApplierTests {
         #expect(subject.request(newest, 1, Self.put([1], [2])) == Self.isDone)
     }
 
-    @Test func `a session that was opened when no date was known stays when one is`() {
+    @Test func `a session opened while the date was unknown survives once it is known`() {
         let subject = Subject()
         let session = subject.open(time: 0)
         #expect(
@@ -141,7 +141,7 @@ extension ApplierTests {
         #expect(subject.request(session, 1, time: 0, Self.put([1], [2])) == .expired)
     }
 
-    @Test func `a session that is renewed does not expire, and one that has is not revived`() {
+    @Test func `a renewed session does not expire, and an expired one is not revived`() {
         let subject = Subject()
         let session = subject.open(time: 10 * Self.hour)
         let silent = subject.open(time: 10 * Self.hour)
@@ -164,7 +164,7 @@ extension ApplierTests {
         }
     }
 
-    @Test func `answers outlive a restart, and so does the window`() throws {
+    @Test func `answers and their window survive a restart`() throws {
         let subject = Subject()
         let session = subject.open()
         for number in 1...100 as ClosedRange<UInt64> {

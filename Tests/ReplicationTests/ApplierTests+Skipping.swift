@@ -2,10 +2,10 @@ import Raft
 import Schema
 import Testing
 
-// Only the host makes refusals out of entries.
+// Turning an entry into a refusal is internal to the module.
 @testable import Replication
 
-/// Entries that an operator has skipped.
+/// Tests for entries that an operator has skipped.
 extension ApplierTests {
     private func refusal(of command: Command) throws -> Command {
         try #require(Command.skipping(command.bytes).flatMap { Command($0) })
@@ -33,7 +33,7 @@ extension ApplierTests {
         #expect(subject.request(session, 4, steps: steps) == Self.isDone)
     }
 
-    @Test func `a replica that has executed a skipped entry gives up its state`() {
+    @Test func `a replica that has executed a skipped entry discards its state`() {
         let subject = Subject()
         #expect(subject.request(subject.open(), 1, Self.put([1], [1])) == Self.isDone)
         let decision = subject.entry(Command(kind: .skip, number: 2))

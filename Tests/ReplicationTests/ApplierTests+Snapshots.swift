@@ -4,10 +4,10 @@ import Schema
 import Testing
 import VirtualWorld
 
-// What the keeper of snapshots and the applier ask of each other shows nowhere else.
+// The jobs of the snapshot actor and the applier are internal to the module.
 @testable import Replication
 
-/// Snapshots that are built, sent and installed.
+/// Tests for building, sending and installing snapshots.
 extension ApplierTests {
     private func snapshot(of subject: Subject) throws -> (SnapshotDescription, [UInt8]) {
         guard
@@ -27,7 +27,7 @@ extension ApplierTests {
         return (description, piece.bytes)
     }
 
-    /// What goes over the wire for the next piece, and what is stored then.
+    /// Pulls the next piece. Returns the bytes sent over the wire, and the bytes stored afterwards.
     private func pull(
         _ description: SnapshotDescription, from offset: UInt64, by target: Subject,
         of source: Subject
@@ -56,7 +56,7 @@ extension ApplierTests {
         return (piece.bytes.count, stored)
     }
 
-    @Test func `a snapshot in pieces makes an equal state`() throws {
+    @Test func `a snapshot sent in pieces produces an equal state`() throws {
         let source = filled("a")
         let (description, bytes) = try snapshot(of: source)
         let target = filled("b")
@@ -66,7 +66,7 @@ extension ApplierTests {
             _ = target.keep(
                 .store(Self.group, description.id, offset: UInt64(start), PulledPiece(bytes: piece))
             )
-            // Doubled, and late: neither may take anything back.
+            // A duplicate piece and a late piece must not undo any progress.
             _ = target.keep(
                 .store(Self.group, description.id, offset: UInt64(start), PulledPiece(bytes: piece))
             )
@@ -81,7 +81,7 @@ extension ApplierTests {
     }
 
     @Test(arguments: [false, true])
-    func `of a snapshot only the blocks that differ are sent`(isInterrupted: Bool) throws {
+    func `only the differing blocks of a snapshot are sent`(isInterrupted: Bool) throws {
         let source = filled("a")
         let target = filled("b")
         _ = target.carryOut(.writeOut)
@@ -122,7 +122,7 @@ extension ApplierTests {
         #expect(count <= 2 + bytes.count / 40_000)
     }
 
-    @Test func `what nobody has compared is not taken for held`() throws {
+    @Test func `blocks that were never compared don't count as held`() throws {
         let (description, _) = try snapshot(of: filled("a"))
         let target = filled("b")
         let piece = PulledPiece(heldByteCount: 12_000, bytes: [1, 2, 3])
@@ -151,7 +151,7 @@ extension ApplierTests {
             Issue.record("it is not answered")
             return
         }
-        // Rots behind the verification.
+        // The file is corrupted after it was verified.
         target.machine.disk.flipBit(
             8 * 70_000, of: "snapshots/1-\(description.id.index)-1.incoming")
         var reports: [StateReport] = []
@@ -160,7 +160,7 @@ extension ApplierTests {
             if case .installing? = reports.first { continue }
         } while reports.count == 2
         guard case .damaged? = reports.first, reports.count == 1 else {
-            Issue.record("given up, and nothing answered: \(reports)")
+            Issue.record("expected an abandoned state and no answer: \(reports)")
             return
         }
     }
@@ -178,7 +178,7 @@ extension ApplierTests {
         #expect(try target.audit() == source.audit())
     }
 
-    @Test func `an installation that lost its file is given up, and the node starts`() throws {
+    @Test func `an installation that lost its file is abandoned, and the node starts`() throws {
         let (description, bytes) = try snapshot(of: filled("a"))
         let target = filled("b")
         _ = target.keep(.store(Self.group, description.id, offset: 0, PulledPiece(bytes: bytes)))
@@ -196,21 +196,21 @@ extension ApplierTests {
         }
     }
 
-    @Test func `an incoming snapshot that the disk does not give back is fetched again`() throws {
+    @Test func `an incoming snapshot that is unreadable on disk is fetched again`() throws {
         let (description, bytes) = try snapshot(of: filled("a"))
         let target = Subject("b")
         _ = target.keep(.store(Self.group, description.id, offset: 0, PulledPiece(bytes: bytes)))
         target.machine.disk.settings.readErrorProbability = 1
         guard case .cleared? = target.keep(.clear(Self.group, applied: .founding(.empty))).first
         else {
-            Issue.record("what can't be read counts as not there")
+            Issue.record("an unreadable file should count as missing")
             return
         }
         let file = "snapshots/1-\(description.id.index)-1.incoming"
         #expect(target.machine.disk.content(of: file) == [])
     }
 
-    @Test func `no snapshot is built of a state that does not have its digest`() throws {
+    @Test func `no snapshot is built from a state that doesn't match its digest`() throws {
         let subject = filled("a")
         _ = subject.carryOut(.writeOut)
         _ = subject.device.damage(.silent, in: GroupKeys(group: Self.group).all) { $0 - 1 }
@@ -218,13 +218,13 @@ extension ApplierTests {
             case .captured(let source, _)? = subject.carryOut(.capture(Self.group, .snapshot)).first,
             case .damaged(Self.group, .stateUnreadable)? = subject.keep(.build(source)).first
         else {
-            Issue.record("it is found out while it is built")
+            Issue.record("the damage should be found while the snapshot is built")
             return
         }
         #expect(try subject.machine.disk.list("snapshots").isEmpty)
     }
 
-    @Test func `a built snapshot that rots is not sent, but said to be gone`() throws {
+    @Test func `a corrupted snapshot is not sent, but reported as missing`() throws {
         let source = filled("a")
         let (description, _) = try snapshot(of: source)
         source.machine.disk.flipBit(8 * 5000, of: "snapshots/1-\(description.id.index)-1.built")
@@ -238,12 +238,12 @@ extension ApplierTests {
         guard case .piece? = send(100), case .pieceMissing? = send(4500),
             case .pieceMissing? = send(100)
         else {
-            Issue.record("the rotten page is noticed, and the file is given up")
+            Issue.record("the corrupt page should be detected, and the file discarded")
             return
         }
     }
 
-    @Test func `equal states make equal snapshots`() throws {
+    @Test func `equal states produce equal snapshots`() throws {
         #expect(try snapshot(of: filled("a")).1 == snapshot(of: filled("b")).1)
     }
 

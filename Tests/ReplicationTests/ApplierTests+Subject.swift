@@ -10,8 +10,8 @@ extension ApplierTests {
     static let group: UInt64 = 1
     static let hour: UInt64 = 3_600 * 1_000_000_000
 
-    /// The state of one node, on a lane of a virtual machine. `@unchecked Sendable`, because all of
-    /// it runs on the test's thread.
+    /// The state of one node, on a lane of a virtual machine. `@unchecked Sendable`, because the
+    /// object is only used on the test's thread.
     final class Subject: @unchecked Sendable {
         let simulator = Simulator(seed: 1)
         private(set) var device = MemoryDevice()
@@ -19,7 +19,7 @@ extension ApplierTests {
         private var applier: Applier?
         private var keeper: SnapshotKeeper?
         private var lane: VirtualLane?
-        /// What the store says of each write.
+        /// If true, the store fails each write as full.
         var isFull = false
         private var indexLast = LogIndex.zero
 
@@ -89,7 +89,7 @@ extension ApplierTests {
             enter { try $0.flush() }
         }
 
-        /// To the end of what takes long.
+        /// Runs snapshot jobs, including long ones, to completion.
         func keep(_ jobs: SnapshotJob...) -> [SnapshotReport] {
             guard let lane, let keeper else { return [] }
             snapshotReports = []
@@ -108,7 +108,7 @@ extension ApplierTests {
             return snapshotReports
         }
 
-        /// Verifies and installs what has come in; nil if it is refused.
+        /// Verifies and installs the received snapshot. Returns nil if it is refused.
         func install(_ description: SnapshotDescription) -> StateReport? {
             guard case .verified? = keep(.verify(group, description)).first else { return nil }
             var report = carryOut(.install(group, description)).first

@@ -20,7 +20,7 @@ extension ApplierTests {
         return answer
     }
 
-    @Test func `who waits for another answer gets it with the write that brings it`() throws {
+    @Test func `a waiting query is answered by the write that changes its result`() throws {
         let subject = Subject("a")
         let session = subject.open()
         _ = subject.request(session, 1, Self.put([1], [1]))
@@ -35,11 +35,11 @@ extension ApplierTests {
         #expect(second != first)
         _ = subject.request(session, 5, Self.put([1], [4]))
         #expect(subject.outcome.reports.count == 1)
-        // What has changed meanwhile is not waited for.
+        // If the answer has already changed, the query doesn't wait.
         #expect(Self.answer(subject.carryOut(Self.get(1, 3, unlike: second)).first, 3) != nil)
     }
 
-    @Test func `who has waited for long enough gets the answer there is`() throws {
+    @Test func `a waiting query that times out gets the current answer`() throws {
         let subject = Subject("a")
         let first = try #require(Self.answer(subject.carryOut(Self.get(1, 1)).first, 1))
         #expect(
@@ -51,7 +51,7 @@ extension ApplierTests {
                 .retire(Self.group, isWiped: true)
             ).first
         else {
-            Issue.record("it asks elsewhere")
+            Issue.record("the query should be refused, so that the caller tries another node")
             return
         }
     }

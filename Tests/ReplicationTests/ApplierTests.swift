@@ -5,9 +5,9 @@ import Schema
 import Testing
 import VirtualWorld
 
-/// What is applied, read and written out, through the actor that owns the state.
+/// Tests for applying, reading and writing out, through the actor that owns the state.
 @Suite struct ApplierTests {
-    @Test func `a query finds what was applied, though it is not in the store yet`() throws {
+    @Test func `a query sees applied changes that are not in the store yet`() throws {
         let subject = Subject()
         let session = subject.open()
         #expect(subject.request(session, 1, Self.put([1], [2])) == Self.isDone)
@@ -23,7 +23,7 @@ import VirtualWorld
         #expect(isStored == nil)
     }
 
-    @Test func `a transaction that meets what it does not expect changes nothing`() throws {
+    @Test func `a transaction with a failed condition changes nothing`() throws {
         let subject = Subject()
         let session = subject.open()
         let before = try #require(try subject.audit())
@@ -35,7 +35,7 @@ import VirtualWorld
         #expect(try subject.audit()?.index == before.index + 1)
     }
 
-    @Test func `a transaction reads what it has written`() {
+    @Test func `a transaction reads its own writes`() {
         let subject = Subject()
         let session = subject.open()
         let outcome = subject.request(
@@ -46,7 +46,7 @@ import VirtualWorld
         #expect(outcome == .done(encoded(expected)))
     }
 
-    @Test func `what is no operation gets an empty answer`() {
+    @Test func `an invalid operation gets an empty answer`() {
         let subject = Subject()
         let session = subject.open()
         let command = Command(
@@ -54,7 +54,7 @@ import VirtualWorld
         #expect(subject.apply(command) == .done([]))
     }
 
-    @Test func `the digest that is kept is that of the pairs, whatever was written over`() throws {
+    @Test func `the stored digest matches the pairs after any overwrites`() throws {
         let subject = Subject()
         let session = subject.open()
         for number in 1...200 as ClosedRange<UInt64> {
@@ -68,7 +68,7 @@ import VirtualWorld
         #expect(audit.kept == audit.counted)
     }
 
-    @Test func `a full store keeps what it was to do, answers, and goes on when there is room`()
+    @Test func `a full store keeps its writes, answers queries, and resumes with free space`()
         throws
     {
         let subject = filled("a")
@@ -79,25 +79,25 @@ import VirtualWorld
             Self.group, ReadTicket(number: 1),
             encoded(MapQuery(question: .get(MapGet(key: [1])))))
         subject.isFull = true
-        // Applied in memory, and left to be written out.
+        // The command is applied in memory, and waits to be written out.
         #expect(subject.request(session, 1, Self.put([1], [9])) == Self.isDone)
         let reports = subject.carryOut(.writeOut, query)
         guard subject.outcome.isFull, subject.outcome.left.count == 1,
             case .answered? = reports.first
         else {
-            Issue.record("kept and answered: \(reports)")
+            Issue.record("expected a postponed write and an answered query: \(reports)")
             return
         }
         #expect(try MemoryStore(on: subject.device).pairs() == before)
         subject.isFull = false
         guard case .writtenOut? = subject.carryOut(.writeOut).first, !subject.outcome.isFull else {
-            Issue.record("it is done when there is room")
+            Issue.record("the write should succeed once there is space")
             return
         }
         #expect(try subject.value([1]) == [9])
     }
 
-    @Test func `what is set aside is read, is no longer changed, and is durable once flushed`()
+    @Test func `changes that are set aside are readable, frozen, and durable once flushed`()
         throws
     {
         let subject = filled("a")
@@ -110,7 +110,7 @@ import VirtualWorld
         guard case .setAside(let places, isAll: true)? = subject.carryOut(.setAside).first,
             let through = places.first?.through
         else {
-            Issue.record("it is set aside")
+            Issue.record("the changes should be set aside")
             return
         }
         #expect(subject.request(session, 2, .remove(MapRemove(key: [1]))) == Self.isDone)
@@ -120,7 +120,7 @@ import VirtualWorld
         guard case .setAside(let same, isAll: false)? = subject.carryOut(.setAside).first,
             same.first?.through == through
         else {
-            Issue.record("what came later waits for what is set aside")
+            Issue.record("later changes should wait for the ones that are set aside")
             return
         }
         let stored = { try StateAudit(of: Self.group, in: MemoryStore(on: subject.device)) }

@@ -1,13 +1,13 @@
 import Raft
 import Testing
 
-// How a node divides what it has is nobody else's business.
+// A node's budgets are internal to the module.
 @testable import Replication
 
-/// What a node has for all of its groups, and what it remembers of those that it had.
+/// Tests for a node's shared resource budgets, and for its record of removed groups.
 @Suite struct BudgetTests {
     @Test(arguments: [1, 3, 500, 16_384])
-    func `all groups together take no more than the node has`(count: Int) {
+    func `all groups together stay within the node's budget`(count: Int) {
         let settings = HostSettings()
         let journalByteCount = 4 << 30
         let share = settings.share(
@@ -18,25 +18,25 @@ import Testing
         #expect(share.keptByteCount > 0 && share.keptByteCount <= settings.raft.keptByteCount)
     }
 
-    @Test func `one group has what its settings say, however many are quiet beside it`() {
+    @Test func `a single awake group gets its full limits, however many are quiescent`() {
         let settings = HostSettings()
         let share = settings.share(groupCount: 64, awakeCount: 1, journalByteCount: 4 << 30)
         #expect(share == settings.raft.share)
     }
 
-    @Test func `what may have been done is never called refused`() {
+    @Test func `a request that may have taken effect is never reported as refused`() {
         for outcome in [Sessions.Outcome.expired, .forgotten] {
             guard case .forgotten(let reason) = Answer(outcome) else {
                 Issue.record("\(Answer(outcome))")
                 continue
             }
-            #expect("\(reason)".contains("look whether"))
+            #expect("\(reason)".contains("check whether"))
         }
         #expect(Answer(.malformed) == .refused(.malformed))
         #expect(Answer(.done([1])) == .done([1]))
     }
 
-    @Test func `of many removed groups one number is remembered`() {
+    @Test func `many removed groups are remembered as one number`() {
         var removed = RemovedGroups()
         for group in [5, 9, 7, 3] as [UInt64] { removed.insert(group) }
         #expect(removed.dispensable(countMax: 4).isEmpty)
@@ -45,7 +45,7 @@ import Testing
         removed.forget([3, 5], through: 5)
         #expect([1, 3, 4, 5, 7, 8, 9].allSatisfy { removed.contains($0) })
         #expect(!removed.contains(6) && !removed.contains(10))
-        #expect(removed.contains(RemovedGroups.recordNumber), "it is none")
+        #expect(removed.contains(RemovedGroups.recordNumber), "the number is reserved")
         #expect(removed.numbers.count == 3)
     }
 }

@@ -3,20 +3,20 @@ import Testing
 import VirtualWorld
 import World
 
-// The record is a part of the applier.
+// The crash record is internal to the module.
 @testable import Replication
 
 @Suite struct CrashRecordTests {
     private let machine = VirtualWorld.Machine(name: "a", simulator: Simulator(seed: 1))
 
-    /// A start with entries 1 to 5 in the log of group 1, of which none is applied.
+    /// Starts a node with entries 1 to 5 in the log of group 1, none of them applied.
     private func start() -> CrashRecord {
         var restart = Restart(id: NodeID(1), incarnation: Incarnation(1), seed: 1)
         restart.lastIndex = 5
         return CrashRecord(in: machine.disk, [1: restart])
     }
 
-    /// One life of a node, which ends inside the state machine or after it has returned.
+    /// Runs a node once. It dies either inside the state machine, or after that has returned.
     private func live(through last: LogIndex, diesInside: Bool = true) {
         var record = start()
         for index in 1...last {

@@ -11,7 +11,7 @@ import Testing
         return digest
     }
 
-    /// Whether member 1 is shown to differ, after what the members said in this order.
+    /// Whether member 1 is found to differ, after the members report these digests in this order.
     static func verdict(_ said: [(NodeID, UInt8)]) -> Bool {
         var comparison = DigestComparison()
         var differs = false
@@ -22,22 +22,22 @@ import Testing
         return differs
     }
 
-    @Test func `a member that most contradict differs, in whatever order they speak`() {
+    @Test func `a member that the majority contradicts differs, in any order of reports`() {
         #expect(Self.verdict([(1, 5), (2, 6), (3, 6)]))
         #expect(Self.verdict([(2, 6), (3, 6), (1, 5)]))
     }
 
-    @Test func `one that differs does not condemn the others`() {
+    @Test func `one differing member does not make the others count as wrong`() {
         #expect(!Self.verdict([(1, 5), (2, 6)]))
         #expect(!Self.verdict([(1, 5), (2, 5), (3, 6)]))
         #expect(!Self.verdict([(1, 5), (2, 6), (3, 7)]))
     }
 
-    @Test func `a learner has no say`() {
+    @Test func `a learner's digest does not count`() {
         #expect(!Self.verdict([(1, 5), (2, 6), (4, 6)]))
     }
 
-    @Test func `a pair that is taken back leaves no trace, in any order`() {
+    @Test func `a subtracted pair leaves no trace in the digest, in any order`() {
         var digest = StateDigest()
         digest.add([1], [2])
         digest.add([3], [4])
@@ -48,6 +48,6 @@ import Testing
         #expect(StateDigest(digest.bytes) == digest)
         other.subtract([3], [4])
         other.add([], [3, 4])
-        #expect(digest != other, "a byte does not pass from the key to the value")
+        #expect(digest != other, "moving a byte from the key to the value changes the digest")
     }
 }

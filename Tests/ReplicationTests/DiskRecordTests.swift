@@ -4,34 +4,34 @@ import Testing
 @Suite struct DiskRecordTests {
     private var record = DiskRecord(probationTicks: 10...35)
 
-    /// Trouble from one tick to another, and a well disk right after it.
+    /// Reports a stall during these ticks, and a healthy disk right after them.
     private mutating func stall(_ ticks: ClosedRange<Int>) {
         for tick in ticks { record.note(.slow, at: tick) }
         record.note(nil, at: ticks.upperBound + 1)
     }
 
-    @Test func `a disk that gave no trouble is well`() {
+    @Test func `a disk without faults is healthy`() {
         #expect(record.state(at: 0) == .well)
     }
 
-    @Test mutating func `after trouble it counts as bad for a while`() {
+    @Test mutating func `after a fault a disk counts as bad for a while`() {
         stall(100...105)
         #expect(record.state(at: 105) == .slow)
         #expect(record.state(at: 114) == .slow)
         #expect(record.state(at: 115) == .well)
     }
 
-    @Test mutating func `each new trouble doubles the while, up to the bound`() {
+    @Test mutating func `each new fault doubles the probation, up to the limit`() {
         stall(100...105)
         stall(110...110)
         #expect(record.state(at: 129) == .slow)
         #expect(record.state(at: 130) == .well)
-        stall(140...140)  // soon after the end of the last one
+        stall(140...140)  // soon after the previous probation has ended
         #expect(record.state(at: 174) == .slow)
         #expect(record.state(at: 175) == .well)
     }
 
-    @Test mutating func `once it was well for as long as it was on probation, it begins anew`() {
+    @Test mutating func `the probation resets once the disk was healthy for as long`() {
         stall(100...100)
         stall(105...105)
         stall(200...200)
@@ -39,7 +39,7 @@ import Testing
         #expect(record.state(at: 210) == .well)
     }
 
-    @Test mutating func `what lasts is one trouble`() {
+    @Test mutating func `a lasting fault counts only once`() {
         stall(100...500)
         #expect(record.state(at: 509) == .slow)
         #expect(record.state(at: 510) == .well)

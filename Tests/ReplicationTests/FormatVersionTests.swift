@@ -8,9 +8,9 @@ import Testing
 import VirtualWorld
 import World
 
-/// Nodes of different releases in one cluster.
+/// Tests for nodes of different releases in one cluster.
 @Suite struct FormatVersionTests {
-    @Test func `a cluster can work at what its oldest node speaks, if all others do`() {
+    @Test func `a cluster can run at its oldest node's version, if all others support it`() {
         func agreed(_ ranges: ClosedRange<UInt32>...) -> UInt32? {
             FormatVersions.agreed(by: ranges.map { FormatVersions($0) })
         }
@@ -21,11 +21,11 @@ import World
         #expect(agreed() == nil)
     }
 
-    @Test func `who does not speak the cluster's version is told which release to start`() {
+    @Test func `a node that lacks the cluster's version is told which release to start`() {
         let program = FormatVersions(2...3)
         #expect(program.refusal(ofClusterAt: 2) == nil)
         #expect(program.refusal(ofClusterAt: 3) == nil)
-        #expect(program.refusal(ofClusterAt: 4)?.contains("speaks 3 at most") == true)
+        #expect(program.refusal(ofClusterAt: 4)?.contains("supports 3 at most") == true)
         #expect(program.refusal(ofClusterAt: 1)?.contains("none before 2") == true)
     }
 
@@ -46,7 +46,7 @@ import World
 
     // MARK: A node
 
-    /// On one virtual machine, whose disks stay from one start to the next.
+    /// A single node on a virtual machine, whose disks persist across restarts.
     final class LoneNode: RequestClient, @unchecked Sendable {
         let simulator = Simulator(seed: 1)
         let network: VirtualNetwork
@@ -69,7 +69,7 @@ import World
                 groups: [7: try Membership(voters: [Member(2, incarnation: 2)])],
                 store: StoreID(high: 1, low: 1), isNew: true)
             setup.journal.segmentByteCount = 8 << 20
-            // Nothing is flushed, so that all is replayed.
+            // Nothing is flushed, so that the whole log is replayed.
             setup.settings.flushTicks = 1_000_000
             setup.peers = [1: Endpoint(host: "n1", port: 7000)]
         }
@@ -94,7 +94,7 @@ import World
             setup.isNew = false
         }
 
-        /// What was not flushed of its state comes back from its log.
+        /// Kills the node. Unflushed state is later recovered from its log.
         func kill() {
             simulator.run(for: .seconds(1))
             machine.kill()
@@ -109,9 +109,9 @@ import World
 
         func answered(_ ticket: UInt64, _ answer: Answer) { answers.append(answer) }
 
-        /// What node 1 hears that speaks these.
+        /// The handshake reply that node 1 gets if it supports these versions.
         func greeting(from versions: FormatVersions) -> HelloReplyAnswer? {
-            // The end of a link may come before what was said last.
+            // A connection may close before its last message arrives.
             for _ in 0..<20 {
                 let caller = LinkTests.Caller(speaking: versions)
                 let other = VirtualWorld.Machine(name: "n1", simulator: simulator)
@@ -133,7 +133,7 @@ import World
         }
     }
 
-    @Test func `adjacent releases work together, others keep apart and say who is too old`() throws
+    @Test func `adjacent releases work together, others refuse and name the outdated node`() throws
     {
         let node = try LoneNode()
         node.start(speaking: FormatVersions(2...3), clusterAt: 2)
@@ -147,23 +147,23 @@ import World
         let late = node.greeting(from: FormatVersions(1...2))
         node.kill()
         guard case .accepted(let first)? = same, case .accepted(let second)? = before else {
-            Issue.record("an adjacent release was not let in")
+            Issue.record("an adjacent release was not accepted")
             return
         }
         #expect(first.version == 3)
         #expect(second.version == 2)
         for answer in [old, new, late] {
             guard case .refused(let refused)? = answer else {
-                Issue.record("a release too far away was let in")
+                Issue.record("an incompatible release was accepted")
                 continue
             }
             #expect(refused.reason == .version)
         }
         #expect(oldNotices.count == 1)
-        #expect(oldNotices.first?.contains("start node 1 with a release that speaks") == true)
+        #expect(oldNotices.first?.contains("start node 1 with a release that supports") == true)
     }
 
-    @Test func `a node goes back to the release before, until the cluster works at a new version`()
+    @Test func `a node can be downgraded until the cluster runs at a new version`()
         throws
     {
         let node = try LoneNode()
@@ -181,7 +181,7 @@ import World
         }
         write(session, 1)
         node.kill()
-        // The release before reads all of that.
+        // The previous release can read all of that data.
         node.start(speaking: FormatVersions(1...1), clusterAt: 1)
         let whenUnused = node.failure
         node.kill()
@@ -189,7 +189,7 @@ import World
         node.enter { $0.clusterWorks(at: 2) }
         write(session, 2)
         node.kill()
-        // It can't read that: it ends before its state differs from that of others.
+        // The previous release can't read that entry, and exits before its state diverges.
         node.start(speaking: FormatVersions(1...1), clusterAt: 1)
         let whenUsed = node.failure
         node.kill()
@@ -198,7 +198,7 @@ import World
         #expect(whenUsed?.description.contains("start the node with a newer release") == true)
     }
 
-    @Test func `a program that hears of a version which it does not speak ends`() throws {
+    @Test func `a node that learns of an unsupported cluster version exits`() throws {
         let node = try LoneNode()
         node.start(speaking: FormatVersions(1...1), clusterAt: 1)
         node.enter { $0.clusterWorks(at: 1) }

@@ -7,11 +7,11 @@ import Testing
 import VirtualWorld
 import World
 
-/// A node that is a group's only member, on a virtual machine: what it does with each tick.
+/// Tests for the periodic work of a node that is a group's only member, on a virtual machine.
 @Suite struct HostTests {
     static let group: UInt64 = 7
 
-    /// `@unchecked Sendable`, because all of it runs on the test's thread.
+    /// `@unchecked Sendable`, because the object is only used on the test's thread.
     final class Subject: ReplicaObserver, RequestClient, @unchecked Sendable {
         let simulator = Simulator(seed: 1)
         let machine: VirtualWorld.Machine
@@ -80,7 +80,7 @@ import World
         }
     }
 
-    @Test func `a state that takes long to read through is not read twice at once`() throws {
+    @Test func `a slow scrub of a state is not started twice at once`() throws {
         let subject = try Subject { settings in
             settings.checkTicks = 1
             settings.snapshotByteCountPerTick = 1
@@ -94,7 +94,7 @@ import World
         #expect(begun <= done.withLock { $0 } + 1)
     }
 
-    @Test func `what a full store holds up does not pile up`() throws {
+    @Test func `jobs that wait for a full store do not pile up`() throws {
         let subject = try Subject { _ in }
         subject.isFull = true
         subject.openSession()
@@ -110,7 +110,7 @@ import World
         #expect(subject.answers.count == 2)
     }
 
-    @Test func `a node holds a state of each group that a cluster may have`() throws {
+    @Test func `a node can hold an export of every group that a cluster may have`() throws {
         let subject = try Subject { _ in }
         let heldCount = Mutex(0)
         subject.enter { host in
@@ -124,7 +124,7 @@ import World
         #expect(heldCount.withLock { $0 } == 4098)
     }
 
-    @Test func `a node that stood still knows which ticks it has missed`() throws {
+    @Test func `a paused node knows how many ticks it has missed`() throws {
         let subject = try Subject { $0.raft.usesLeases = true }
         let missed = Mutex<[Int]>([])
         subject.machine.freeze(for: .seconds(1))

@@ -4,8 +4,8 @@ import Testing
 import VirtualWorld
 
 @Suite struct LeaderBalanceTests {
-    /// Groups that all nodes are members of, by the node that leads them. Nodes take their turns in
-    /// an order that the seed gives, each seeing the counts as they were when the turn began.
+    /// A model of nodes that are all members of all groups. Nodes take turns, and each sees the
+    /// leader counts from the start of the turn.
     struct Nodes {
         var led: [NodeID: [UInt64]]
         var handoverCount = 0
@@ -40,7 +40,7 @@ import VirtualWorld
         #expect(nodes.handoverCount == count)
     }
 
-    @Test func `one group more is no reason`() {
+    @Test func `a difference of one group causes no transfer`() {
         let candidate = LeaderBalance.Candidate(group: 7, successors: [2])
         for draw in 0..<8 as Range<UInt64> {
             #expect(
@@ -50,14 +50,14 @@ import VirtualWorld
         }
     }
 
-    @Test func `a node whose count is not known gets nothing`() {
+    @Test func `a node whose leader count is unknown gets no groups`() {
         let candidate = LeaderBalance.Candidate(group: 7, successors: [3])
         #expect(
             LeaderBalance.handover(
                 of: 1, counts: [1: 9, 2: 0], unfit: [], candidates: [candidate], draw: 0) == nil)
     }
 
-    @Test func `of several that are above the fewest, each takes its turn`() {
+    @Test func `several overloaded nodes take turns to hand over a group`() {
         let candidate = LeaderBalance.Candidate(group: 7, successors: [3])
         let counts: [NodeID: Int] = [1: 5, 2: 5, 3: 0]
         let acting = (0..<10 as Range<UInt64>).count {
@@ -67,13 +67,13 @@ import VirtualWorld
         #expect(acting == 5)
     }
 
-    @Test func `a node whose disk is not well gets nothing, and gives what it has`() {
+    @Test func `a node with a bad disk gets no groups, and hands over its own`() {
         func handover(of node: NodeID, to others: [NodeID]) -> NodeID? {
             LeaderBalance.handover(
                 of: node, counts: [1: 9, 2: 0, 3: 5], unfit: [2, 3],
                 candidates: [LeaderBalance.Candidate(group: 7, successors: others)], draw: 1)?.to
         }
         #expect(handover(of: 1, to: [2, 3]) == nil)
-        #expect(handover(of: 3, to: [1, 2]) == 1, "though the other leads more")
+        #expect(handover(of: 3, to: [1, 2]) == 1, "although the other node leads more groups")
     }
 }

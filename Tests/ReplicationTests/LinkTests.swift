@@ -8,9 +8,9 @@ import Testing
 import VirtualWorld
 import World
 
-/// A whole node on a virtual machine, and what others do to its links.
+/// Tests for the peer connections of a whole node on a virtual machine.
 @Suite struct LinkTests {
-    /// Says nothing, and counts the links that ended.
+    /// A peer that sends nothing, and counts its closed connections.
     final class Mute: LinkHandler {
         let endCount = Mutex(0)
 
@@ -22,7 +22,7 @@ import World
         }
     }
 
-    @Test func `who connects and never says who it is has to leave`() {
+    @Test func `a connection that never identifies itself is closed`() {
         let simulator = Simulator(seed: 1)
         let network = VirtualNetwork(simulator: simulator)
         let endpoint = Endpoint(host: "a", port: 7000)
@@ -67,7 +67,7 @@ import World
         #expect(mute.endCount.withLock { $0 } == 10)
     }
 
-    /// Two nodes with one group, which the first leads. Others are not in it.
+    /// Two nodes with one group, which the first leads. Further nodes are not in the group.
     final class Pair: Sendable {
         static let group: UInt64 = 7
         let simulator = Simulator(seed: 1)
@@ -115,7 +115,7 @@ import World
         }
     }
 
-    @Test func `a node that is not where others look for it gets its snapshot all the same`() throws
+    @Test func `a node with an outdated address still gets its snapshot`() throws
     {
         let pair = Pair()
         func log(_ node: NodeID) throws -> (base: LogIndex, applied: LogIndex) {
@@ -141,7 +141,7 @@ import World
         #expect(try log(2).applied == known.applied)
     }
 
-    @Test func `where a node is now is news that cuts no link with it`() throws {
+    @Test func `updating a peer's address does not close its connection`() throws {
         let pair = Pair()
         try pair.boot(1, at: "a", peers: [2: Endpoint(host: "b", port: 7000)])
         try pair.boot(2, at: "b", peers: [1: Endpoint(host: "former", port: 7000)])
@@ -157,7 +157,7 @@ import World
         func answered(_ ticket: UInt64, _ answer: Answer) { self.answer.withLock { $0 = answer } }
     }
 
-    @Test func `who is not in a group asks it through a node that is`() throws {
+    @Test func `a node outside a group reaches it through a member`() throws {
         let pair = Pair()
         try pair.boot(1, at: "a", peers: [3: Endpoint(host: "c", port: 7000)])
         try pair.boot(3, at: "c", peers: [1: Endpoint(host: "a", port: 7000)])
@@ -178,7 +178,7 @@ import World
         }
     }
 
-    /// Says that it is a node, and keeps the answer.
+    /// Sends a Hello that claims to be from a node, and records the reply.
     final class Caller: LinkHandler {
         let answer = Mutex<HelloReplyAnswer?>(nil)
         private let node: UInt64
@@ -210,7 +210,7 @@ import World
         func linkClosed(_ link: any MessageLink, reason: NetworkError) {}
     }
 
-    /// What node 2 says to machines that say which node they are.
+    /// The handshake replies of node 2 to machines that claim to be these nodes.
     private func answers(
         to callers: [(machine: String, node: UInt64)], groups: [UInt64: Membership] = [:],
         _ change: (inout NodeSetup) -> Void
@@ -223,7 +223,7 @@ import World
                 cluster: ClusterID(high: 0, low: 0), node: 2, incarnation: 2),
             endpoint: endpoint, groups: groups, store: StoreID(high: 1, low: 1), isNew: true)
         setup.journal.segmentByteCount = 8 << 20
-        // A machine's name is what its links show.
+        // In the simulator, a machine's name is the name in its certificate.
         setup.peerName = { PeerName("n\($0)") }
         change(&setup)
         let callee = setup
@@ -261,7 +261,7 @@ import World
         }
     }
 
-    @Test func `who says it is a node shows that node's certificate, or is refused`() {
+    @Test func `a peer is refused unless it presents the certificate of the node it claims`() {
         let answers = answers(to: [("n3", 1), ("n1", 1)]) {
             $0.peers = [1: Endpoint(host: "n1", port: 7000)]
         }
@@ -269,8 +269,8 @@ import World
         #expect(answers[1]?.isAccepted == true)
     }
 
-    /// It has a certificate still, and nobody may be left who knows that it was removed.
-    @Test func `who has no leader lets in nodes that may have joined since, and no removed one`()
+    /// A removed node still has a certificate, and no remaining node may know that it was removed.
+    @Test func `a node without a leader accepts nodes that may be new, but no removed one`()
         throws
     {
         let members = try Membership(

@@ -6,15 +6,15 @@ import Testing
 import VirtualWorld
 import World
 
-// What a core begins with is made from parts that nobody else has.
+// A core's initial state is built from parts that are internal to the module.
 @testable import Replication
 
-/// What becomes of a group's log when its node starts again, or its replica is given up.
+/// Tests for a group's log when its node restarts, or its replica is abandoned.
 @Suite struct LogWriterTests {
     static let group: UInt64 = 7
 
-    /// The journal of one node on a virtual machine. `@unchecked Sendable`, because all of it runs on
-    /// the test's thread.
+    /// The journal of one node on a virtual machine. `@unchecked Sendable`, because the object is
+    /// only used on the test's thread.
     final class Subject: @unchecked Sendable {
         let simulator = Simulator(seed: 1)
         let machine: VirtualWorld.Machine
@@ -66,7 +66,8 @@ import World
             simulator.run(for: .seconds(1))
         }
 
-        /// As a core would begin now, with a state that reaches no further than the founding.
+        /// The initial state that a new core would get now, with no entries applied since the
+        /// founding.
         func begin() -> Restart? {
             let found = FoundState(applied: .founding(members), stored: nil)
             enter { [self] log in
@@ -81,7 +82,7 @@ import World
             return begin()
         }
 
-        /// Entries of a term in place of all from the first one on.
+        /// Writes entries of one term, and replaces all entries from the first index on.
         func write(_ indexes: ClosedRange<UInt64>, term: Term, commit: LogIndex = .zero) {
             number = number.next
             var write = Write(
@@ -99,7 +100,7 @@ import World
         }
     }
 
-    @Test func `a log is taken up as it was written`() throws {
+    @Test func `a log is reopened as it was written`() throws {
         let subject = try Subject()
         _ = subject.begin()
         subject.write(1...3, term: 1, commit: 2)
@@ -108,8 +109,8 @@ import World
         #expect(restart.loss.through == 0 && restart.incarnation == 1)
     }
 
-    /// What is left has no gap, and is no beginning of any leader's log.
-    @Test func `a log of which a write is missing is not believed`() throws {
+    /// The remaining log has no gap, but is not a prefix of any leader's log.
+    @Test func `a log with a lost write is not trusted`() throws {
         let subject = try Subject()
         _ = subject.begin()
         subject.write(1...3, term: 1)
@@ -163,7 +164,7 @@ import World
     }
 
     @Test(arguments: [false, true])
-    func `a full disk keeps term and vote, and entries of before don't take them back`(
+    func `a full disk stores term and vote, and earlier entries don't undo them`(
         isFreed: Bool
     ) throws {
         let subject = try Subject()
@@ -200,7 +201,7 @@ import World
         #expect(restart.lastIndex == LogIndex(last))
     }
 
-    @Test func `removed groups are forgotten one by one, and not their numbers`() throws {
+    @Test func `records of removed groups are dropped, but their numbers stay used`() throws {
         let subject = try Subject()
         _ = subject.begin()
         subject.enter { log in
@@ -208,7 +209,7 @@ import World
                 _ = try log.carryOut(.create(group, .founding(subject.members), 1))
             }
             for group in [11, 12] as [UInt64] { _ = try log.carryOut(.remove(group, .removed)) }
-            // One of them was joined again meanwhile.
+            // The node has rejoined one of the groups in the meantime.
             _ = try log.carryOut(.create(12, .founding(.empty), 2))
             _ = try log.carryOut(.forget([11, 12], through: 12))
             _ = try log.carryOut(.forget([], through: 5))
@@ -222,7 +223,7 @@ import World
         }
     }
 
-    @Test func `what only a state had that is gone is noted before it goes`() throws {
+    @Test func `entries that only the state covers are recorded before it is wiped`() throws {
         let subject = try Subject()
         _ = subject.begin()
         subject.write(1...3, term: 1)

@@ -6,11 +6,11 @@ import Testing
 import VirtualWorld
 import World
 
-/// Two nodes on virtual machines, of which the first leads.
+/// Tests with two nodes on virtual machines. The first node leads.
 @Suite struct LostLeaderTests {
     private static let group: UInt64 = 7
 
-    /// `@unchecked Sendable`, because all of it runs on the test's thread.
+    /// `@unchecked Sendable`, because the object is only used on the test's thread.
     private final class Caller: RequestClient, @unchecked Sendable {
         private(set) var answers: [Answer] = []
 
@@ -46,8 +46,9 @@ import World
         return (machine, try #require(host))
     }
 
-    /// It may be cut from the log, or committed: nobody knows, and nothing else may come that shows it.
-    @Test func `who waits for an entry is told at once when its leader gives up`() throws {
+    /// The entry may be truncated or committed. That is unknown, and no later entry may come to
+    /// reveal it.
+    @Test func `a waiting caller is told at once when its leader steps down`() throws {
         let simulator = Simulator(seed: 1)
         let network = VirtualNetwork(simulator: simulator)
         let leader = try Self.start(1, on: simulator, network)
@@ -64,7 +65,7 @@ import World
         network.cut(from: "2", to: "1")
         open()
         simulator.run(for: .milliseconds(200))
-        #expect(caller.answers.count == 1, "not committed, nor refused")
+        #expect(caller.answers.count == 1, "neither committed nor refused")
         simulator.run(for: .seconds(1))
         withExtendedLifetime((leader, follower)) {}
         try #require(caller.answers.count == 2)

@@ -19,13 +19,13 @@ import Testing
         #expect(outline.newcomers == [4])
     }
 
-    @Test func `the outline says when nobody may fail`() throws {
+    @Test func `the preview shows when no member may fail`() throws {
         let outline = try Self.outline([1, 2, 3], to: [1, 2])
         #expect(outline.steps.map(\.failureCountMax) == [1, 0, 0])
         #expect(outline.newcomers.isEmpty)
     }
 
-    @Test func `no change has no steps`() throws {
+    @Test func `an empty change has no steps`() throws {
         #expect(try Self.outline([1, 2, 3], to: [1, 2, 3]).steps.count == 1)
     }
 }

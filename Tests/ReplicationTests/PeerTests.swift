@@ -17,7 +17,7 @@ import World
         if !peer.holdsBack(message, at: 100) { peer.enqueue(message) }
     }
 
-    @Test func `news of a commit waits for the next append, which says the same`() {
+    @Test func `a commit notification waits for the next append, which includes it`() {
         say(Self.append(commit: 4))
         #expect(peer.queued.isEmpty)
         let next = Self.append(commit: 4, [LogEntry(term: 1, kind: .empty, payload: [])])
@@ -26,14 +26,14 @@ import World
         #expect(peer.queued == [next])
     }
 
-    @Test func `of two such news the later goes out`() {
+    @Test func `only the later of two commit notifications is sent`() {
         say(Self.append(commit: 4))
         say(Self.append(commit: 5))
         peer.enqueueCommits()
         #expect(peer.queued == [Self.append(commit: 5)])
     }
 
-    @Test func `news of a commit goes ahead of what builds on it`() {
+    @Test func `a commit notification is sent before a message that depends on it`() {
         let answer = GroupMessage(
             group: 7, incarnation: 1, term: 1,
             body: .readAnswer(Schema.ReadAnswer(attempt: 1, index: 4)))
@@ -42,7 +42,7 @@ import World
         #expect(peer.queued == [Self.append(commit: 4), answer])
     }
 
-    @Test func `a node whose own callers wait hears of a commit at once`() {
+    @Test func `a node that forwards commands is notified of a commit at once`() {
         peer.forwardedTick = 99
         say(Self.append(commit: 4))
         #expect(peer.queued == [Self.append(commit: 4)])

@@ -30,20 +30,20 @@ import Testing
         #expect(survey.plan.voters.map(\.incarnation) == [4, 5])
     }
 
-    /// 4 and 5 went back in time, and have elected one of them before they heard of it.
-    @Test func `who went back in time does not lead who knows more`() throws {
+    /// Nodes 4 and 5 were rolled back, and elected one of themselves before they noticed.
+    @Test func `a rolled-back member does not lead one that has committed more`() throws {
         let well = try Self.report(3, last: 30, lastTerm: 3, commit: 30)
         let back = try [4, 5].map {
             try Self.report(NodeID($0), last: 12, lastTerm: 4, commit: 12, damagedThrough: 20)
         }
         let survey = try RecoverySurvey([well] + back, givenUp: [1, 2])
         #expect(survey.leader == 3 && survey.lostThrough == nil)
-        // Where it knows less than they do, it has missed something.
+        // If the healthy member has committed less than they have, it has missed entries.
         let late = try Self.report(3, last: 9, lastTerm: 3, commit: 9)
         #expect(try RecoverySurvey([late] + back, givenUp: [1, 2]).leader == 4)
     }
 
-    @Test func `the epoch is above every one that is known`() throws {
+    @Test func `the new epoch is above every known epoch`() throws {
         let survey = try RecoverySurvey(
             [
                 Self.report(4, term: Term(epoch: 6, founder: 0), last: 20, commit: 18),
@@ -52,7 +52,7 @@ import Testing
         #expect(survey.plan.epoch == 7)
     }
 
-    @Test func `what was committed and is in no log that is left is named as lost`() throws {
+    @Test func `committed entries that no surviving log has are reported as lost`() throws {
         let survey = try RecoverySurvey(
             [
                 Self.report(4, last: 20, lastTerm: 2, commit: 20),
@@ -60,12 +60,12 @@ import Testing
             ], givenUp: [1, 2, 3])
         #expect(survey.leader == 5)
         #expect(survey.lostThrough == 20)
-        // Who has what is lost is made anew, and until then it can't be counted on.
+        // The member that has the lost entries is rebuilt, and doesn't vote until then.
         #expect(survey.plan.voters.map(\.id) == [5])
         #expect("\(survey)".contains("Entries 13 to 20 were acknowledged, and are lost."))
     }
 
-    @Test func `a quorum that is left is not recovered`() throws {
+    @Test func `a group that still has a quorum is not recovered`() throws {
         let reports = try (1...3).map { try Self.report(NodeID($0), last: 9, commit: 9) }
         #expect(throws: RecoverySurveyError.quorumIsLeft([1, 2, 3])) {
             try RecoverySurvey(reports, givenUp: [4, 5])
@@ -75,8 +75,8 @@ import Testing
         }
     }
 
-    /// 2 has the latest log, and says nothing this once.
-    @Test func `nobody is left out but who was given up`() throws {
+    /// Node 2 has the latest log, but doesn't answer this time.
+    @Test func `only members that were declared lost are left out`() throws {
         let one = try Self.report(1, last: 20, commit: 18)
         let two = try Self.report(2, last: 25, commit: 18)
         #expect(try RecoverySurvey([one, two], givenUp: [3, 4, 5]).leader == 2)
@@ -86,7 +86,7 @@ import Testing
         #expect(try RecoverySurvey([one], givenUp: [2, 3, 4, 5]).leader == 1)
     }
 
-    @Test func `a vote that counts nowhere makes no quorum`() throws {
+    @Test func `a member whose vote doesn't count makes no quorum`() throws {
         let well = try [1, 2].map { try Self.report(NodeID($0), last: 20, commit: 20) }
         let another = try Self.report(3, store: 99, last: 5, commit: 5)
         #expect(try RecoverySurvey(well + [another], givenUp: [4, 5]).leader == 1)
@@ -94,6 +94,6 @@ import Testing
         let survey = try RecoverySurvey(well + [damaged], givenUp: [4, 5])
         #expect(survey.plan.voters.map(\.id) == [1, 2, 3])
         #expect(survey.damagedThrough == 30)
-        #expect("\(survey)".contains("Entries through 30 were on a disk that is damaged"))
+        #expect("\(survey)".contains("Entries through 30 were on a damaged disk"))
     }
 }

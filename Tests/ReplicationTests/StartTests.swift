@@ -6,11 +6,11 @@ import Testing
 import VirtualWorld
 import World
 
-/// A node that is a group's only member, on a virtual machine: how it starts from what is there.
+/// Tests for the startup of a node that is a group's only member, on a virtual machine.
 @Suite struct StartTests {
     static let group: UInt64 = 7
 
-    /// `@unchecked Sendable`, because all of it runs on the test's thread.
+    /// `@unchecked Sendable`, because the object is only used on the test's thread.
     final class Subject: RequestClient, @unchecked Sendable {
         let machine: VirtualWorld.Machine
         private(set) var device = MemoryDevice()
@@ -18,13 +18,13 @@ import World
         private(set) var failures: [NodeFailure] = []
         private(set) var notices: [NodeNotice] = []
         private(set) var answers: [Answer] = []
-        /// Or only what the state does not have.
+        /// If false, the log keeps only the entries that the state doesn't have yet.
         private let keepsLog: Bool
-        /// The store opens, and takes nothing in.
+        /// If set, the store opens, but fails each write with this error.
         var fault: StoreError.Kind?
         private let simulator = Simulator(seed: 1)
         private let network: VirtualNetwork
-        /// Nobody else keeps it.
+        /// Retains the host, which has no other owner.
         private var host: ReplicaHost?
 
         init(keepsLog: Bool = true) {
@@ -38,7 +38,7 @@ import World
             device = MemoryDevice(conditions)
         }
 
-        /// Ends the process that is there, if one is.
+        /// Starts the node, after killing its running process, if any.
         func boot(isNew: Bool = false) throws {
             machine.kill()
             host = nil
@@ -92,7 +92,7 @@ import World
 
         func isNoticed(_ isIt: (NodeNotice) -> Bool) -> Bool { notices.contains(where: isIt) }
 
-        /// What was in a folder that is set aside is gone.
+        /// Opens the store. The store is empty if its folder was moved aside.
         private func openStore() throws(StoreError) -> any Store {
             do throws(FileError) {
                 try machine.disk.makeFolder(Node.stateFolder)
@@ -105,11 +105,11 @@ import World
         }
     }
 
-    @Test func `a store whose damage ends a start is set aside at the next`() throws {
+    @Test func `a store whose damage aborts a start is set aside at the next`() throws {
         let subject = Subject()
         try subject.boot(isNew: true)
         #expect(subject.startCount == 1)
-        // The row that the group is taken up from can't be read, nor anything be put in its place.
+        // The row with the group's applied index can't be read or overwritten.
         let applied = GroupKeys(group: Self.group).applied
         let row = KeyRange(from: applied, to: applied + [0])
         #expect(subject.device.damage(.unreadable, in: row) { _ in 0 } == applied)
@@ -123,7 +123,7 @@ import World
         #expect(subject.isNoticed { if case .storeSetAside = $0 { true } else { false } })
     }
 
-    @Test func `a node that let go of a group starts on a full disk`() throws {
+    @Test func `a node that has removed a group starts on a full disk`() throws {
         let subject = Subject()
         try subject.boot(isNew: true)
         subject.openSessions(1)
@@ -133,13 +133,13 @@ import World
         #expect(subject.startCount == 2)
     }
 
-    @Test func `the last copy of a state is not given up for what is damaged in it`() throws {
+    @Test func `the last copy of a state is not discarded because of damage`() throws {
         let subject = Subject(keepsLog: false)
         try subject.boot(isNew: true)
         subject.openSessions(100)
         #expect(subject.answers.count == 100)
 
-        // What no command meets: it is served on.
+        // No command hits this damage, so the group stays in service.
         let keys = GroupKeys(group: Self.group)
         #expect(subject.device.damage(.silent, in: keys.state) { _ in 0 } != nil)
         subject.openSessions(1)
@@ -158,7 +158,8 @@ import World
 
         let image = subject.device.image
 
-        // What it can't be taken up from: nothing is touched, and it goes on when the disk is mended.
+        // This damage prevents opening the group. Nothing is changed, and the group resumes once
+        // the disk is repaired.
         let row = KeyRange(from: keys.applied, to: keys.applied + [0])
         #expect(subject.device.damage(.unreadable, in: row) { _ in 0 } != nil)
         for count in 1...2 {
@@ -179,7 +180,7 @@ import World
     }
 
     @Test(arguments: [false, true])
-    func `a last copy is built anew from its log only if that is whole`(
+    func `the last copy is rebuilt from its log only if the log is complete`(
         _ isStoreGone: Bool
     ) throws {
         let subject = Subject()

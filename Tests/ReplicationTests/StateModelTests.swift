@@ -6,10 +6,10 @@ import Schema
 import Testing
 import VirtualWorld
 
-/// Random transactions, written out at random moments, against a dictionary.
+/// Compares random transactions, written out at random moments, with a dictionary as the model.
 @Suite struct StateModelTests {
     @Test(arguments: 0..<20 as Range<UInt64>)
-    func `rows and digest are those of all transactions, wherever they were written out`(
+    func `rows and digest match all transactions, whenever they were written out`(
         _ seed: UInt64
     ) throws {
         let subject = ApplierTests.Subject(byteCountKnownMax: seed % 2 == 0 ? 1 << 20 : 2_000)
@@ -21,7 +21,7 @@ import VirtualWorld
             var changed = model
             var isDone = true
             for _ in 0...draws.below(3) {
-                // Few keys, some of them the beginning of others, so that all is met.
+                // Few keys, some of them prefixes of others, so that all cases occur.
                 let key = [UInt8](repeating: UInt8(draws.below(4)), count: 1 + draws.below(3))
                 switch draws.below(8) {
                 case 0:

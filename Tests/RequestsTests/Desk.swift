@@ -2,8 +2,8 @@ import Requests
 import Schema
 import Testing
 
-/// A client whose effects are told in words, such as "command 2 of 9 in 5" for the number, the
-/// session and the group, and "3: done" for what caller 3 is told.
+/// Drives a client, and describes its effects as text. "command 2 of 9 in 5" gives the sequence
+/// number, the session and the group; "3: done" is the answer to caller 3.
 struct Desk {
     var client: GroupClient
     var now = Duration.zero
@@ -74,7 +74,7 @@ struct Desk {
 
     func isUnderWay(_ name: String) -> Bool { underWay.contains { $0.name == name } }
 
-    /// Of the latest by this name.
+    /// The ticket of the latest request with this name.
     func ticket(of name: String) -> UInt64 {
         guard let request = underWay.last(where: { $0.name == name }) else {
             Issue.record("'\(name)' was not sent")
@@ -97,7 +97,7 @@ struct Desk {
         answer(name, .done(ClientDone(answer: bytes)))
     }
 
-    /// As a shard refuses what it is asked about a drive.
+    /// Answers a request with a shard's refusal for a drive.
     mutating func done(
         _ name: String, refusing code: DriveErrorCode, _ value: UInt64? = nil
     ) -> [String] {

@@ -2,7 +2,7 @@ import Requests
 import Schema
 import Testing
 
-/// What a client does with answers, refusals and silence, told as stories.
+/// Tests how a client handles answers, refusals and timeouts.
 @Suite struct GroupClientTests {
     // MARK: Sessions
 
@@ -15,7 +15,7 @@ import Testing
         #expect(desk.done("command 2 of 9 in 5") == ["2: done"])
     }
 
-    @Test func `a session has 64 numbers under way, and another one takes the rest`() {
+    @Test func `a session has 64 commands in flight, and another session takes the rest`() {
         var desk = Desk()
         _ = desk.command(1, group: 5)
         _ = desk.opened("open 5", 9)
@@ -58,7 +58,7 @@ import Testing
         #expect(desk.command(2, group: 5) == ["open 5"])
     }
 
-    @Test func `commands are refused where a group has no room for a session`() {
+    @Test func `commands are refused if a group has no capacity for a session`() {
         var desk = Desk()
         _ = desk.command(1, group: 5)
         _ = desk.command(2, group: 5)
@@ -74,13 +74,13 @@ import Testing
         _ = desk.command(1, group: 5)
         _ = desk.opened("open 5", 9)
         #expect(desk.refused("command 1 of 9 in 5", .unknown) == ["command 1 of 9 in 5"])
-        // From now on after growing delays.
+        // Further retries come after growing delays.
         #expect(desk.refused("command 1 of 9 in 5", .unknown) == [])
         #expect(desk.pass(.milliseconds(20)) == ["command 1 of 9 in 5"])
         #expect(desk.done("command 1 of 9 in 5") == ["1: done"])
     }
 
-    @Test func `a closed link leaves the outcome unknown`() {
+    @Test func `a closed connection leaves the outcome unknown`() {
         var desk = Desk()
         _ = desk.command(1, group: 5)
         _ = desk.opened("open 5", 9)
@@ -100,9 +100,9 @@ import Testing
         #expect(desk.done("read 5") == ["1: done"])
     }
 
-    // MARK: Groups in trouble
+    // MARK: Unavailable groups
 
-    @Test(arguments: 0..<20) func `a pause ends at a time that a clock can show`(tryCount: Int) {
+    @Test(arguments: 0..<20) func `a retry delay ends on a whole nanosecond`(tryCount: Int) {
         var desk = Desk()
         _ = desk.read(1, group: 5)
         _ = desk.refused("read 5", .noLeader)
@@ -130,7 +130,7 @@ import Testing
         #expect(sent.count == 1000 && sent.dropFirst().allSatisfy { $0 == "read 5" })
     }
 
-    @Test func `a group that had too much to do gets two requests for each that it answers`() {
+    @Test func `an overloaded group gets two requests for each one that it answers`() {
         var desk = Desk()
         for caller in 1...100 { _ = desk.read(caller, group: 5) }
         for _ in 1...50 { #expect(desk.refused("read 5", .overloaded) == []) }
@@ -145,7 +145,7 @@ import Testing
         #expect(desk.pass(.milliseconds(50)) == ["read 5"])
     }
 
-    @Test func `a node that has known no leader for long is left for the next one`() {
+    @Test func `the client switches away from a node that has long had no leader`() {
         var desk = Desk(nodeCount: 3)
         _ = desk.read(1, group: 5)
         #expect(desk.refused("read 5", .noLeader) == [])
@@ -158,7 +158,7 @@ import Testing
         #expect(desk.now >= .milliseconds(1500) && desk.now < .seconds(2))
     }
 
-    @Test func `a node that can't serve a group is left, and after the last one is a pause`() {
+    @Test func `the client tries each node for a group, and pauses after the last`() {
         var desk = Desk(nodeCount: 2)
         _ = desk.read(1, group: 5)
         #expect(desk.refused("read 5", .noGroup) == ["leave node 0", "read 5 at node 1"])
@@ -167,14 +167,14 @@ import Testing
         #expect(desk.read(2, group: 6) == ["read 6"])
     }
 
-    @Test func `a node that does not answer is left`() {
+    @Test func `the client switches away from a node that does not answer`() {
         var desk = Desk(nodeCount: 2)
         _ = desk.read(1, group: 5)
         #expect(desk.pass(.seconds(59)) == [])
         #expect(desk.pass(.seconds(1)) == ["leave node 0", "read 5 at node 1"])
     }
 
-    // MARK: Not done, or nobody knows
+    // MARK: Failed or unknown outcomes
 
     @Test func `failures say whether something may have been done`() {
         var desk = Desk()
@@ -191,7 +191,7 @@ import Testing
         #expect(desk.step(.cancel(4)) == ["4: cancelled, not done"])
     }
 
-    @Test func `a deadline ends a request with the last thing that was heard`() {
+    @Test func `a deadline ends a request with its last failure`() {
         var desk = Desk()
         _ = desk.read(1, group: 5)
         _ = desk.refused("read 5", .noLeader)
@@ -204,7 +204,7 @@ import Testing
         #expect(desk.client.requestCount == 0)
     }
 
-    @Test func `a refusal for good can't undo an earlier attempt`() {
+    @Test func `a permanent refusal can't undo an earlier attempt`() {
         var desk = Desk()
         _ = desk.command(1, group: 5)
         _ = desk.opened("open 5", 9)
@@ -213,23 +213,23 @@ import Testing
             desk.refused("command 1 of 9 in 5", .unauthorized) == ["1: unauthorized, unknown"])
     }
 
-    @Test func `a command may be asked for again under its id, and keeps its number`() {
+    @Test func `a command can be resubmitted under its id, and keeps its number`() {
         var desk = Desk()
         _ = desk.command(1, group: 5, id: 7)
         _ = desk.opened("open 5", 9)
         #expect(desk.step(.cancel(1)) == ["1: cancelled, unknown"])
         #expect(desk.command(2, group: 5, id: 7) == ["command 1 of 9 in 5"])
-        // The later caller takes the place of the earlier one.
+        // The later caller replaces the earlier one.
         #expect(
             desk.command(3, group: 5, id: 7) == ["2: cancelled, unknown", "command 1 of 9 in 5"])
         #expect(desk.done("command 1 of 9 in 5") == ["3: done"])
-        // Its session is left alone, so that the answer is not forgotten.
+        // The command's session gets no new commands, so that the group keeps the answer.
         #expect(desk.command(4, group: 5) == ["open 5"])
     }
 
     // MARK: Limits
 
-    @Test func `groups that don't answer leave room for others`() {
+    @Test func `groups that don't answer leave capacity for others`() {
         var desk = Desk(requestCountMax: 120)
         var caller = 0
         for group in 1...4 {
@@ -270,7 +270,7 @@ import Testing
         #expect(desk.ask(2, .drive(Self.drive), .command([1])) == ["command 2 of 10 in 3"])
     }
 
-    @Test func `a drive that is being moved is asked for again after a moment`() {
+    @Test func `a request for a drive that is being moved is retried after a delay`() {
         var desk = Desk()
         _ = desk.ask(1, .drive(Self.drive), .command([1]))
         _ = desk.opened("open 1", 9)
@@ -280,7 +280,7 @@ import Testing
         #expect(desk.step(.cancel(1)) == ["1: cancelled, not done"])
     }
 
-    @Test func `the slot table is read where a shard doesn't know who has a drive`() {
+    @Test func `the slot table is read if a shard doesn't know a drive's new shard`() {
         var desk = Desk()
         _ = desk.ask(1, .drive(Self.drive), .read([]))
         #expect(desk.done("read 1", refusing: .slotElsewhere, 7) == ["read 0"])
@@ -290,7 +290,7 @@ import Testing
         #expect(desk.done("read 4") == ["1: done"])
     }
 
-    @Test func `the slot table is read where no node has the shard any more`() {
+    @Test func `the slot table is read if no node has the shard any more`() {
         var desk = Desk()
         _ = desk.ask(1, .drive(Self.drive), .read([]))
         #expect(desk.refused("read 1", .noGroup) == ["leave node 0", "read 0"])
@@ -299,7 +299,7 @@ import Testing
         #expect(desk.done("read 0", encoded(table)) == ["read 4"])
     }
 
-    /// Its session can't be opened, so the shard never gets to refuse the command.
+    /// The command's session can't be opened, so the shard never gets to refuse the command.
     @Test func `a command for a shard that is gone finds the next one too`() {
         var desk = Desk()
         #expect(desk.ask(1, .drive(Self.drive), .command([1])) == ["open 1"])

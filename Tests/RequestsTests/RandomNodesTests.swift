@@ -2,9 +2,9 @@ import Requests
 import Schema
 import Testing
 
-/// Callers ask groups through nodes that refuse, lose and repeat what they like.
+/// Callers send requests to groups through nodes that randomly refuse, lose and repeat them.
 @Suite struct RandomNodesTests {
-    /// What groups remember, and what was done.
+    /// The groups' sessions, and the operations that were applied.
     struct Cluster {
         private struct Session {
             var highest: UInt64 = 0
@@ -13,7 +13,7 @@ import Testing
 
         private var sessions: [UInt64: Session] = [:]
         private var sessionNext: UInt64 = 0
-        /// By operation.
+        /// How often each operation was applied.
         private(set) var doneCounts: [[UInt8]: Int] = [:]
 
         mutating func carryOut(_ body: ClientRequestBody) -> ClientAnswerBody {
@@ -61,7 +61,7 @@ import Testing
         }
     }
 
-    /// What is yet to happen, the next last.
+    /// The pending events, with the next event at the end.
     private struct Agenda {
         private var events: [(at: Duration, event: Event)] = []
 
@@ -82,7 +82,7 @@ import Testing
     private static func operation(_ caller: UInt64) -> [UInt8] { [UInt8(caller)] }
 
     @Test(arguments: 0..<100 as Range<UInt64>)
-    func `what is said to be done was done once, and what isn't never is`(seed: UInt64) {
+    func `a successful command is applied once, and one that is not done never is`(seed: UInt64) {
         var draws = Draws(state: seed)
         func soon(_ time: Duration) -> Duration {
             .microseconds(Int.random(in: 0...Int(time / .microseconds(1)), using: &draws))
@@ -92,11 +92,12 @@ import Testing
         settings.answerMax = .milliseconds(700)
         var client = GroupClient(settings, slots: SlotMap { _ in 1 }, seed: seed)
         var cluster = Cluster()
-        /// In a hundred requests.
+        /// The percentage of requests that hit a fault.
         let troubleCount = Int.random(in: 0..<60, using: &draws)
         var agenda = Agenda()
         agenda.add(.expire, at: .seconds(1))
-        // One session does for all of a group, or not.
+        // Spread the requests so that one session per group suffices, or pack them so that it
+        // doesn't.
         let span: Duration = seed % 2 == 0 ? .seconds(2) : .milliseconds(20)
         for caller in 1...Self.callerCount { agenda.add(.ask(caller), at: soon(span)) }
         var answers: [UInt64: ClientAnswerBody] = [:]
@@ -144,7 +145,7 @@ import Testing
                     agenda.add(
                         .answer(send.request.ticket, .refused(refusal)),
                         at: now + soon(.milliseconds(5)))
-                    // The request may be on its way all the same.
+                    // The request may still be in flight.
                     if refusal.outcome == .notDone || dice % 2 == 0 { continue }
                 }
                 let isAnswered = refusal == nil && (dice >= troubleCount || dice % 3 > 0)

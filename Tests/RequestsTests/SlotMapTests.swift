@@ -9,13 +9,13 @@ import Testing
         SlotsAnswer(epoch: epoch, runs: [SlotRun(slotCount: Slots.count, shard: shard)])
     }
 
-    /// The refusal was sent before the slot went on to shard 3, and shard 2 is removed by now.
-    @Test func `a late refusal can't hide where a drive is for ever`() {
+    /// The refusal was sent before the slot moved to shard 3, and shard 2 is removed by now.
+    @Test func `a late refusal can't permanently hide a drive's shard`() {
         var slots = SlotMap { _ in 1 }
         slots.take(Self.table(3, epoch: 5))
         slots.learn(Self.drive, isIn: 2)
         #expect(slots.shard(of: Self.drive) == 2 && slots.epoch == 0)
-        // The answer to a question from before.
+        // This answers a query from before the refusal.
         slots.take(SlotsAnswer(epoch: 6, changes: [SlotChangeRow(slot: 9, shard: 1)]))
         #expect(slots.epoch == 0)
         slots.take(Self.table(3, epoch: 6))

@@ -8,7 +8,7 @@ import Testing
 
     init() throws { folder = try ScratchFolder() }
 
-    @Test func `what is written is read, also after closing and opening`() throws {
+    @Test func `written data is readable, also after reopening`() throws {
         for round in 0..<3 {
             let database = try Database(at: folder("db"))
             let expected = round == 0 ? nil : "\(round - 1)"
@@ -48,7 +48,7 @@ import Testing
         #expect(try database.get("e") == nil)
     }
 
-    @Test func `without a log, a crash loses what was not flushed and nothing else`() throws {
+    @Test func `without a log, a crash loses only the unflushed writes`() throws {
         let database = try Database(at: folder("db"))
         try database.put([("flushed", "1")])
         try database.flush()
@@ -67,7 +67,7 @@ import Testing
         #expect(try found.keys() == ["in memory"])
     }
 
-    @Test func `a flush that nobody waits for gets there`() throws {
+    @Test func `an asynchronous flush completes`() throws {
         let database = try Database(at: folder("db"))
         try database.put([("a", "1")])
         try database.flush(isWaiting: false)
@@ -75,7 +75,7 @@ import Testing
         #expect(database.figure("rocksdb.num-entries-active-mem-table", in: database.family()) == 0)
     }
 
-    @Test func `families are apart, and reach the disk together`() throws {
+    @Test func `column families are separate, and are flushed together`() throws {
         let families = ["data", "index"].map { FamilyOptions(name: $0) }
         let database = try Database(at: folder("db"), families: families)
         let (data, index) = (database.family("data"), database.family("index"))
@@ -101,7 +101,7 @@ import Testing
         #expect(try folder.files(in: "db", ending: "flushing").isEmpty)
     }
 
-    @Test func `a flush amid writes keeps no half of a batch`() async throws {
+    @Test func `a flush during writes never keeps half of a batch`() async throws {
         let families = ["data", "index"].map { FamilyOptions(name: $0) }
         let database = try Database(at: folder("db"), families: families)
         let (data, index) = (database.family("data"), database.family("index"))
@@ -125,7 +125,7 @@ import Testing
         #expect(try keys == found.keys(in: found.family("index")))
     }
 
-    @Test func `a table that is full takes the other families along`() async throws {
+    @Test func `a full memory table flushes the other families too`() async throws {
         var small = FamilyOptions(name: "small")
         small.memtableByteCount = 64 << 10
         let families = [small, FamilyOptions(name: "large")]
@@ -162,7 +162,7 @@ import Testing
         #expect(error.reason.contains("other"))
     }
 
-    @Test func `a snapshot sees what was there, whatever happens later`() throws {
+    @Test func `a snapshot is unaffected by later changes`() throws {
         let database = try Database(at: folder("db"))
         try database.put([("a", "old"), ("b", "old")])
         let snapshot = database.snapshot()
@@ -181,7 +181,7 @@ import Testing
         #expect(try database.keys() == ["a", "c"])
     }
 
-    @Test func `what reads a database keeps it open`() throws {
+    @Test func `iterators and snapshots keep their database open`() throws {
         var iterator: RocksDB.Iterator
         do {
             let database = try Database(at: folder("db"))
@@ -215,7 +215,7 @@ import Testing
         #expect(try database.keys().count == 801)
     }
 
-    @Test func `counters and properties are there to read`() throws {
+    @Test func `counters and properties can be read`() throws {
         let database = try Database(at: folder("db")) { $0.isCounting = true }
         try database.put([("a", "1")])
         _ = try database.get("a")
@@ -244,7 +244,7 @@ import Testing
         #expect(cache.byteCountPinned <= cache.byteCountUsed)
     }
 
-    @Test func `a rate limiter slows nothing but files`() throws {
+    @Test func `a rate limiter slows only file writes`() throws {
         let limiter = RateLimiter(byteCountPerSecond: 100 << 20)
         let database = try Database(at: folder("db")) { $0.rateLimiter = limiter }
         Database.setBackgroundThreads(compaction: 2, flush: 1)

@@ -4,7 +4,7 @@ import RocksDB
 import TestSupport
 import Testing
 
-/// Files that go in and out of a database, and files that fail it.
+/// Tests of checkpoints, file ingestion and file errors.
 @Suite struct FilesTests {
     let folder: ScratchFolder
 
@@ -23,7 +23,7 @@ import Testing
         return byteCount
     }
 
-    @Test func `a checkpoint is a database of that moment, with what was in memory`() throws {
+    @Test func `a checkpoint is a point-in-time database, including unflushed writes`() throws {
         let database = try Database(at: folder("db"))
         try database.put([("flushed", "1")])
         try database.flush()
@@ -40,7 +40,7 @@ import Testing
         #expect(error.reason.contains("Invalid argument"))
     }
 
-    @Test func `files are taken over at once, above what was there`() throws {
+    @Test func `files are ingested atomically, and override existing keys`() throws {
         let database = try Database(at: folder("db"))
         try database.put([("a", "old"), ("b", "old"), ("z", "old")])
         let snapshot = database.snapshot()
@@ -55,7 +55,7 @@ import Testing
         #expect(try Database(at: folder("found")).keys() == ["a", "b", "c", "x", "y", "z"])
     }
 
-    @Test func `a file can delete a range of what was there`() throws {
+    @Test func `an ingested file can delete a range of existing keys`() throws {
         let database = try Database(at: folder("db"))
         try database.put(["a", "b", "c", "d"].map { ($0, "old") })
         var writer = try SortedFileWriter(
@@ -71,7 +71,7 @@ import Testing
         #expect(try database.keys() == ["a", "c"])
     }
 
-    @Test func `keys out of order, an empty file and a file that is none are refused`() throws {
+    @Test func `unsorted keys, an empty file and an invalid file are rejected`() throws {
         var error = try #require(throws: StoreError.self) {
             _ = try write([("b", ""), ("a", "")], to: folder("1.sst"))
         }
@@ -99,7 +99,7 @@ import Testing
         try database.put([("a", "1")])
     }
 
-    @Test func `a database that must or must not be there is refused otherwise`() throws {
+    @Test func `the creation mode rejects a missing or an existing database`() throws {
         #expect(throws: StoreError.self) { try Database(at: folder("db")) { $0.creation = .never } }
         _ = try Database(at: folder("db")) { $0.creation = .always }
         _ = try Database(at: folder("db")) { $0.creation = .never }
@@ -109,12 +109,12 @@ import Testing
         #expect(error.reason.contains("Invalid argument"))
     }
 
-    @Test func `a folder that cannot be made is refused with advice`() throws {
+    @Test func `a folder that cannot be created gives an error with advice`() throws {
         try Data().write(to: URL(fileURLWithPath: folder("file")))
         let error = try #require(throws: StoreError.self) {
             try Database(at: folder("file") + "/db")
         }
-        #expect(error.reason.contains("permissions of the folder"))
+        #expect(error.reason.contains("folder's permissions"))
     }
 
     @Test(
@@ -140,7 +140,7 @@ import Testing
             ("Operation failed. Try again.: ", .failed, "try again"),
             ("Shutdown in progress: ", .failed, nil),
         ] as [(String, StoreError.Kind, String?)])
-    func `a status in text has its kind and advice`(
+    func `a status message maps to an error kind and advice`(
         _ status: String, _ kind: StoreError.Kind, _ advice: String?
     ) {
         let error = StoreError(operation: "write to /d", status: status)
@@ -150,7 +150,8 @@ import Testing
         #expect(advice != nil || error.reason == words)
     }
 
-    /// Where the machine lets us have a disk of one megabyte; elsewhere the texts above must do.
+    /// This runs only where a 1 MB disk can be mounted. Elsewhere the status message tests above
+    /// have to suffice.
     @Test func `a full disk fails a flush, is counted, and writes say why`() throws {
         guard let disk = SmallDisk(at: folder("disk"), byteCount: 1 << 20) else { return }
         defer { withExtendedLifetime(disk) {} }
@@ -174,7 +175,7 @@ import Testing
         #expect(error.reason.contains("free space"))
     }
 
-    @Test func `a damaged block is an error when it is read, never bytes`() throws {
+    @Test func `reading a corrupt block is an error, and returns no data`() throws {
         do {
             let database = try Database(at: folder("db"))
             try database.put((0..<5000).map { ("\(10000 + $0)", "value \($0)") })

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 @Suite struct IteratorTests {
-    /// Above its folder: it is closed first.
+    /// The database is declared before its folder, so that it is closed first.
     let database: Database
     let folder: ScratchFolder
 
@@ -38,7 +38,7 @@ import Testing
         #expect(backwards == ["gg!", "ee!", "cc!", "aa!"])
     }
 
-    @Test func `stays within its bounds, which it keeps itself`() throws {
+    @Test func `stays within its bounds, and owns a copy of them`() throws {
         for (bounds, expected) in [
             ("b"..<"g", ["c", "e"]), ("a"..<"a", []), ("c"..<"h", ["c", "e", "g"]),
             (""..<"c", ["a"]),
@@ -56,7 +56,7 @@ import Testing
         #expect(try !unbounded.seekToFirst())
     }
 
-    @Test func `sees the moment it was made, before and after a flush`() throws {
+    @Test func `sees the state at its creation, before and after a flush`() throws {
         var iterator = database.iterator(in: database.family())
         try database.put([("b", "new")])
         try database.flush()
@@ -104,7 +104,7 @@ import Testing
         #expect(cache.byteCountUsed < before + 100_000)
     }
 
-    @Test func `moving on from nowhere is a bug of the caller`() async {
+    @Test func `advancing an invalid iterator traps`() async {
         await #expect(processExitsWith: .failure) { [path = folder("exit") as String] in
             let database = try Database(at: path)
             var iterator = database.iterator(in: database.family())

@@ -13,7 +13,7 @@ import Testing
         try store.write(batch)
     }
 
-    @Test func `a crash leaves the flushed batches, and whole ones behind them`() throws {
+    @Test func `a crash keeps the flushed batches and a prefix of the later batches`() throws {
         try withFolder { folder in
             let store = try RocksStore(in: folder + "/store")
             for byte in 0..<5 as Range<UInt8> {
@@ -27,7 +27,7 @@ import Testing
         }
     }
 
-    @Test func `what was loaded survives a crash, and so does all that was written before`()
+    @Test func `a bulk load survives a crash, and so do all earlier writes`()
         throws
     {
         try withFolder { folder in
@@ -43,7 +43,7 @@ import Testing
         }
     }
 
-    /// Where a line of it has found no room on the disk, the next one would end the process.
+    /// If a log line fails on a full disk, RocksDB aborts the process at the next line.
     @Test func `RocksDB's own log stays empty`() throws {
         try withFolder { folder in
             let store = try RocksStore(in: folder)
@@ -108,7 +108,7 @@ import Testing
         }
     }
 
-    @Test func `a second opening is refused`() throws {
+    @Test func `opening a store twice fails`() throws {
         try withFolder { folder in
             let store = try RocksStore(in: folder + "/store")
             let error = #expect(throws: StoreError.self) {
@@ -119,7 +119,7 @@ import Testing
         }
     }
 
-    @Test func `says how much it holds`() throws {
+    @Test func `reports its size`() throws {
         try withFolder { folder in
             let store = try RocksStore(in: folder + "/store")
             var batch = WriteBatch()

@@ -10,7 +10,7 @@ extension ScratchFolder {
     }
 }
 
-// Tests speak of text.
+// Decodes bytes as text, because the tests use strings for keys and values.
 
 func text(_ bytes: RawSpan) -> String {
     unsafe bytes.withUnsafeBytes { unsafe String(decoding: $0, as: UTF8.self) }

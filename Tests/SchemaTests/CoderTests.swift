@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct CoderTests {
     @Test(arguments: 0..<200 as Range<UInt64>)
-    func `a message comes back as it went`(seed: UInt64) throws {
+    func `a message round-trips`(seed: UInt64) throws {
         func comesBack<S: Sample>(_ type: S.Type) throws {
             var seeded = Seeded(seed)
             let message = S.random(&seeded)
@@ -24,7 +24,7 @@ import Testing
             let start = buffer.count
             try used.encode(message, into: &buffer)
             #expect(try Array(buffer[start...]) == encode(message))
-            // A decoded value is the same value.
+            // Decoding and encoding again gives the same bytes.
             #expect(try encode(decode(type, encode(message))) == encode(message))
         }
         for sample in samples { try isDeterministic(sample) }
@@ -44,7 +44,7 @@ import Testing
     }
 
     @Test(.enabled(if: countsAllocations, "a sanitizer has its own allocator"))
-    func `encoding into a buffer with room allocates nothing`() throws {
+    func `encoding into a buffer with enough capacity allocates nothing`() throws {
         var coder = Coder()
         var buffer: [UInt8] = []
         buffer.reserveCapacity(1024)
@@ -70,7 +70,7 @@ import Testing
     }
 }
 
-/// What a call of the coder allocates more when the optimiser has not been over it.
+/// The extra allocations per coder call in an unoptimized build.
 #if DEBUG
     private let unoptimised: UInt64 = 1
 #else

@@ -2,8 +2,8 @@ import Schema
 import Testing
 
 @Suite struct FailureCodeTests {
-    /// Programs of other releases decide by them.
-    @Test func `names stay as they are`() {
+    /// Clients of other releases depend on these names.
+    @Test func `the names of the codes never change`() {
         let names = [
             "address_taken", "answer_forgotten", "cancelled", "disk_full", "drained", "halted",
             "malformed", "moving",
@@ -15,7 +15,7 @@ import Testing
         #expect(FailureCode.allCases.map(\.rawValue).sorted() == names)
     }
 
-    @Test func `a later release's code is worth another try if it says when`() {
+    @Test func `a later release's code is retried if it has a retry delay`() {
         let failure = Failure(code: "new", message: "", outcome: .notDone, retryAfter: 5)
         #expect(failure.reason == nil && failure.remedy == .wait)
         #expect(Failure(code: "new", message: "", outcome: .notDone).remedy == .none)

@@ -1,7 +1,7 @@
 import Schema
 import Testing
 
-/// Decodes, and checks that what was accepted is a value like any other.
+/// Decodes the bytes, and checks that an accepted message is a valid value.
 private func probe<S: Sample>(_ type: S.Type, _ bytes: [UInt8], _ coder: inout Coder) throws -> Bool
 {
     do throws(SchemaError) {
@@ -19,7 +19,7 @@ private func probe<S: Sample>(_ type: S.Type, _ bytes: [UInt8], _ coder: inout C
 
 @Suite struct HostileInputTests {
     @Test(arguments: 0..<100 as Range<UInt64>)
-    func `damaged messages are refused or read as values, never worse`(seed: UInt64) throws {
+    func `corrupted messages are rejected or decoded, and never crash`(seed: UInt64) throws {
         var coder = Coder()
         var seeded = Seeded(seed)
         for sample in samples {
@@ -42,7 +42,7 @@ private func probe<S: Sample>(_ type: S.Type, _ bytes: [UInt8], _ coder: inout C
     }
 
     @Test(arguments: 0..<100 as Range<UInt64>)
-    func `garbage is refused or read as values, never worse`(seed: UInt64) throws {
+    func `random bytes are rejected or decoded, and never crash`(seed: UInt64) throws {
         var coder = Coder()
         var seeded = Seeded(seed)
         for sample in samples {
@@ -50,7 +50,7 @@ private func probe<S: Sample>(_ type: S.Type, _ bytes: [UInt8], _ coder: inout C
         }
     }
 
-    @Test func `a message cut anywhere is refused`() throws {
+    @Test func `a message truncated anywhere is rejected`() throws {
         var coder = Coder()
         func refusesEveryCut<S: Sample>(_ type: S.Type) throws {
             let whole = try encode(S.fixed)
@@ -68,7 +68,7 @@ private func probe<S: Sample>(_ type: S.Type, _ bytes: [UInt8], _ coder: inout C
         for sample in samples { try refusesEveryCut(sample) }
     }
 
-    @Test func `lengths that promise too much are refused before memory is taken`() throws {
+    @Test func `excessive lengths are rejected before memory is allocated`() throws {
         let entry = try encode(LogEntry.fixed)
         for length: [UInt8] in [
             [0xff, 0xff, 0xff, 0xff, 0x07],
@@ -85,18 +85,18 @@ private func probe<S: Sample>(_ type: S.Type, _ bytes: [UInt8], _ coder: inout C
         var limits = Coder.Limits()
         limits.memoryByteCountMax = 64 << 10
         var coder = Coder(limits: limits)
-        // Four thousand empty details: two bytes each on the wire.
+        // Append 4,000 empty details, of two bytes each on the wire.
         let bytes = try encode(Failure.fixed) + (0..<4000).flatMap { _ in [0x22, 0] as [UInt8] }
         #expect(throws: SchemaError.tooComplex(message: "Failure", byteCountMax: 64 << 10)) {
             try unsafe coder.decode(Failure.self, from: bytes.span.bytes)
         }
-        // And the coder is as good as new.
+        // The coder is still usable afterwards.
         let good = try encode(Failure.fixed)
         #expect(try unsafe coder.decode(Failure.self, from: good.span.bytes) == Failure.fixed)
     }
 
     @Test(arguments: 0..<200)
-    func `running out of memory in any place is an error`(byteCountMax: Int) throws {
+    func `running out of memory at any point is an error`(byteCountMax: Int) throws {
         var limits = Coder.Limits()
         limits.memoryByteCountMax = byteCountMax * 8
         var coder = Coder(limits: limits)

@@ -1,11 +1,11 @@
 import Schema
 import Testing
 
-/// The rules at the head of module Schema, by their numbers.
+/// Tests the numbered schema rules that are documented at `Message`.
 @Suite struct RulesTests {
-    // MARK: Limits (1)
+    // MARK: Rule 1: limits
 
-    @Test func `a limit holds in both directions`() throws {
+    @Test func `a limit is enforced when encoding and when decoding`() throws {
         let name = String(repeating: "x", count: 65)
         let tooLong = SchemaError.tooLong(field: "Detail.name", byteCount: 65, max: 64)
         #expect(throws: tooLong) { try encode(Detail(name: name, value: "")) }
@@ -30,7 +30,7 @@ import Testing
         ) { try encode(entry) }
     }
 
-    @Test func `bytes of a fixed count have that count`() throws {
+    @Test func `fixed-size bytes must have exactly their size`() throws {
         let hello = try encode(Hello.fixed)
         for count in [0, 15, 17] {
             let cluster = [0x1a, UInt8(count)] + Array(repeating: 7 as UInt8, count: count)
@@ -54,9 +54,9 @@ import Testing
         }
     }
 
-    // MARK: Bytes (2)
+    // MARK: Rule 2: deterministic encoding
 
-    @Test(arguments: golden) func `bytes stay as they are, release after release`(_ golden: Golden)
+    @Test(arguments: golden) func `the encoding stays the same across releases`(_ golden: Golden)
         throws
     {
         func stay<S: Sample>(_ type: S.Type) throws {
@@ -72,7 +72,7 @@ import Testing
         #expect(names == golden.map { $0.name })
     }
 
-    // MARK: Presence and enums (3, 4)
+    // MARK: Rules 3 and 4: presence and enums
 
     @Test func `a message without a required field is refused`() {
         #expect(throws: SchemaError.malformed(message: "Detail")) {
@@ -84,7 +84,7 @@ import Testing
         }
     }
 
-    @Test func `of an answer given twice, the last counts`() throws {
+    @Test func `if a oneof is set twice, the last value wins`() throws {
         let both =
             try encode(HelloReply(answer: .accepted(.fixed)))
             + encode(HelloReply(answer: .refused(.fixed)))
@@ -105,7 +105,7 @@ import Testing
         }
     }
 
-    // MARK: Newer versions (5)
+    // MARK: Rule 5: newer versions
 
     @Test func `fields of a newer version are skipped`() throws {
         let newer: [UInt8] =
@@ -122,7 +122,7 @@ import Testing
         }
     }
 
-    // MARK: Text (7)
+    // MARK: Rule 7: text
 
     @Test func `text is UTF-8 without NUL`() throws {
         let notText = SchemaError.notText(field: "Detail.name")
@@ -144,7 +144,8 @@ struct Golden: CustomTestStringConvertible, Sendable {
     var testDescription: String { name }
 }
 
-/// Written by protoc's own encoder (`protoc-c --encode`) from the text form of each `fixed` sample.
+/// The expected bytes, written by protoc's own encoder (`protoc-c --encode`) from the text form of
+/// each `fixed` sample.
 private let golden: [Golden] = [
     Golden(
         name: "Hello",

@@ -1,6 +1,6 @@
 import Schema
 
-/// SplitMix64: the same numbers from the same seed, everywhere.
+/// SplitMix64, a generator that gives the same numbers for a seed on every platform.
 struct Seeded: RandomNumberGenerator {
     private var state: UInt64
 
@@ -48,7 +48,7 @@ struct Seeded: RandomNumberGenerator {
     }
 }
 
-/// A message that the tests can make up, in small and in any shape.
+/// A message type with one small fixed sample, and a generator for random samples.
 protocol Sample: Message {
     static var fixed: Self { get }
     static func random(_ seeded: inout Seeded) -> Self

@@ -14,7 +14,7 @@ import Testing
             try Script.files(at: folder + "/quorum/joint.txt") == [folder + "/quorum/joint.txt"])
     }
 
-    @Test func `a path that leads nowhere, or to no script, is an error that names it`() {
+    @Test func `a missing path, or a folder without scripts, is an error that names it`() {
         let missing = folder + "/missing"
         #expect(throws: TextFileError.missing(missing)) { try Script.files(at: missing) }
         #expect("\(TextFileError.missing("x"))" == "x: no such file or folder")
@@ -24,7 +24,7 @@ import Testing
         }
     }
 
-    @Test func `a file that is no text is an error that names it`() {
+    @Test func `an unreadable file is an error that names it`() {
         #expect(throws: TextFileError.unreadable(folder)) {
             try TextFile.text(of: folder)
         }

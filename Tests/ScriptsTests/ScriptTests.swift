@@ -123,7 +123,7 @@ import Testing
             "s:1: the output opened by two lines of ---- is not closed by two"
         ),
     ])
-    func `a text that is no script is refused with its line`(text: String, reason: String) {
+    func `an invalid script is refused with its line number`(text: String, reason: String) {
         #expect {
             try Script(name: "s", text: text)
         } throws: {

@@ -20,7 +20,7 @@ import World
         cluster.simulator.run(for: .seconds(1))
     }
 
-    /// Through the client of the third node.
+    /// The request uses the third node's client.
     private func ask<Answer: Sendable>(
         _ ask: @escaping @Sendable (StorageClient) async throws -> Answer
     ) throws -> Answer {
@@ -110,7 +110,7 @@ import World
         #expect(try contentsForBackup() == [ChunkContent(byteCount: .max, data: [])])
     }
 
-    @Test func `a copy that was owed doesn't bring a deleted chunk back`() throws {
+    @Test func `a replica that was owed doesn't bring a deleted chunk back`() throws {
         cluster.leaveRoom(0, at: 3)
         upload()
         for owner in [1, 2] as [UInt64] {
@@ -128,7 +128,7 @@ import World
         cluster.store([[UInt8](repeating: 1, count: 3 << 20)], through: 1, seen)
         cluster.run { $0.allSatisfy { $0.chunkCount == 0 && $0.deletedCount == 1 } }
         files.referenced = Set(ids)
-        // There is room for the record of a removal, and not for the chunk.
+        // There is space for the record of a removal, and not for the chunk.
         for node in cluster.numbers { cluster.leaveRoom(2 << 20, at: node) }
         cluster.simulator.run(for: .seconds(40))
         for node in cluster.numbers { cluster.leaveRoom(1 << 30, at: node) }

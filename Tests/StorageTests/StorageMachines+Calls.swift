@@ -9,7 +9,7 @@ import VirtualWorld
 import World
 
 extension StorageMachines {
-    /// What callers have seen. `@unchecked Sendable`: a simulation runs on one thread.
+    /// The results that callers have seen. `@unchecked Sendable`: a simulation runs on one thread.
     final class Seen: @unchecked Sendable {
         var stored: [Digest: [UInt8]] = [:]
         var failures: [StorageError] = []
@@ -37,13 +37,13 @@ extension StorageMachines {
         disk.settings.byteCountMax = disk.byteCountUsed + byteCount
     }
 
-    /// Runs until a report shows it; for a minute at most.
+    /// Runs until a report meets the condition, for at most a minute.
     func run(until condition: ([StorageReport]) -> Bool) {
         let end = simulator.now + .seconds(60)
         while !condition(Array(reports().values)), simulator.now < end {}
     }
 
-    /// Reads all that was stored, and compares it.
+    /// Reads every stored chunk, and checks its content.
     func check(_ seen: Seen, through node: UInt64) {
         host(node)?.run { host in
             guard let client = host.client else { return }

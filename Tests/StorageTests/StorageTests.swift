@@ -39,7 +39,7 @@ import World
         #expect(seen.readCount == 20 && seen.failures == [])
     }
 
-    @Test func `a node that missed its copies gets them when it is back`() {
+    @Test func `a node that missed its replicas gets them when it is back`() {
         let cluster = Self.machines(1...3)
         let seen = StorageMachines.Seen()
         cluster.stop(3)
@@ -66,7 +66,7 @@ import World
         #expect(seen.stored.isEmpty && seen.failures.map(\.kind) == [.tooFewCopies])
     }
 
-    @Test func `a node without memory for another chunk refuses it, and goes on`() throws {
+    @Test func `a node without memory for another chunk refuses it, and continues`() throws {
         let cluster = Self.machines(1...3)
         let seen = StorageMachines.Seen()
         for node in [2, 3] as [UInt64] {
@@ -114,7 +114,7 @@ import World
         #expect(cluster.inventory()[3]?.count == 1)
     }
 
-    @Test func `chunks of a lost node get their third copy elsewhere`() {
+    @Test func `chunks of a lost node get their third replica elsewhere`() {
         let cluster = Self.machines(1...4)
         let seen = StorageMachines.Seen()
         cluster.store(Self.contents(30), through: 1, seen)
@@ -150,7 +150,7 @@ import World
         }
     }
 
-    @Test func `only what no file refers to is deleted, at all owners`() {
+    @Test func `only unreferenced chunks are deleted, at all owners`() {
         let cluster = Self.machines(1...3)
         let seen = StorageMachines.Seen()
         cluster.store(Self.contents(40), through: 1, seen)
@@ -201,7 +201,7 @@ import World
         #expect(cluster.reports().values.flatMap(\.lost) == [])
     }
 
-    @Test func `a full disk that can't take its copies reports no loss`() {
+    @Test func `a full disk that can't take its replicas reports no loss`() {
         let cluster = Self.machines(1...3)
         cluster.leaveRoom(0, at: 3)
         cluster.store(Self.contents(5), through: 1, StorageMachines.Seen())
@@ -211,7 +211,7 @@ import World
         #expect(reports.flatMap(\.lost) == [])
     }
 
-    @Test func `chunks that all owners have lost are named, until they are back`() {
+    @Test func `chunks that all owners have lost are reported, until they are back`() {
         let cluster = Self.machines(1...3)
         let seen = StorageMachines.Seen()
         let contents = Self.contents(10)
@@ -282,8 +282,9 @@ import World
         #expect(cluster.inventory()[4] == Set(seen.stored.keys))
     }
 
-    /// The owners have agreed to delete it, and somebody whose client was told that it is missing sends it.
-    @Test func `a chunk that is saved again while it is condemned keeps all of its copies`() {
+    /// The owners have condemned the chunk. A client is told that it is missing, and uploads it
+    /// again.
+    @Test func `a chunk that is saved again while it is condemned keeps all of its replicas`() {
         let cluster = Self.machines(1...3)
         let seen = StorageMachines.Seen()
         let contents = Self.contents(5)
@@ -299,7 +300,7 @@ import World
     }
 
     @Test(arguments: [(false, 2), (true, 2), (true, 1)])
-    func `repair gives way to people, unless only one copy is left`(isBusy: Bool, copyCount: Int) {
+    func `repair yields to users, unless only one replica is left`(isBusy: Bool, copyCount: Int) {
         let cluster = Self.machines(1...3)
         let seen = StorageMachines.Seen()
         cluster.store((0..<20).map { [UInt8](repeating: $0, count: 1 << 20) }, through: 1, seen)
@@ -308,7 +309,7 @@ import World
         cluster.wipe(3)
         cluster.simulator.run(for: .milliseconds(500))
         cluster.host(3)?.run { await $0.upkeep?.change { $0.repairRateBusy = 1 << 20 } }
-        // Half a second each. People use the first node only.
+        // Each chunk takes half a second. Users use the first node only.
         let reports = (0..<80).compactMap { _ in
             cluster.host(1)?.run { host in
                 for _ in 0..<(isBusy ? 10 : 1) { host.storage?.demand.countRequest() }
@@ -323,7 +324,7 @@ import World
         #expect((3...15).contains(halfway?.secondsLeft ?? 0))
     }
 
-    @Test func `a busy node sends its last copies at full speed`() {
+    @Test func `a busy node sends its last replicas at full speed`() {
         let cluster = Self.machines(1...3)
         let contents = (0..<4).map { [UInt8](repeating: $0, count: 16 << 20) }
         for content in contents { cluster.store([content], through: 1, StorageMachines.Seen()) }
@@ -332,7 +333,7 @@ import World
         cluster.wipe(3)
         cluster.simulator.run(for: .milliseconds(500))
         cluster.host(3)?.run { await $0.upkeep?.change { $0.repairRate = 1 << 30 } }
-        // Half a second each. In slices, each chunk would take longer than that.
+        // Each chunk takes half a second. In slices, each chunk would take longer than that.
         let counts = (0..<80).compactMap { _ in
             cluster.host(1)?.run { host in
                 for _ in 0..<10 { host.storage?.demand.countRequest() }
@@ -343,9 +344,9 @@ import World
         #expect(counts.count { (1..<4).contains($0) } < 3)
     }
 
-    /// Messages are lost, links break, and one node at a time loses power.
+    /// Messages are lost, connections break, and one node at a time loses power.
     @Test(arguments: 0..<20 as Range<UInt64>)
-    func `what was acknowledged is read back after any faults`(seed: UInt64) {
+    func `acknowledged chunks are read back after any faults`(seed: UInt64) {
         var draws = Draws(seed: seed)
         var settings = NetworkSettings()
         settings.lossProbability = 0.01

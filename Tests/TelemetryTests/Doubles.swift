@@ -2,7 +2,7 @@ import Synchronization
 import Telemetry
 import World
 
-/// Keeps what is written, and holds writers up while its gate is closed.
+/// A sink that records its lines, and blocks writers while its gate is closed.
 final class TestSink: LogSink {
     private let written = Mutex<[UInt8]>([])
     private let gate = Mutex(())

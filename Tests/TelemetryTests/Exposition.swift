@@ -1,6 +1,6 @@
-/// A strict reader of Prometheus's text format, version 0.0.4: what it lets through, a server
-/// takes. It checks the rules between lines too: HELP and TYPE once and first, no sample twice, a
-/// family's samples together, histograms whole and cumulative.
+/// A strict parser of Prometheus's text format, version 0.0.4. A server accepts any text that it
+/// accepts. It checks the rules between lines too: HELP and TYPE once and first, no sample twice, a
+/// family's samples together, histograms complete and cumulative.
 struct Exposition {
     struct Malformed: Error, CustomStringConvertible {
         let line: String

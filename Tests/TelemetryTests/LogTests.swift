@@ -1,5 +1,5 @@
 import Dispatch
-// Foundation, for a JSON parser that is not ours.
+// Foundation provides an independent JSON parser.
 import Foundation
 import RandomDraws
 import Synchronization
@@ -8,7 +8,7 @@ import Testing
 import TestSupport
 
 private struct Bench {
-    /// From the last second of February in a leap year.
+    /// The clock starts in the last second of February in a leap year.
     let clock = ManualClock(wall: 951_868_799_000_000_000)
     let sink: TestSink
     let metrics = Registry()
@@ -34,7 +34,7 @@ private struct Bench {
 }
 
 @Suite struct LogTests {
-    @Test func `a line has everything in it, in this order`() {
+    @Test func `a line has all of its fields, in a fixed order`() {
         var options = Log.Options()
         options.node = 3
         let bench = Bench(options)
@@ -99,7 +99,7 @@ private struct Bench {
         (Int64.min, "1677-09-21T00:12:43.145224192Z"),
         (Int64.max, "2262-04-11T23:47:16.854775807Z"),
     ])
-    func `times are in UTC, leap years and all`(nanoseconds: Int64, text: String) {
+    func `times are in UTC, including leap years`(nanoseconds: Int64, text: String) {
         let sink = TestSink()
         let log = Log(
             clock: ManualClock(wall: nanoseconds), metrics: Registry(), to: sink,
@@ -108,7 +108,7 @@ private struct Bench {
         #expect(sink.text.hasPrefix("{\"time\":\"\(text)\""))
     }
 
-    @Test func `long texts and long lines are cut, and say so`() throws {
+    @Test func `long strings and long lines are truncated, and marked as such`() throws {
         let bench = Bench()
         let logger = bench.log.logger(for: "test")
         logger.info("long", ["text": .text(String(repeating: "ä", count: 1 << 20))])
@@ -150,7 +150,7 @@ private struct Bench {
         let error = #expect(throws: UnknownComponent.self) {
             try bench.log.setLevel(.debug, for: "rafd")
         }
-        #expect(error?.description == "no component 'rafd' logs here; there are: http, raft")
+        #expect(error?.description == "unknown log component 'rafd'; available: http, raft")
     }
 
     @Test func `fields of a level that is off are not evaluated`() {
@@ -165,7 +165,7 @@ private struct Bench {
 
     // MARK: Repeats
 
-    @Test func `a repeated message is counted, and summed up when its window ends`() throws {
+    @Test func `a repeated message is counted, and summarized when its window ends`() throws {
         let bench = Bench()
         let logger = bench.log.logger(for: "disk")
         func slow(_ group: UInt64) { logger.with(group: group).warning("slow", ["ms": 5]) }
@@ -184,7 +184,7 @@ private struct Bench {
         #expect(bench.metrics.text.contains("\ncairn_log_lines_suppressed_total 15\n"))
     }
 
-    @Test func `a sweep and a flush bring the summaries that nothing else would`() {
+    @Test func `a sweep and a flush write the pending summaries`() {
         let bench = Bench()
         let logger = bench.log.logger(for: "disk")
         func slow() { logger.warning("slow") }
@@ -199,7 +199,7 @@ private struct Bench {
         #expect(bench.sink.lines.last?.contains(#""fields":{"suppressed":2}"#) == true)
     }
 
-    @Test func `counting repeats takes bounded room, and forgetting one sums it up`() {
+    @Test func `counting repeats takes bounded memory, and an evicted window is summarized`() {
         var options = Log.Options()
         options.repeatsMax = 1
         let bench = Bench(options)
@@ -209,7 +209,7 @@ private struct Bench {
         say(0)
         for group in 1...127 as ClosedRange<UInt64> { say(group) }
         #expect(bench.sink.lines.count == 128)
-        say(128)  // group 0 makes room
+        say(128)  // group 0 is evicted
         #expect(bench.sink.lines.count == 130)
         #expect(bench.sink.lines[128].contains(#""group":0,"message":"again","fields":{"supp"#))
     }
@@ -236,7 +236,7 @@ private struct Bench {
         #expect(next.values.allSatisfy { $0 == 500 } && next.count == 4)
     }
 
-    @Test func `a slow sink never holds a caller up, and what is dropped is counted`() throws {
+    @Test func `a slow sink never blocks a caller, and dropped lines are counted`() throws {
         var options = Log.Options()
         options.repeatsMax = .max
         options.queueByteCountMax = 4 << 10
@@ -267,7 +267,7 @@ private struct Bench {
 
     @Test func `a pipe takes every byte, however slowly it is read`() throws {
         let pipe = Pipe()
-        let text = String(repeating: "0123456789abcde\n", count: 1 << 15)  // eight pipes full
+        let text = String(repeating: "0123456789abcde\n", count: 1 << 15)  // eight pipe buffers
         let reader = DispatchQueue(label: "reader")
         let read = Mutex<Data>(Data())
         let done = DispatchSemaphore(value: 0)

@@ -3,7 +3,7 @@ import Telemetry
 import Testing
 
 @Suite struct MetricsTests {
-    @Test func `the text is what Prometheus reads`() throws {
+    @Test func `the output is in Prometheus's text format`() throws {
         let registry = Registry()
         let requests = registry.counter(
             "cairn_requests_total", "Requests.\nBy \\ code.", labels: ["method", "code"])
@@ -42,7 +42,7 @@ import Testing
         #expect(read.types.count == 3)
     }
 
-    @Test func `the reader of these tests is strict`() {
+    @Test func `the tests' parser is strict`() {
         for bad in [
             "a 1\n", "# HELP a b\na 1\n", "# HELP a b\n# TYPE a counter\na 1",
             "# HELP a b\n# TYPE a counter\na 1\na 1\n", "# HELP a \\b\n# TYPE a counter\n",
@@ -67,7 +67,7 @@ import Testing
         #expect(counts == [2, 4, 6, 8])
     }
 
-    @Test func `what threads count at the same time adds up exactly`() throws {
+    @Test func `concurrent increments add up exactly`() throws {
         let registry = Registry()
         let counter = registry.counter("cairn_adds_total", "Adds.")
         let gauge = registry.gauge("cairn_level", "Level.")
@@ -91,7 +91,9 @@ import Testing
         #expect(lanes == 1_600)
     }
 
-    @Test func `label values beyond the limit count together, and the text says whose`() throws {
+    @Test func `label values beyond the limit are merged, and the overflow names the metric`()
+        throws
+    {
         let registry = Registry(childCountMax: 2)
         let family = registry.counter("cairn_logins_total", "Logins.", labels: ["user"])
         for user in ["a", "b", "c", "d", "a"] { family.child(user).add() }
@@ -131,7 +133,7 @@ import Testing
         }
     }
 
-    @Test func `what is counted elsewhere never goes back`() {
+    @Test func `a mirrored counter never decreases`() {
         let registry = Registry()
         let counter = registry.counter("cairn_things_total", "Things.")
         counter.advance(to: 7)
@@ -144,7 +146,7 @@ import Testing
         #expect(registry.text.contains("# TYPE cairn_work_seconds_total counter\n"))
     }
 
-    @Test func `children that are not shown again are gone`() {
+    @Test func `replacing a family's children removes the omitted ones`() {
         let registry = Registry(childCountMax: 2)
         let peers = registry.seconds("cairn_trip_seconds", "Trips.", labels: ["peer"])
         peers.show([

@@ -1,4 +1,4 @@
-internal import Foundation  // The names in a folder.
+internal import Foundation  // For listing a folder.
 internal import Glibc
 
 /// The path of a program of this package, which is built into the same folder as this one.
@@ -13,22 +13,22 @@ package func builtProgram(_ name: String) -> String {
 ///
 /// `@unchecked Sendable`: one thread reads its lines, and one thread does the rest.
 package final class Child: @unchecked Sendable {
-    /// Of the process.
+    /// The process ID.
     package let number: Int32
     /// The pipe that `readLine` reads; nil if the program writes to files.
     private let pipe: Int32?
     private var unread: [UInt8] = []
-    /// Once the process has ended, and its number may be another's.
+    /// The exit code, once the process has exited and its ID may be reused.
     private var code: Int32?
 
     package struct CannotStart: Error { let path: String, code: Int32 }
 
-    /// What `readLine` returns. The other goes where this process writes.
+    /// The stream that `readLine` reads. The other stream is inherited from this process.
     package enum Stream { case output, errors }
 
     /// - Parameters:
-    ///   - program: one of this package by its name, any other by its path.
-    ///   - variables: all that the program gets; those of this process, if absent.
+    ///   - program: the name of a program in this package, or the path of any other program.
+    ///   - variables: the program's whole environment; by default, the environment of this process.
     package init(
         _ program: String, _ arguments: [String], variables: [String: String]? = nil,
         reading stream: Stream = .output
@@ -44,7 +44,7 @@ package final class Child: @unchecked Sendable {
             errors: stream == .errors ? ends[1] : 2)
     }
 
-    /// A program that writes to files: to a single one, if `errors` is absent.
+    /// Starts a program that writes to files. Both streams go to `output` if `errors` is nil.
     package init(
         _ program: String, _ arguments: [String], variables: [String: String]? = nil,
         output: String, errors: String? = nil
@@ -77,7 +77,8 @@ package final class Child: @unchecked Sendable {
         unsafe posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0)
         unsafe posix_spawn_file_actions_adddup2(&actions, output, 1)
         unsafe posix_spawn_file_actions_adddup2(&actions, errors, 2)
-        // Nothing else: it would keep another test's pipe open, or a port taken.
+        // Close all other descriptors, which would keep another test's pipe open or its port in
+        // use.
         let open = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")) ?? []
         for descriptor in 3...(open.compactMap { Int32($0) }.max() ?? 3) + 16 {
             unsafe posix_spawn_file_actions_addclose(&actions, descriptor)
@@ -109,7 +110,7 @@ package final class Child: @unchecked Sendable {
         }
     }
 
-    /// Waits for its end. 128 and more: it was ended by a signal.
+    /// Waits for the process to exit. A code of 128 or more means that a signal ended it.
     @discardableResult
     package func exitCode() -> Int32 {
         if let code { return code }
@@ -124,7 +125,7 @@ package final class Child: @unchecked Sendable {
         if code == nil { _ = Glibc.kill(number, signal) }
     }
 
-    /// Waits for its end. Returns the remaining lines.
+    /// Waits for the process to exit, and returns the remaining lines.
     @discardableResult
     package func end() -> [String] {
         var lines: [String] = []
@@ -133,7 +134,7 @@ package final class Child: @unchecked Sendable {
         return lines
     }
 
-    /// Returns the remaining lines.
+    /// Kills the process, and returns the remaining lines.
     @discardableResult
     package func kill() -> [String] {
         signal(SIGKILL)

@@ -1,12 +1,12 @@
 internal import Synchronization
 package import World
 
-/// Time that moves when the test says so.
+/// A clock that advances only when the test advances it.
 package final class ManualClock: Clock {
     private let start: Int64
     private let passed = Atomic<UInt64>(0)
 
-    /// - Parameter wall: nanoseconds since 1970, from which the wall clock goes on.
+    /// - Parameter wall: the wall clock's initial time, in nanoseconds since 1970.
     package init(wall start: Int64 = 0) {
         self.start = start
     }

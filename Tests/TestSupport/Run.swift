@@ -1,11 +1,11 @@
-internal import Foundation  // Files.
+internal import Foundation  // For reading files.
 
-/// One run of a program, to its end.
+/// The result of running a program to completion.
 package struct Run: Equatable {
-    /// 128 and more: it was ended by a signal.
+    /// The exit code. A code of 128 or more means that a signal ended the program.
     package let code: Int32
     package let output: String
-    /// What it wrote to standard error.
+    /// The program's standard error.
     package let talk: String
 
     package init(code: Int32, output: String, talk: String) {
@@ -15,14 +15,14 @@ package struct Run: Equatable {
     }
 
     /// - Parameters:
-    ///   - program: one of this package by its name, any other by its path.
-    ///   - variables: all that the program gets.
-    ///   - file: takes the output, which isn't read then.
+    ///   - program: the name of a program in this package, or the path of any other program.
+    ///   - variables: the program's whole environment.
+    ///   - file: a file that receives the output, which is then not read back.
     package init(
         _ program: String, _ arguments: [String], variables: [String: String] = [:],
         output file: String? = nil
     ) throws {
-        // Files, because servers that the program leaves behind would keep pipes open.
+        // Use files, because servers that the program leaves behind would keep pipes open.
         let folder = try ScratchFolder()
         let child = try Child(
             program, arguments, variables: variables, output: file ?? folder("output"),

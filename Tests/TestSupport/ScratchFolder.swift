@@ -1,7 +1,7 @@
-internal import Foundation  // Folders and files.
+internal import Foundation  // For folders and files.
 
-/// A folder of a test's own, gone with it and with all that is in it. On a disk, which /tmp often is
-/// not.
+/// A test's temporary folder, which is deleted with its contents when this object is released. It
+/// is in /var/tmp, because /tmp is often not on a disk.
 package final class ScratchFolder: Sendable {
     package let path = "/var/tmp/cairn-\(UUID().uuidString)"
 
@@ -26,16 +26,17 @@ package func withFolder(_ body: (String) async throws -> Void) async throws {
     try await body(folder.path)
 }
 
-/// Makes of a RocksDB database that is open what a machine that stops now would find on its disk: the
-/// files without the memory. Locks and RocksDB's own talk stay behind.
+/// Copies an open RocksDB database as a crash would leave it: the files, without the data in
+/// memory. Lock files and RocksDB's info logs are not copied.
 package func copyAsAfterCrash(_ database: String, to copy: String) throws {
     let files = FileManager.default
     func names() throws -> [String] {
         try files.contentsOfDirectory(atPath: database)
             .filter { $0 != "LOCK" && !$0.hasPrefix("LOG") }.sorted(by: >)
     }
-    // It may flush or compact meanwhile. The manifest goes before the tables, so what it names is
-    // whole; and if that is gone, or more has come, the names are others.
+    // RocksDB may flush or compact meanwhile. The manifest is copied before the tables, so the
+    // tables that it names are complete. If a file is deleted or added, the listing changes and the
+    // copy is repeated.
     while true {
         let before = try names()
         try files.createDirectory(atPath: copy, withIntermediateDirectories: false)

@@ -1,10 +1,10 @@
 internal import Glibc
 
-/// A file system of its own with little room, in memory, there until released.
+/// A small in-memory file system, which stays mounted until this object is released.
 package final class SmallDisk: Sendable {
     private let path: String
 
-    /// Nil where this process may not mount one.
+    /// Mounts the file system; nil if this process isn't allowed to mount.
     package init?(at path: String, byteCount: Int) {
         self.path = path
         _ = unsafe mkdir(path, 0o700)

@@ -20,7 +20,7 @@ def run(*words, check=True, **options):
 
 
 def wait_until(condition, seconds):
-    """Gives the seconds that it took."""
+    """Returns the elapsed seconds."""
     start = time.monotonic()
     while not condition():
         assert time.monotonic() - start < seconds, f"not within {seconds} s"
@@ -48,7 +48,7 @@ class Nodes(contextlib.ExitStack):
         return [node.get(name) for node in self.admin("storage", "list")]
 
     def connect(self, node=1):
-        """Gives a function that sends a request to a node, and gives status and body."""
+        """Returns a function that sends a request to a node, and returns status and body."""
         connection = http.client.HTTPSConnection(
             "127.0.0.1", self.port + 10 * node, context=ssl._create_unverified_context(), timeout=60)
 

@@ -38,7 +38,7 @@ enum ClusterWriter {
         while true { try await Task.sleep(for: .seconds(60)) }
     }
 
-    /// Every pair of every state is counted again before a node takes it up.
+    /// Recomputes each state's digest from its key-value pairs, before a node opens that state.
     private static func audit(_ folder: String, nodeCount: Int) throws {
         for number in 1...nodeCount {
             let path = "\(folder)/n\(number)/state"
@@ -51,8 +51,8 @@ enum ClusterWriter {
     }
 }
 
-/// Reads its number, then writes one after another. `@unchecked Sendable`: all of it happens on the
-/// node's lane.
+/// A caller that reads its latest number, then writes one number after another.
+/// `@unchecked Sendable`: it runs only on the node's lane.
 private final class Writer: RequestClient, @unchecked Sendable {
     private let caller: Int
     private let host: ReplicaHost

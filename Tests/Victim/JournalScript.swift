@@ -2,8 +2,9 @@ package import Journal
 package import Platform
 internal import World
 
-/// What batch `number` of `victim journal` holds, for the writer and for the test: in each group an
-/// entry at index `number`, whose term and payload follow from it, and a hard state.
+/// The contents of batch `number` of `victim journal`, shared by the writer and the test. Each
+/// group gets a hard state, and an entry at index `number` whose term and payload are derived from
+/// that number.
 package enum JournalScript {
     package static let groups: ClosedRange<UInt64> = 1...3
     package static let folder = "journal"
@@ -18,7 +19,7 @@ package enum JournalScript {
         return settings
     }
 
-    /// Makes the journal where there is none, or where a kill left less than a segment of it.
+    /// Opens the journal. Creates it if there is none, or if a kill left less than one segment.
     package static func open(_ files: SystemFiles) throws -> (Journal, Recovery) {
         let clock = SystemClock.shared
         if try !files.list(".").contains(folder) { try files.makeFolder(folder) }

@@ -2,7 +2,7 @@ internal import Journal
 internal import Platform
 internal import World
 
-/// Writes to a journal, and says the number of each batch for which `write` has returned.
+/// Writes to a journal, and prints the number of each batch for which `write` has returned.
 enum JournalWriter {
     static func run(_ words: [String]) throws {
         let files = try SystemFiles(root: words[0])

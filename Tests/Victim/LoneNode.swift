@@ -50,7 +50,8 @@ enum LoneNode {
 
     private static func end(_ reason: String) -> Never {
         say("failed \(reason)")
-        // At once: `exit` takes down what RocksDB's threads still use, and crashes now and then.
+        // Exit at once: `exit` destroys state that RocksDB's threads still use, and sometimes
+        // crashes.
         _exit(1)
     }
 
@@ -73,7 +74,7 @@ enum LoneNode {
     }
 }
 
-/// What is written: numbers that rise by one, in turn to so many keys.
+/// The data that the nodes write: consecutive numbers, which go to `keyCount` keys in turn.
 enum Numbers {
     static let keyCount: UInt64 = 100
 
@@ -91,7 +92,8 @@ enum Numbers {
                         isDescending: false))))
     }
 
-    /// The latest number, if all are there that must be with it; otherwise what is wrong.
+    /// Returns the latest number if the numbers are consecutive, and otherwise a description of the
+    /// error.
     static func latest(in answer: [UInt8]) -> String {
         guard let pairs = decoded(MapPairs.self, answer)?.pairs else { return "wrong: no pairs" }
         var numbers: [UInt64] = []
@@ -114,8 +116,8 @@ enum Numbers {
     }
 }
 
-/// Writes one number after another, each until it is acknowledged. `@unchecked Sendable`: all of it
-/// happens on the node's lane.
+/// Writes one number after another, each until it is acknowledged. `@unchecked Sendable`: it runs
+/// only on the node's lane.
 private final class Writer: RequestClient, @unchecked Sendable {
     private let host: ReplicaHost
     private let descriptor: Int32
@@ -156,7 +158,8 @@ private final class Writer: RequestClient, @unchecked Sendable {
     }
 }
 
-/// Asks until it gets an answer and the node is whole. `@unchecked Sendable` as above.
+/// Retries a read until it succeeds and the node has fully recovered. `@unchecked Sendable`: it
+/// runs only on the node's lane.
 private final class Looker: RequestClient, @unchecked Sendable {
     private let host: ReplicaHost
     private let id: NodeID

@@ -28,7 +28,8 @@ func say(_ line: String) {
     guard unsafe Glibc.write(1, bytes, bytes.count) == bytes.count else { exit(0) }
 }
 
-/// So small that logs are cut, segments used again and states flushed within a second.
+/// Lowers the limits, so that logs are compacted, segments are reused and states are flushed within
+/// a second.
 func shrink(_ settings: inout HostSettings, _ journal: inout JournalSettings) {
     journal.segmentByteCount = 512 << 10
     journal.segmentCountMax = 32

@@ -1,7 +1,7 @@
 internal import Schema
 
-/// What the callers of `victim cluster` write, for them and for the test: each has a key of its own, to
-/// which it writes numbers that rise.
+/// The data that the callers of `victim cluster` write, shared by them and the test. Each caller
+/// writes increasing numbers to its own key.
 package enum WriterRules {
     package static let callerCount = 8
 
@@ -10,7 +10,7 @@ package enum WriterRules {
 
     static func key(of caller: Int) -> [UInt8] { Array("caller-\(caller)".utf8) }
 
-    /// The number, then bytes that follow from it.
+    /// The value for a number: its digits, then padding that is derived from it.
     static func value(_ number: UInt64) -> [UInt8] {
         let filling = (0..<Int(number % 700)).map {
             UInt8(truncatingIfNeeded: number &+ UInt64($0))
@@ -18,7 +18,7 @@ package enum WriterRules {
         return Array("\(number) ".utf8) + filling
     }
 
-    /// What a caller says of the answer to its first question.
+    /// The line that a caller reports for the answer to its first read.
     static func found(_ bytes: [UInt8], by caller: Int) -> String {
         guard let pairs = decoded(MapPairs.self, bytes) else {
             return "wrong: caller \(caller) read \(bytes)"

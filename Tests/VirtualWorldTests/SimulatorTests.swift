@@ -34,7 +34,7 @@ import World
         }
     }
 
-    /// Calls itself and another by turns, with a hop each time.
+    /// An actor that repeatedly calls an actor on another lane, with a hop each time.
     actor Caller {
         let lane: any Lane
         private let other: Counter
@@ -120,11 +120,11 @@ import World
         simulator.run(for: .seconds(1))
         let times = fired.withLock { $0 }
         #expect(times.count == 1)
-        // A tenth fast: 100 of its milliseconds are over after 90 true ones.
+        // The clock is 10 % fast, so 100 of its milliseconds pass in 90 true ones.
         #expect(times.allSatisfy { $0.nanoseconds / 1_000_000 == 90 })
     }
 
-    @Test func `what a long job sends keeps nobody waiting who has other work meanwhile`() {
+    @Test func `work that a long job sends does not delay the receiver's earlier work`() {
         let simulator = Simulator(seed: 1)
         let machine = Machine(name: "a", simulator: simulator)
         let seen = Mutex<[Int]>([])
@@ -145,7 +145,7 @@ import World
         #expect(seen.withLock { $0 } == [1, 2, 3])
     }
 
-    @Test func `what was to happen on a machine that crashed does not happen`() {
+    @Test func `pending jobs of a crashed machine don't run`() {
         let simulator = Simulator(seed: 1)
         let machine = Machine(name: "a", simulator: simulator)
         let count = Atomic(0)
@@ -161,7 +161,7 @@ import World
 }
 
 extension Mutex where Value == Int {
-    /// A mutex that several can hold.
+    /// A shared reference to a mutex.
     final class Box: Sendable {
         let value: Mutex<Int>
         init(_ value: Int) { self.value = Mutex(value) }

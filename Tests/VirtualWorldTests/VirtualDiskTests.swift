@@ -3,8 +3,8 @@ import World
 
 @testable import VirtualWorld
 
-/// Each test is about what a power cut may leave, so each looks at many seeds: what must hold has
-/// to hold for all, and what may happen has to be seen.
+/// Tests what a power cut may leave on a disk. Each test runs many seeds: a guarantee must hold for
+/// all of them, and each possible outcome must occur.
 @Suite struct VirtualDiskTests {
     /// Runs `work` on a machine's disk, cuts the power after `delay`, and returns the machine.
     static func machine(
@@ -29,7 +29,7 @@ import World
         return buffer
     }
 
-    /// Which byte fills each sector of a file, or nil for a sector of several.
+    /// The byte that fills each sector of a file; nil for a sector with mixed bytes.
     static func sectors(of file: [UInt8]) -> [UInt8?] {
         stride(from: 0, to: file.count, by: 512).map { start in
             let sector = file[start..<min(start + 512, file.count)]
@@ -37,7 +37,7 @@ import World
         }
     }
 
-    @Test func `what was synced survives, whatever came after it`() {
+    @Test func `synced data survives, whatever came after it`() {
         for seed in 0..<100 as Range<UInt64> {
             let machine = Self.machine(seed: seed) { files in
                 do {
@@ -78,7 +78,7 @@ import World
         #expect(seen == all)
     }
 
-    @Test func `a power cut within a sync leaves it done or undone, never what came behind it`() {
+    @Test func `a power cut during a sync may keep its write, but never a later one`() {
         var seen: Set<UInt8?> = []
         for seed in 0..<200 as Range<UInt64> {
             var settings = DiskSettings()
@@ -94,7 +94,7 @@ import World
                     try file.syncData()
                     try file.write([Self.buffer(2, count: 512)], at: 0)
                     try file.syncData()
-                    // The job goes on past the cut, which is not to be seen on the disk.
+                    // The job continues past the power cut, but this write must not reach the disk.
                     try file.write([Self.buffer(3, count: 512)], at: 0)
                     try file.syncData()
                 } catch {
@@ -129,9 +129,9 @@ import World
         #expect(0 < kept && kept < 100)
     }
 
-    /// Two processes of one machine, the first of which is killed before it has synced.
+    /// Two processes run on one machine in turn. The first is killed before it syncs.
     @Test(arguments: [false, true])
-    func `what a killed process wrote is there for the next, and durable once that has synced`(
+    func `the next process sees a killed process's writes, which a sync makes durable`(
         isSynced: Bool
     ) {
         var kept = 0
@@ -164,7 +164,7 @@ import World
         #expect(isSynced ? kept == 100 : 0 < kept && kept < 100)
     }
 
-    @Test func `a full disk refuses, and takes again when there is room`() {
+    @Test func `a full disk refuses writes, and accepts them again when there is space`() {
         var settings = DiskSettings()
         settings.byteCountMax = 6000
         let machine = Self.machine(seed: 1, settings: settings) { files in

@@ -4,7 +4,7 @@ import VirtualWorld
 import World
 
 @Suite struct VirtualNetworkTests {
-    /// Notes what it gets, by its first byte.
+    /// Records the first byte of each message that it receives.
     final class Ear: LinkHandler {
         let heard = Mutex<[UInt8]>([])
         let ends = Mutex<[NetworkError]>([])
@@ -91,7 +91,7 @@ import World
         #expect(pair.far.heard.withLock { $0 } == Array(0..<100))
     }
 
-    @Test func `with faults messages are lost, doubled and overtaken, the same for a seed`() {
+    @Test func `with faults messages are lost, duplicated and reordered, the same for a seed`() {
         var settings = NetworkSettings()
         settings.lossProbability = 0.1
         settings.doubleProbability = 0.1
@@ -120,7 +120,7 @@ import World
         #expect(pair.near.ends.withLock { $0 } == [.timedOut(after: .seconds(5))])
     }
 
-    @Test func `nobody listening, or another than expected, is told apart`() {
+    @Test func `a missing listener and an unexpected peer give different errors`() {
         let alone = Pair(seed: 1)
         alone.connect()
         alone.simulator.run(for: .seconds(1))
@@ -146,7 +146,7 @@ import World
         #expect(pair.near.ends.withLock { $0 } == [.timedOut(after: .seconds(5))])
     }
 
-    @Test func `a crash ends the links of a machine for both sides`() {
+    @Test func `a crash ends a machine's connections on both sides`() {
         let pair = Pair(seed: 1)
         pair.listen()
         pair.connect()
@@ -154,10 +154,10 @@ import World
         pair.b.crash()
         pair.simulator.run(for: .seconds(1))
         #expect(pair.near.ends.withLock { $0 } == [.reset])
-        #expect(pair.far.ends.withLock { $0 }.isEmpty, "the dead hear nothing")
+        #expect(pair.far.ends.withLock { $0 }.isEmpty, "a crashed process gets no callback")
     }
 
-    @Test func `a link takes no more than its bound, and says when it takes more`() {
+    @Test func `a connection buffers no more than its limit, and reports when it drains`() {
         let outcomes = Mutex<[WriteOutcome]>([])
         let pair = Pair(seed: 1, count: 0)
         let sender = Ear { link in

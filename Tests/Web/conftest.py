@@ -147,7 +147,7 @@ def session_of(browser):
     @functools.cache
     def session_of(user):
         context = browser.new_context(ignore_https_errors=True)
-        body = {"name": user.name, "password": user.password, "cookie": True, "program": "tests"}
+        body = {"name": user.name, "password": user.password, "cookie": True, "client_name": "tests"}
         assert context.request.post(f"{url()}/api/v1/login", data=body, headers={"Origin": url()}).ok
         return context.storage_state()
 

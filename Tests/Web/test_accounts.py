@@ -29,7 +29,7 @@ def test_administration_is_for_administrators_only(open_page, anna, bob):
 
 def test_other_websites_log_nobody_in(browser, anna):
     context = browser.new_context(ignore_https_errors=True)
-    body = {"name": anna.name, "password": anna.password, "cookie": True, "program": "tests"}
+    body = {"name": anna.name, "password": anna.password, "cookie": True, "client_name": "tests"}
     for origin, status in (("https://evil.example", 403), (url(), 200)):
         response = context.request.post(f"{url()}/api/v1/login", data=body, headers={"Origin": origin})
         assert response.status == status

@@ -389,19 +389,19 @@ Deno.test("a BlurHash decodes to its original colours", () => {
 });
 
 Deno.test("the cluster is called healthy only on evidence, and the worst problem comes first", () => {
-    const node = { state: "active", is_reached: true, problems: [], chunks: 100 };
+    const node = { state: "active", reachable: true, problems: [], chunks: 100 };
     const titles = (changes, storageChanges, lastNode = node) => {
         const storage = {
             state: "healthy",
             chunks_lost: 0,
             chunks_below_target: 0,
-            copies_left: 0,
+            replicas_missing: 0,
             seconds_left: null,
             ...storageChanges,
         };
         const status = {
-            is_well: false,
-            may_fail: 1,
+            healthy: false,
+            failure_tolerance: 1,
             nodes: [node, node, lastNode],
             storage,
             ...changes,
@@ -409,20 +409,20 @@ Deno.test("the cluster is called healthy only on evidence, and the worst problem
         return [overallHealth, replicaHealth, repairProgress].map((part) => part(status).title)
             .join(" | ");
     };
-    const down = { ...node, is_reached: false };
+    const down = { ...node, reachable: false };
     const stuck = { state: "degraded", needs_operator: true };
-    assertEqual(titles({ is_well: true }), "Healthy | Fully replicated | Idle");
+    assertEqual(titles({ healthy: true }), "Healthy | Fully replicated | Idle");
     assertEqual(
-        titles({ is_well: true }, {}, { ...down, state: "drained" }),
+        titles({ healthy: true }, {}, { ...down, state: "drained" }),
         "Healthy | Fully replicated | Idle",
     );
     assertEqual(titles({}, { state: "unknown" }), "Checking replicas | Not known yet | Idle");
     assertEqual(
-        titles({ may_fail: 0 }, stuck, down),
+        titles({ failure_tolerance: 0 }, stuck, down),
         "Degraded: 1 of 3 nodes is unreachable | Replicas unavailable | Waiting",
     );
     assertEqual(
-        titles({}, { state: "degraded", chunks_below_target: 1200, copies_left: 1200 }),
+        titles({}, { state: "degraded", chunks_below_target: 1200, replicas_missing: 1200 }),
         "Degraded: replicas are missing | 1,200 chunks under-replicated | 1,200 replicas to copy",
     );
     assertEqual(

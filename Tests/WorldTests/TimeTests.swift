@@ -19,7 +19,7 @@ import World
         }
     }
 
-    @Test func `dates are read as others write them, up to the last that fits`() {
+    @Test func `dates in other RFC 3339 forms are parsed, up to the largest that fits`() {
         let second = WallTime(nanosecondsSince1970: 1_795_292_103 * 1_000_000_000)
         for text in [
             "2026-11-21T20:15:03Z", "2026-11-21t20:15:03.000z", "2026-11-21T22:15:03+02:00",

@@ -3,9 +3,9 @@ import Glibc
 import TestSupport
 import Testing
 
-/// What an administrator types, and what comes of it.
+/// Tests of the `cairn admin` commands.
 @Suite(.ownThread) struct AdminCommandTests {
-    @Test func `settings are shown, changed, planned and given back`() throws {
+    @Test func `settings can be shown, set, previewed and reset`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let all = try server.cairn("admin", "settings", "get")
@@ -33,7 +33,7 @@ import Testing
         }
     }
 
-    @Test func `of two administrators at once the second is told to look again`() throws {
+    @Test func `the second of two concurrent administrators gets a conflict`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let set = { (value: String) in
@@ -43,14 +43,14 @@ import Testing
             #expect(try set("Ours").code == 0)
             let second = try set("Mine")
             #expect(second.code == 1)
-            #expect(second.talk.contains("not at 0 any more; read it again"), "\(second.talk)")
+            #expect(second.talk.contains("no longer at 0; read it again"), "\(second.talk)")
             #expect(
                 try server.cairn("admin", "settings", "get", "cluster.title").output == "Ours\n")
             #expect(server.stop() == 0)
         }
     }
 
-    @Test func `accounts are made, changed, let in by a token of their own, and closed`() throws {
+    @Test func `accounts can be created, updated, authenticated by token and deleted`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let added = try server.cairn(
@@ -71,7 +71,7 @@ import Testing
             #expect(try server.cairn("admin", "user", "disable", "ada").code == 0)
             let refused = try server.cairn("kv", "get", "a", token: token)
             #expect(refused.code == 1)
-            #expect(refused.talk.contains("no active administrator"), "\(refused.talk)")
+            #expect(refused.talk.contains("an active administrator"), "\(refused.talk)")
             let last = try server.cairn("admin", "user", "disable", "admin")
             #expect(last.code == 1)
             #expect(last.talk.contains("administrator"), "\(last.talk)")
@@ -83,7 +83,7 @@ import Testing
         }
     }
 
-    @Test func `who owns a node's folder makes a token when all are lost`() throws {
+    @Test func `the owner of a node's data folder can create a token when all are lost`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let old = try server.made("token")
@@ -99,7 +99,7 @@ import Testing
             #expect(made.code == 0, "\(made.talk)")
             let token = try value(of: "token", in: made.output)
             #expect(try server.cairn("kv", "put", "a", "1", token: token).code == 0)
-            // Others may use the old one, or have found it.
+            // The old token may be in use by others, or may have leaked.
             #expect(try server.cairn("kv", "get", "a", token: old).output == "1\n")
             let tokens = try server.cairn("admin", "user", "tokens", "admin", token: token).output
             let first = try #require(tokens.split(separator: "\n").dropFirst().first)
@@ -113,7 +113,8 @@ import Testing
             #expect(audit.contains("cluster"), "\(audit)")
 
             let nobody = try recover("eve", data)
-            #expect(nobody.code == 1 && nobody.talk.contains("these: admin"), "\(nobody.talk)")
+            #expect(
+                nobody.code == 1 && nobody.talk.contains("choose one of: admin"), "\(nobody.talk)")
             let other = folder + "/other"
             #expect(try Run(["init", "--data", other]).code == 0)
             let elsewhere = try recover("admin", other)
@@ -122,13 +123,13 @@ import Testing
         }
     }
 
-    @Test func `groups and shards are shown, and what can't be done is refused`() throws {
+    @Test func `groups and shards are listed, and impossible changes are refused`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let group = try server.cairn("admin", "group", "describe", "0")
             #expect(group.output.contains("led by node 1"), "\(group.output)\(group.talk)")
             let balance = try server.cairn("admin", "group", "balance", "--dry-run")
-            #expect(balance.output.contains("spread evenly"), "\(balance.output)")
+            #expect(balance.output.contains("leaders are balanced"), "\(balance.output)")
             let unknown = try server.cairn("admin", "group", "describe", "77")
             #expect(unknown.code == 1)
             #expect(unknown.talk.contains("group list"), "\(unknown.talk)")
@@ -178,7 +179,7 @@ import Testing
             }
             let refused = try join([])
             #expect(refused.exitCode() == 1)
-            #expect(refused.talk.contains("name fewer with --roles"), "\(refused.talk)")
+            #expect(refused.talk.contains("request fewer with --roles"), "\(refused.talk)")
             let storage = try join(["--roles", "storage,gateway"])
             let keys = try FileManager.default.contentsOfDirectory(atPath: other + "/data/tls")
             #expect(!keys.contains("authority.key"), "\(keys)")
@@ -194,17 +195,18 @@ import Testing
         }
     }
 
-    @Test func `the last node is neither drained nor replaced by nothing`() throws {
+    @Test func `the last node can't be drained, or replaced without a successor`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let drain = try server.cairn("admin", "node", "drain", "1")
             #expect(drain.code == 1)
-            #expect(drain.talk.contains("node 1 is the last one"), "\(drain.talk)")
+            #expect(drain.talk.contains("node 1 is the last active node"), "\(drain.talk)")
             let plan = try server.cairn("admin", "node", "replace", "1", "--dry-run")
-            #expect(plan.output.contains("Nothing was done"), "\(plan.output)\(plan.talk)")
+            #expect(
+                plan.output.contains("Dry run: nothing was changed"), "\(plan.output)\(plan.talk)")
             let own = try server.cairn("admin", "node", "replace", "1", "--by", "1")
             #expect(own.code == 1)
-            #expect(own.talk.contains("its own place"), "\(own.talk)")
+            #expect(own.talk.contains("can't replace itself"), "\(own.talk)")
             let add = try server.cairn("admin", "node", "add")
             #expect(add.output.contains("--join 127.0.0.1:"), "\(add.output)\(add.talk)")
             let undrain = try server.cairn("admin", "node", "undrain", "nowhere")
@@ -214,10 +216,10 @@ import Testing
         }
     }
 
-    @Test func `a new machine is told where other machines reach the cluster`() throws {
+    @Test func `a new machine gets the address at which other machines reach the cluster`() throws {
         try withFolder { folder in
             let server = try RunningServer(["--advertise", "mill.example"], folder: folder)
-            // The node tells its addresses soon after the start.
+            // The node reports its addresses soon after it starts.
             var add = ""
             for _ in 0..<300 where !add.contains("--join mill.example:") {
                 add = try server.cairn("admin", "node", "add").output
@@ -242,7 +244,8 @@ import Testing
                 let run = try server.cairn(
                     word.split(separator: " ").map(String.init) + ["--dry-run"])
                 #expect(run.code == 0, "\(word): \(run.talk)")
-                #expect(run.output.contains("Nothing was done"), "\(word): \(run.output)")
+                #expect(
+                    run.output.contains("Dry run: nothing was changed"), "\(word): \(run.output)")
             }
             let refusals = [
                 "admin user remove admin": "last active administrator",
@@ -261,7 +264,7 @@ import Testing
         }
     }
 
-    @Test func `a doctor's report has all of the cluster and none of its secrets`() throws {
+    @Test func `the doctor report covers the whole cluster and contains no secrets`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let path = folder + "/report.json"
@@ -281,17 +284,17 @@ import Testing
         }
     }
 
-    @Test func `watching shows the cluster again and again, without codes for no terminal`() throws
+    @Test func `watch refreshes the status, without escape codes if there is no terminal`() throws
     {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let run = try server.cairn("admin", "watch", "--count", "2", "--every", "200ms")
+            let run = try server.cairn("admin", "watch", "--count", "2", "--interval", "200ms")
             #expect(run.code == 0)
-            #expect(run.output.matches(of: /All is well/).count == 2, "\(run.output)")
-            #expect(run.output.contains("Entries a second"), "\(run.output)")
+            #expect(run.output.matches(of: /Healthy/).count == 2, "\(run.output)")
+            #expect(run.output.contains("Commits per second"), "\(run.output)")
             #expect(!run.output.contains("\u{1b}"))
             let lines = try server.cairn(
-                "admin", "watch", "--count", "2", "--every", "200ms", "--json"
+                "admin", "watch", "--count", "2", "--interval", "200ms", "--json"
             ).output.split(separator: "\n")
             #expect(lines.count == 2)
             #expect(server.stop() == 0)
@@ -315,7 +318,7 @@ import Testing
                 RunningCluster.freeAddresses() + ["--join", "127.0.0.1:\(port)", "--token", token],
                 folder: two)
             #expect(second.line(with: #""message":"ready""#) != nil, "\(second.talk)")
-            // Each holds half of all votes.
+            // Each node holds half of the votes.
             second.signal(SIGKILL)
             _ = second.exitCode()
             let run = try first.cairn("admin", "status", "--timeout", "1s")
@@ -323,16 +326,17 @@ import Testing
             #expect(run.output.contains("The control group has no leader"), "\(run.output)")
             #expect(
                 run.output.contains(
-                    "it needs 2 of its nodes [1, 2], and of these [2] do not answer"),
+                    "it needs 2 of its nodes [1, 2], but [2] are unreachable"),
                 "\(run.output)")
             let doctor = try first.cairn("admin", "doctor", "--timeout", "1s")
             #expect(doctor.output.contains("node 2 (node-"), "\(doctor.output) \(doctor.talk)")
             let change = try first.cairn(
-                "admin", "settings", "set", "audit.kept-count", "200", "--timeout", "1s")
+                "admin", "settings", "set", "audit.max-entries", "200", "--timeout", "1s")
             #expect(change.code == 1)
-            #expect(change.talk.contains("a majority of the nodes has to run"), "\(change.talk)")
+            #expect(
+                change.talk.contains("a majority of the nodes must be running"), "\(change.talk)")
             let deep = try first.answer(to: "GET /health/deep")
-            #expect(deep.contains("no connection with nodes [2]"), "\(deep)")
+            #expect(deep.contains("no connection to nodes [2]"), "\(deep)")
         }
     }
 

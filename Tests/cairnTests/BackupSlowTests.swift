@@ -6,7 +6,7 @@ import Schema
 import TestSupport
 import Testing
 
-/// Backups of a running node, and clusters made of them.
+/// Backs up a running node, and restores clusters from the backups.
 @Suite(.ownThread) struct BackupSlowTests {
     private static func write(_ server: RunningServer, _ pairs: KeyValuePairs<String, String>)
         throws
@@ -22,7 +22,7 @@ import Testing
         return path
     }
 
-    /// A cluster made of a backup, running, and its administrator's token.
+    /// Returns a running cluster restored from a backup, and its administrator's token.
     private static func restored(
         _ name: String, from backups: String, in folder: String, _ flags: [String] = []
     ) throws -> (RunningServer, token: String) {
@@ -37,7 +37,7 @@ import Testing
         return (try RunningServer(folder: home), try value(of: "token", in: run.output))
     }
 
-    @Test func `what was backed up is in a new cluster, as of then or of a moment between`() throws
+    @Test func `a backup restores to a new cluster, as of its end or an earlier time`() throws
     {
         try withFolder { folder in
             let backups = try Self.folder("backups", in: folder)
@@ -51,7 +51,7 @@ import Testing
             let later = try server.cairn(
                 "admin", "backup", "create", "--backups", backups, "--log-only", "--json")
             #expect(later.code == 0, "\(later.talk)")
-            // After the last backup: in no restored cluster.
+            // This write comes after the last backup, so no restored cluster has it.
             try Self.write(server, ["d": "3"])
             #expect(server.stop() == 0)
 
@@ -60,7 +60,7 @@ import Testing
                 try newest.cairn("kv", "range", token: token).output == "a\t2\nb\t1\nc\t2\n")
             #expect(try newest.cairn("admin", "status", token: token).code == 0)
             #expect(try newest.cairn("kv", "put", "e", "4", token: token).code == 0)
-            // The old cluster's token names another authority.
+            // The old cluster's token names another CA.
             #expect(try newest.cairn("kv", "get", "a", token: server.made("token")).code == 1)
             #expect(newest.stop() == 0)
 
@@ -71,7 +71,7 @@ import Testing
         }
     }
 
-    @Test func `files come out of a backup, plain or in a new cluster, as they were then`() throws {
+    @Test func `files are exported or restored from a backup as they were at its time`() throws {
         try withFolder { folder in
             let backups = try Self.folder("backups", in: folder)
             let server = try RunningServer(folder: Self.folder("first", in: folder))
@@ -115,9 +115,9 @@ import Testing
             #expect(old.code == 0, "\(old.output)\(old.talk)")
             #expect(try Data(contentsOf: URL(filePath: plain + "/film")) == first)
             #expect(try Data(contentsOf: URL(filePath: plain + "/note")) == note)
-            #expect(try export("--at", moment).output.contains("2 were there already"))
+            #expect(try export("--at", moment).output.contains("skipped 2 existing files"))
             let mixed = try export("--user", "anna", "--path", "photos")
-            #expect(mixed.code == 1 && mixed.talk.contains("another file is there already"))
+            #expect(mixed.code == 1 && mixed.talk.contains("a different file already exists"))
             #expect(try Data(contentsOf: URL(filePath: plain + "/film")) == first)
             #expect(try export("--user", "anna", "--path", "photos", to: "later").code == 0)
             let later = folder + "/later/anna/photos/2026/film"
@@ -140,13 +140,13 @@ import Testing
         }
     }
 
-    @Test func `a damaged backup is named, and so is a time that none covers`() throws {
+    @Test func `a damaged backup is reported, and so is a time that no backup covers`() throws {
         try withFolder { folder in
             let backups = try Self.folder("backups", in: folder)
             let server = try RunningServer(folder: Self.folder("first", in: folder))
             try Self.write(server, ["a": "1"])
             let unexpected = try server.cairn("admin", "backup", "create", "--backups", backups)
-            #expect(unexpected.code == 1 && unexpected.talk.contains("say --new"))
+            #expect(unexpected.code == 1 && unexpected.talk.contains("add --new"))
             #expect(
                 try server.cairn("admin", "backup", "create", "--backups", backups, "--new").code
                     == 0)
@@ -164,7 +164,8 @@ import Testing
             #expect(damaged.output.contains(blob.suffix(60)), "\(damaged.output)")
 
             #expect(FileManager.default.fileExists(atPath: path + ".damaged"))
-            // What is missing is not carried on, and the next one with states stores it anew.
+            // A log-only backup doesn't build on missing data, and the next full backup stores it
+            // again.
             let carried = try server.cairn(
                 "admin", "backup", "create", "--backups", backups, "--log-only")
             #expect(carried.code == 1 && carried.talk.contains("has lost a part"))
@@ -180,13 +181,15 @@ import Testing
                 "admin", "backup", "restore", "--backups", backups, "--data", folder + "/x",
                 "--dry-run",
             ])
-            #expect(plan.code == 0 && plan.output.contains("Nothing was done"), "\(plan.talk)")
+            #expect(
+                plan.code == 0 && plan.output.contains("Dry run: nothing was changed"),
+                "\(plan.talk)")
             #expect(!FileManager.default.fileExists(atPath: folder + "/x"))
             #expect(server.stop() == 0)
         }
     }
 
-    @Test func `a backup waits while another command writes, and who only looks does not`() throws {
+    @Test func `a backup waits for another writer, but read-only commands don't`() throws {
         try withFolder { folder in
             let backups = try Self.folder("backups", in: folder)
             let server = try RunningServer(folder: Self.folder("first", in: folder))
@@ -198,12 +201,12 @@ import Testing
                         "127.0.0.1:\(try server.port(of: "native"))",
                     ], variables: ["CAIRN_ADMIN_TOKEN": try server.made("token")], reading: .errors)
                 let line = child.readLine()
-                #expect(line?.contains("waits until it is done") == true, "\(line ?? "")")
+                #expect(line?.contains("Waiting for another command") == true, "\(line ?? "")")
                 #expect(try Run(["admin", "backup", "list", "--backups", backups]).code == 0)
                 let plan = try server.cairn(
                     "admin", "backup", "create", "--backups", folder + "/none", "--new",
                     "--keep", "3", "--dry-run")
-                #expect(plan.output.contains("the newest 3 states are kept"), "\(plan.talk)")
+                #expect(plan.output.contains("keep the newest 3 full backups"), "\(plan.talk)")
                 #expect(!FileManager.default.fileExists(atPath: folder + "/none"))
                 return child
             }
@@ -212,7 +215,7 @@ import Testing
         }
     }
 
-    @Test func `a backup that lacks a shard is neither whole nor restored`() throws {
+    @Test func `a backup that lacks a shard is incomplete and is not restored`() throws {
         try withFolder { folder in
             let backups = try Self.folder("backups", in: folder)
             let server = try RunningServer(folder: Self.folder("first", in: folder))
@@ -235,7 +238,7 @@ import Testing
         }
     }
 
-    @Test func `a damaged newest backup is said to be, and can be removed`() throws {
+    @Test func `a damaged newest backup is reported, and can be removed`() throws {
         try withFolder { folder in
             let backups = try Self.folder("backups", in: folder)
             let server = try RunningServer(folder: Self.folder("first", in: folder))

@@ -12,9 +12,9 @@ import TestSupport
 import Testing
 import World
 
-/// Nodes that look after themselves.
+/// Tests of the nodes' automatic maintenance.
 @Suite(.ownThread) struct CareSlowTests {
-    /// Certificates for ten seconds, the least there is: renewed after seven.
+    /// Certificates last ten seconds, the minimum, and are renewed after seven.
     @Test func `a certificate is renewed before it expires, by its node or by another`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(2, in: folder, flags: ["--certificate-life", "10s"])
@@ -22,7 +22,8 @@ import World
             let certificate = second.folder + "/data/tls/node.crt"
             let first = try String(contentsOfFile: certificate, encoding: .utf8)
             #expect(second.line(with: "the certificate was renewed") != nil)
-            // On a slow machine that was before the first was read; then the next one comes.
+            // On a slow machine, the renewal may precede the first read. Then wait for the next
+            // renewal.
             var triesLeft = 100
             while triesLeft > 0, try String(contentsOfFile: certificate, encoding: .utf8) == first {
                 usleep(100_000)
@@ -30,7 +31,7 @@ import World
             }
             #expect(triesLeft > 0)
 
-            // Without the authority's key it has to ask.
+            // Without the CA key, the node has to request its certificate from a peer.
             cluster.kill(1)
             try FileManager.default.removeItem(
                 atPath: second.folder + "/data/tls/authority.key")
@@ -38,7 +39,7 @@ import World
             let asked = cluster.servers[1]
             #expect(asked.line(with: "the certificate was renewed") != nil)
 
-            // New links are taken with it, long after the first one has expired.
+            // New connections use the renewed certificate, long after the first one has expired.
             cluster.kill(0)
             try cluster.restart(0)
             #expect(try cluster.cairn("admin", "status", "--json").output.contains("\"ready\""))
@@ -46,8 +47,9 @@ import World
         }
     }
 
-    /// A year in a box; and one whose clock was a month ahead when it was renewed.
-    @Test func `nodes whose certificates are out of date start, and get others`() throws {
+    /// One node was switched off for a year, and another's clock was a month ahead at its last
+    /// renewal.
+    @Test func `nodes with expired or not yet valid certificates start, and renew them`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(3, in: folder)
             for node in [2, 1, 0] { cluster.kill(node) }
@@ -55,7 +57,7 @@ import World
                 try Self.replaceCertificate(
                     in: cluster.servers[node].folder + "/data", days: days)
             }
-            // Without the authority's key it has to ask one of the others.
+            // Without the CA key, the node has to request its certificate from a peer.
             try FileManager.default.removeItem(
                 atPath: cluster.servers[2].folder + "/data/tls/authority.key")
             for node in 0..<3 {
@@ -68,7 +70,7 @@ import World
         }
     }
 
-    /// By one for the same key that was made so many days from now.
+    /// Replaces the certificate with one for the same key, issued `days` days from now.
     private static func replaceCertificate(in data: String, days: Int64) throws {
         func read(_ name: String) throws -> String {
             try String(contentsOfFile: "\(data)/\(name)", encoding: .utf8)
@@ -85,7 +87,7 @@ import World
         try issued.pem.write(toFile: data + "/tls/node.crt", atomically: true, encoding: .utf8)
     }
 
-    /// Nobody else can know where, and others look for it where it was.
+    /// The peers can't know the new addresses, and keep dialling the old ones.
     @Test func `a node that is started at other addresses is found again`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(3, in: folder)
@@ -98,13 +100,13 @@ import World
         }
     }
 
-    @Test func `who was away hears from a node that has joined since, and leads`() throws {
+    @Test func `a node that was down catches up from a leader that joined meanwhile`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(3, in: folder)
             #expect(cluster.servers[1].stop() == 0)
             try cluster.join()
             var transfer = try cluster.cairn("admin", "group", "transfer-leader", "0", "--to", "4")
-            // It may have to be caught up first.
+            // The node may have to catch up first.
             for _ in 0..<100 where transfer.code != 0 {
                 usleep(100_000)
                 transfer = try cluster.cairn("admin", "group", "transfer-leader", "0", "--to", "4")
@@ -115,7 +117,7 @@ import World
         }
     }
 
-    @Test func `an administrator that is disabled loses its links at once`() async throws {
+    @Test func `a disabled administrator loses its connections at once`() async throws {
         try await withFolder { folder in
             let server = try RunningServer(folder: folder)
             let address = Endpoint(host: "127.0.0.1", port: try server.port(of: "native"))
@@ -142,7 +144,7 @@ import World
 
             let disable = SetAccountStatus(account: number, status: .disabled)
             _ = try await control(.setAccountStatus(disable), by: admin)
-            // Its link is open, and only what the control group says can end it.
+            // The connection is open, so only an update from the control group can close it.
             await #expect(throws: ClientError.self) {
                 for _ in 0..<10_000 { _ = try await other.ask(.status(ClientStatus())) }
             }
@@ -157,7 +159,7 @@ import World
         }
     }
 
-    @Test func `a node that was removed ends, says why, and does not serve again`() throws {
+    @Test func `a removed node exits, says why, and does not serve again`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(2, in: folder)
             let removed = try cluster.cairn("admin", "node", "remove", "2")
@@ -182,14 +184,14 @@ import World
             }
             cluster.kill(1)
             let data = cluster.servers[1].folder + "/data"
-            // In its place: a disk may be mounted there.
+            // Empty the folder in place, since it may be a mount point.
             try FileManager.default.removeItem(atPath: data + "/replicas/journal")
             try cluster.restart(1)
             let names = try FileManager.default.contentsOfDirectory(atPath: data + "/replicas")
             #expect(names.contains { $0.hasPrefix("set-aside-") })
-            #expect(cluster.servers[1].line(with: "what the node had of its groups is gone") != nil)
+            #expect(cluster.servers[1].line(with: "the node's replica data is gone") != nil)
             #expect(cluster.servers[1].line(with: #""message":"ready""#) != nil)
-            // It votes again: without the first one these two are a majority.
+            // The node votes again: without the first node, the other two are a majority.
             cluster.kill(0)
             #expect(try cluster.cairn("kv", "put", "key 5", "5").code == 0)
             #expect(
@@ -203,12 +205,12 @@ import World
             ])
             #expect(lost.code == 1)
             #expect(lost.talk.contains("belongs to no cluster yet"), "\(lost.talk)")
-            #expect(lost.talk.contains("let it join anew"), "\(lost.talk)")
+            #expect(lost.talk.contains("join it as a new node"), "\(lost.talk)")
         }
     }
 
-    /// Whoever had the authority's key once can sign any name, but has not the node's key.
-    @Test func `a node with the right name and another key is not talked to`() throws {
+    /// An attacker who once had the CA key can sign any name, but doesn't have the node's key.
+    @Test func `a node with the right name and another key is rejected`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(2, in: folder)
             #expect(try cluster.cairn("kv", "put", "a", "1").code == 0)
@@ -225,7 +227,8 @@ import World
             try key.write(toFile: certificates[0].0, atomically: true, encoding: .utf8)
             try Self.replaceCertificate(in: data, days: 0)
             try cluster.restart(1, awaiting: #""message":"started""#)
-            #expect(cluster.servers[0].line(with: "link refused", "another key than node 2") != nil)
+            #expect(
+                cluster.servers[0].line(with: "connection rejected", "pinned for node 2") != nil)
             #expect(try cluster.cairn("kv", "put", "a", "2", "--timeout", "2s").code == 1)
 
             cluster.kill(1)
@@ -237,14 +240,14 @@ import World
         }
     }
 
-    @Test func `a cluster that can have no more nodes says so to the next`() async throws {
+    @Test func `a full cluster tells the next node why it can't join`() async throws {
         try await withFolder { folder in
             let cluster = try RunningCluster(1, in: folder)
             let made = try cluster.cairn("token", "create", "--uses", "100", "--json").output
             let text = try value(of: "token", in: made)
             let door = Endpoint(host: "127.0.0.1", port: try cluster.servers[0].port(of: "native"))
             let loop = try EventLoop(name: "joining", mayBlock: true)
-            // They are never started: a place is taken by who was let in.
+            // These nodes are never started: an admitted node already counts towards the limit.
             for number in 2...Int(ControlLimits().presentNodeCountMax) {
                 let ports = [7401, 7402] as [UInt16]
                 let joining = Joining(
@@ -264,8 +267,8 @@ import World
         }
     }
 
-    /// Of no node is the disk mounted, as after a power cut.
-    @Test func `disks that were not mounted are taken back, with all that is on them`() throws {
+    /// No node has its disk mounted, as after a power cut.
+    @Test func `disks that are mounted late are accepted with all their data`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(3, in: folder)
             #expect(try cluster.cairn("kv", "put", "a", "1").code == 0)
@@ -279,9 +282,9 @@ import World
             }
             for node in 0..<3 {
                 try cluster.restart(node, awaiting: #""message":"started""#)
-                #expect(cluster.servers[node].line(with: "what the node had of its groups") != nil)
+                #expect(cluster.servers[node].line(with: "replica data is gone") != nil)
             }
-            // With nobody to say that the cluster goes on, they wait, and say for what.
+            // Without a peer that confirms a running cluster, the nodes wait and report why.
             let health = try cluster.servers[0].answer(to: "GET /health/ready")
             #expect(health.contains("if a disk belongs at \(folder)"), "\(health)")
             for node in 0..<3 {
@@ -292,14 +295,14 @@ import World
             }
             for node in 0..<3 {
                 try cluster.restart(node, awaiting: #""message":"started""#)
-                #expect(cluster.servers[node].line(with: "was missing is here again") != nil)
+                #expect(cluster.servers[node].line(with: "the missing disk is back") != nil)
             }
             #expect(try cluster.cairn("kv", "get", "a").output == "1\n")
             #expect(try cluster.cairn("kv", "put", "a", "2").code == 0)
         }
     }
 
-    /// The control group can do without it, and that is not all that was on it.
+    /// The control group doesn't need this disk, but a shard does.
     @Test func `a disk that only a shard needs may be mounted later`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(3, in: folder)
@@ -321,12 +324,12 @@ import World
             try files.removeItem(atPath: replicas)
             try files.moveItem(atPath: folder + "/disk", toPath: replicas)
             try cluster.restart(2)
-            #expect(cluster.servers[2].line(with: "was missing is here again") != nil)
+            #expect(cluster.servers[2].line(with: "the missing disk is back") != nil)
             #expect(try cluster.status().code == 0)
         }
     }
 
-    @Test func `the only node does not begin anew without its disk`() throws {
+    @Test func `the only node does not start afresh without its disk`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(1, in: folder)
             #expect(try cluster.cairn("kv", "put", "a", "1").code == 0)
@@ -382,7 +385,7 @@ import World
             let full = try cluster.cairn("admin", "shard", "remove", "2")
             #expect(full.code == 1 && full.talk.contains("slots"), "\(full.talk)")
 
-            // With all of its shards.
+            // The backup includes all shards.
             let backups = folder + "/backups"
             #expect(
                 try cluster.cairn("admin", "backup", "create", "--backups", backups, "--new").code
@@ -394,12 +397,12 @@ import World
 
             // Two thousand slots take a while, a few at a time.
             #expect(try cluster.cairn("admin", "shard", "split", "1", "--to", "2").code == 0)
-            let kept = try cluster.cairn("admin", "shard", "keep", "4000-4095", "--json")
-            #expect(kept.code == 0 && kept.output.contains(#""givenUp":96"#), "\(kept.output)")
+            let kept = try cluster.cairn("admin", "shard", "cancel-move", "4000-4095", "--json")
+            #expect(kept.code == 0 && kept.output.contains(#""cancelled":96"#), "\(kept.output)")
         }
     }
 
-    /// Once it is as it should be; nil if it never is.
+    /// Waits for the row to reach the expected state. Returns nil if it never does.
     private func row(
         of shard: UInt64, by client: ClusterClient, when isFit: (ShardRow) -> Bool
     ) async throws -> ShardRow? {

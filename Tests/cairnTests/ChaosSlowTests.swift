@@ -2,12 +2,14 @@ import Foundation  // Paths.
 import TestSupport
 import Testing
 
-/// What `make chaos` does at length. The program itself judges; what it found is in its last lines.
+/// Short versions of `make chaos`. The chaos program does the checking, and prints its findings
+/// last.
 @Suite(.ownThread, .serialized) struct ChaosSlowTests {
     private static let root = URL(filePath: #filePath).deletingLastPathComponent()
         .appending(path: "../..").standardizedFileURL
 
-    /// Unoptimised, and beside other tests: no bound on time that a busy machine breaks.
+    /// The build is unoptimised and shares the machine, so there are no time limits that load could
+    /// break.
     private func run(_ words: String..., check: (Int32, String) -> Void) throws {
         try withFolder { folder in
             let program = builtProgram("cairn-chaos")
@@ -19,21 +21,21 @@ import Testing
         }
     }
 
-    @Test func `three nodes bear a minute of faults, and lose nothing`() throws {
+    @Test func `three nodes survive a minute of faults, and lose nothing`() throws {
         try run("run", "--for", "60s", "--seed", "7") { code, output in
             #expect(code == 0, "\(output)")
             #expect(output.contains("are linearizable"), "\(output)")
         }
     }
 
-    @Test func `no original of three nodes is left, and no request went unanswered`() throws {
+    @Test func `all three nodes are replaced, and every request is answered`() throws {
         try run("replace") { code, output in
             #expect(code == 0, "\(output)")
             #expect(output.contains("3 joined, 3 removed"), "\(output)")
         }
     }
 
-    @Test func `strangers at every port change nothing`() throws {
+    @Test func `unauthenticated connections to every port have no effect`() throws {
         try run("strangers") { code, output in #expect(code == 0, "\(output)") }
     }
 }

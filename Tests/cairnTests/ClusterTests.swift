@@ -3,11 +3,11 @@ import Glibc
 import TestSupport
 import Testing
 
-/// Clusters of real processes, as whoever types the commands sees them.
+/// Tests clusters of real processes through the command line.
 @Suite(.ownThread) struct ClusterTests {
     // MARK: One node
 
-    @Test func `what was written is there after a stop and after a kill`() throws {
+    @Test func `writes survive a stop and a kill`() throws {
         try withFolder { folder in
             let first = try RunningServer(folder: folder)
             #expect(try first.cairn("kv", "put", "a", "1").code == 0)
@@ -35,7 +35,7 @@ import Testing
             #expect(try server.cairn("kv", "range").output == "a\t3\nb\t4\n")
             let cut = try server.cairn("kv", "range", "--limit", "1", "--json")
             #expect(
-                cut.output == #"{"pairs":[{"key":"a","value":"3"}],"isCut":true}"# + "\n")
+                cut.output == #"{"pairs":[{"key":"a","value":"3"}],"truncated":true}"# + "\n")
             #expect(try server.cairn("kv", "del", "a").code == 0)
             let gone = try server.cairn("kv", "get", "a")
             #expect(gone == Run(code: 1, output: "", talk: "cairn kv get: there is no key a\n"))
@@ -43,7 +43,7 @@ import Testing
         }
     }
 
-    @Test func `a cluster is made in an empty folder only, for its owner only`() throws {
+    @Test func `init needs an empty folder, and makes it private to its owner`() throws {
         try withFolder { folder in
             let data = folder + "/data"
             let made = try Run(["init", "--data", data])
@@ -55,23 +55,24 @@ import Testing
             }
             let again = try Run(["init", "--data", data])
             #expect(again.code == 1)
-            #expect(again.talk.contains("is a node's already"), "\(again.talk)")
+            #expect(again.talk.contains("already belongs to a node"), "\(again.talk)")
             let other = try Run(["init", "--data", folder])
             #expect(other.code == 1)
             #expect(other.talk.contains("is not empty (data)"), "\(other.talk)")
         }
     }
 
-    @Test func `a cluster for which there is no room is not made, and the way on is told`() throws {
+    @Test func `init on a full disk creates no cluster, and says what to do`() throws {
         try withFolder { folder in
-            // Files may not be as large as the journal's: to the program, the disk is full.
+            // The file size limit is below the journal's size, so the disk seems full to the
+            // program.
             let run = try Run(["init", "--data", folder + "/data"], limit: "-f 10000")
             #expect(run.code == 1)
             #expect(run.talk.contains("free space on this disk"), "\(run.talk)")
         }
     }
 
-    @Test func `a token that is none, mistyped, foreign or for another use is told`() throws {
+    @Test func `a malformed, mistyped, foreign or misused token is reported`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let token = try server.made("token")
@@ -85,18 +86,18 @@ import Testing
             let other = String(foreign[start.lowerBound...].prefix { $0 != "\"" })
             let run = try server.cairn("kv", "get", "a", token: other)
             #expect(run.code == 1)
-            #expect(run.talk.contains("not of this cluster's authority"), "\(run.talk)")
+            #expect(run.talk.contains("not signed by this cluster's authority"), "\(run.talk)")
             let join = try server.cairn("token", "create", "--json").output
             let begin = try #require(join.range(of: "cairn-join-"))
             let joining = String(join[begin.lowerBound...].prefix { $0 != "\"" })
             let wrong = try server.cairn("kv", "get", "a", token: joining)
             #expect(wrong.code == 64)
-            #expect(wrong.talk.contains("for nodes that join"), "\(wrong.talk)")
+            #expect(wrong.talk.contains("this is a join token"), "\(wrong.talk)")
             #expect(server.stop() == 0)
         }
     }
 
-    @Test func `who cannot be reached is named at once`() throws {
+    @Test func `an unreachable node is reported at once`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let token = try server.made("token")
@@ -106,7 +107,7 @@ import Testing
                 ["admin", "status", "--address", "127.0.0.1:\(port)"],
                 variables: ["CAIRN_ADMIN_TOKEN": token])
             #expect(run.code == 1)
-            #expect(run.talk.contains("nobody listens at 127.0.0.1:\(port)"), "\(run.talk)")
+            #expect(run.talk.contains("connection refused by 127.0.0.1:\(port)"), "\(run.talk)")
         }
     }
 
@@ -115,7 +116,7 @@ import Testing
             let server = try RunningServer(folder: folder)
             let run = try server.cairn("admin", "node", "remove", "1")
             #expect(run.code == 1)
-            #expect(run.talk.contains("node 1 is the last one"), "\(run.talk)")
+            #expect(run.talk.contains("node 1 is the last active node"), "\(run.talk)")
             let unknown = try server.cairn("admin", "node", "remove", "7")
             #expect(unknown.code == 1)
             #expect(unknown.talk.contains("list the nodes"), "\(unknown.talk)")
@@ -123,11 +124,11 @@ import Testing
         }
     }
 
-    @Test func `a load is measured and ends with one line of figures`() throws {
+    @Test func `a load test ends with one line of statistics`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let run = try server.cairn(
-                "bench", "mixed", "--callers", "8", "--seconds", "1", "--json")
+                "bench", "mixed", "--clients", "8", "--seconds", "1", "--json")
             #expect(run.code == 0, "\(run.talk)")
             #expect(run.output.hasPrefix(#"{"operations_per_second":"#), "\(run.output)")
             #expect(run.output.contains(#""errors":0"#), "\(run.output)")

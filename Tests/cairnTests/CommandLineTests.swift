@@ -3,9 +3,9 @@ import CommandLine
 import TestSupport
 import Testing
 
-/// The program as it was built, seen from outside.
+/// Black-box tests of the built program's command line.
 @Suite(.ownThread) struct CommandLineTests {
-    @Test func `help is for standard output`() throws {
+    @Test func `help goes to standard output`() throws {
         for line in [["--help"], ["-h"], ["help"]] {
             let run = try Run(line)
             #expect(run.code == 0)
@@ -24,7 +24,7 @@ import Testing
         #expect(run == Run(code: 0, output: "cairn \(version)\n", talk: ""))
     }
 
-    @Test func `a wrong word exits with 64 and names the nearest right one`() throws {
+    @Test func `an unknown word exits with 64 and suggests the nearest known word`() throws {
         let flag = try Run(["server", "--client-lisen", "127.0.0.1:1", "--data", "d"])
         #expect(flag.code == 64)
         #expect(flag.output.isEmpty)
@@ -59,7 +59,7 @@ import Testing
         }
     }
 
-    @Test func `everything wrong in a configuration is told at once`() throws {
+    @Test func `all errors in a configuration are reported at once`() throws {
         try withFile("{\n  \"idle-timout\": \"5s\"\n}") { path in
             let run = try Run(
                 ["server", "--check", "--data=d", "--config", path, "--request-body-max", "64M"],
@@ -109,7 +109,7 @@ import Testing
                 "cairn server: environment CAIRN_CONFIG: cannot read /: Is a directory\n"))
     }
 
-    @Test func `a rate of nothing is refused, as no server could hold to it`() throws {
+    @Test func `a rate of zero is refused`() throws {
         let run = try Run(["server", "--check", "--data=d", "--upload-rate-min", "0"])
         #expect(run.code == 64)
         #expect(run.talk.hasPrefix("cairn server: --upload-rate-min 0: must be a size, "))
@@ -124,7 +124,7 @@ import Testing
             "\(run.talk)")
     }
 
-    @Test func `a file without end is not read to its end`() throws {
+    @Test func `an endless file is not read to its end`() throws {
         let run = try Run(["server", "--data=d", "--config", "/dev/zero"])
         #expect(run.code == 64)
         #expect(run.talk.contains("/dev/zero:1:1: larger than the 1048576 bytes allowed"))
@@ -141,9 +141,9 @@ extension Run {
     /// A run of `cairn`.
     ///
     /// - Parameters:
-    ///   - variables: all that the program gets.
-    ///   - limit: what `ulimit` is told before.
-    ///   - file: takes the output, which isn't read then.
+    ///   - variables: the whole environment.
+    ///   - limit: the arguments for `ulimit`.
+    ///   - file: receives the output, which isn't read then.
     init(
         _ arguments: [String], variables: [String: String] = [:], limit: String? = nil,
         output file: String? = nil

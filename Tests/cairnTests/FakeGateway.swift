@@ -2,7 +2,7 @@ import Foundation  // Threads and files.
 import Glibc
 import Synchronization
 
-/// An HTTP server on the loopback address whose answers a test makes up.
+/// An HTTP server on the loopback address whose responses a test defines.
 final class FakeGateway: Sendable {
     struct Request: Sendable {
         /// The path and query after `/api/v1/`.
@@ -14,7 +14,7 @@ final class FakeGateway: Sendable {
     struct Answer {
         var status = 200
         var body: String
-        /// A larger length than the body has makes the connection break off.
+        /// Declaring more bytes than the body has simulates a broken connection.
         var declaredByteCount: Int?
     }
 

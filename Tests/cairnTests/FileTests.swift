@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 import World
 
-/// What people do with their files, through a real server.
+/// Tests of file operations through a real server.
 @Suite(.ownThread) struct FileTests {
     private func write(_ byteCount: Int, to path: String) throws -> Data {
         let source = try #require(FileHandle(forReadingAtPath: "/dev/urandom"))
@@ -15,14 +15,15 @@ import World
         return bytes
     }
 
-    @Test func `folders go in and come out as they were, over HTTPS`() throws {
+    @Test func `folders survive a round trip over HTTPS`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder, isPlain: false)
             let anna = try Person("anna", of: server, isPlain: false)
             try FileManager.default.createDirectory(
                 atPath: folder + "/photos/2026", withIntermediateDirectories: true)
             var contents: [String: Data] = [:]
-            // None, in the log, in one request, and in chunks of which some are the same.
+            // The sizes cover empty files, inline files, single requests, and chunked files with
+            // duplicate chunks.
             for (name, byteCount) in [
                 ("empty", 0), ("small", 10_000), ("2026/medium é", 3_000_000),
                 ("2026/large", 9_500_000),
@@ -50,7 +51,7 @@ import World
         }
     }
 
-    @Test func `files are moved, copied, replaced, removed and brought back`() throws {
+    @Test func `files are moved, copied, replaced, removed and restored`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let anna = try Person("anna", of: server)
@@ -93,7 +94,7 @@ import World
         }
     }
 
-    @Test func `a new quota counts at once, and a deleted account's drive is gone`() throws {
+    @Test func `a new quota applies at once, and a deleted account's drive is gone`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let anna = try Person("anna", of: server)
@@ -126,7 +127,7 @@ import World
         }
     }
 
-    @Test func `a folder is got as it was at some time, deleted files included`() throws {
+    @Test func `a folder is downloaded as of an earlier time, including deleted files`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let anna = try Person("anna", of: server)
@@ -167,7 +168,7 @@ import World
         ])
     }
 
-    @Test func `what is too long is refused, and the server goes on`() throws {
+    @Test func `oversized requests are refused, and the server keeps running`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let client = try Person("anna", of: server).client()
@@ -196,7 +197,7 @@ import World
         }
     }
 
-    /// Made up: nobody has to send them.
+    /// Returns fake hashes, whose chunks are never sent.
     private func hashes(_ count: Int, _ start: Int) -> [String] {
         (0..<count).map { place in
             let digits = String(start + place, radix: 16)
@@ -204,7 +205,7 @@ import World
         }
     }
 
-    @Test func `of two uploads that fit only one by one, one begins`() throws {
+    @Test func `only one of two uploads starts if both together exceed the quota`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let anna = try Person("anna", of: server)
@@ -213,7 +214,7 @@ import World
                 let order = order(name, hashes(sizes.count, start), sizes)
                 return (try? anna.client().ask("POST", "files/upload/init", order)) != nil
             }
-            // 14.4 of 15 GB are promised.
+            // 14.4 of 15 GB are reserved.
             #expect(begin("first", 14_400, 1))
             let areBegun = [begin("one device", 500, 5_000), begin("another", 500, 9_000)]
             #expect(areBegun == [true, false])
@@ -223,7 +224,7 @@ import World
         }
     }
 
-    @Test func `an upload of 512 chunks goes on where it was when the server died`() throws {
+    @Test func `an upload of 512 chunks resumes after the server died`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let anna = try Person("anna", of: server)
@@ -252,7 +253,7 @@ import World
             #expect(missing["upload_id"]?.string == upload)
             #expect(missing["missing_chunks"]?.items.compactMap(\.string) == Array(hashes[300...]))
             try send(300..<512, client)
-            // The answer is lost, and the client asks once more.
+            // The response is lost, and the client retries.
             let end = Array(object([("upload_id", .string(upload))]).text.utf8)
             var ids: Set<String> = []
             for _ in 0..<2 {
@@ -268,7 +269,7 @@ import World
         }
     }
 
-    @Test func `an upload in chunks sends only what is missing, and only what is one's own`() throws
+    @Test func `a chunked upload sends only missing chunks, and reuses only the user's own`() throws
     {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
@@ -303,7 +304,7 @@ import World
             let first = try begin("film", client)
             #expect(first.missing == hashes)
             try send(1, first.id, client)
-            // The client has crashed, and knows nothing of it any more.
+            // The client has crashed, and has forgotten the upload.
             let second = try begin("film", client)
             #expect(second.id == first.id && second.missing == [hashes[0], hashes[2]])
             #expect(throws: CloudClient.Refused.self) { try end(first.id, client) }
@@ -324,7 +325,7 @@ import World
                 client.ask("POST", "files/upload/init", cut)["upload_id"]?.string)
             let refused = #expect(throws: CloudClient.Refused.self) { try end(upload, client) }
             #expect(refused?.status == 400, "the stored chunk has another length")
-            // Who knows the hashes of another person's file can't have its bytes.
+            // Knowing the hashes of another user's file doesn't give access to its bytes.
             #expect(try begin("film", try bert.client()).missing == hashes)
             #expect(server.stop() == 0)
         }
@@ -357,8 +358,8 @@ import World
             #expect(refusal("PUT", "\(file)/%FF", text).hasPrefix("400 "))
             let long = String(repeating: "a", count: 300)
             #expect(refusal("PUT", "\(file)/\(long)", text) == "400 name_too_long")
-            #expect(refusal("PUT", "folders/17/files/a", text) == "404 no_node")
-            #expect(refusal("GET", "files/\(String(repeating: "9", count: 40))") == "404 no_node")
+            #expect(refusal("PUT", "folders/17/files/a", text) == "404 no_item")
+            #expect(refusal("GET", "files/\(String(repeating: "9", count: 40))") == "404 no_item")
             #expect(refusal("PATCH", "files") == "405 method_not_allowed")
             #expect(refusal("GET", "nothing") == "404 not_found")
             let deep = String(repeating: "[", count: 1_000)

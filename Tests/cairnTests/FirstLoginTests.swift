@@ -11,7 +11,7 @@ import World
 @Suite(.ownThread) struct FirstLoginTests {
     private static let hour: UInt64 = 3_600 * 1_000_000_000
 
-    @Test func `a temporary password says itself when it ends`() throws {
+    @Test func `a temporary password encodes its expiry`() throws {
         for time in [0, 1_800_000_000 * 1_000_000_000, 1_000_000 * Self.hour] as [UInt64] {
             let password = try TemporaryPassword.draw(at: time)
             let end = TemporaryPassword.end(of: password)
@@ -38,7 +38,7 @@ import World
             }
 
             let made = try server.cairn(
-                "admin", "user", "add", "ada", "--page", url + "/", "--json")
+                "admin", "user", "add", "ada", "--web-url", url + "/", "--json")
             let link = try value(of: "loginLink", in: made.output)
             #expect(link.hasPrefix(url + "/welcome#"))
             let code = String(link.split(separator: "#")[1])
@@ -66,7 +66,7 @@ import World
                 try ask("login", [("name", "ada"), ("password", "correct horse ada")])
             }
 
-            // One that somebody has had for too long.
+            // This password has expired.
             let old = try TemporaryPassword.draw(at: 0)
             let account = try #require(UInt64(second.prefix { $0 != "-" }))
             let set = SetPassword(

@@ -15,7 +15,7 @@ import Testing
         return false
     }
 
-    /// Begins a long poll. The returned function waits for its answer.
+    /// Starts a long poll. The returned function waits for its response.
     private func waitForChange(at server: RunningServer, _ person: Person) throws -> () throws ->
         String
     {
@@ -65,7 +65,7 @@ import Testing
         }
     }
 
-    @Test func `a long poll tells nothing after its token was revoked`() throws {
+    @Test func `a long poll reveals nothing after its token was revoked`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let anna = try Person("anna", of: server)

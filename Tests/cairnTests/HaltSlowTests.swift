@@ -41,7 +41,8 @@ import Testing
         #expect(try skip("1").talk.contains("no node is halted at entry 1"))
         #expect(try skip(entry).talk.contains("--without 3"))
         let plan = try skip(entry, "--without", "3", "--dry-run")
-        #expect(plan.code == 0 && plan.output.contains("Nothing was done"), "\(plan.talk)")
+        #expect(
+            plan.code == 0 && plan.output.contains("Dry run: nothing was changed"), "\(plan.talk)")
         #expect(try haltedEntry(of: "1", in: three, at: [0, 1]) == entry)
         let done = try skip(entry, "--without", "3")
         try #require(done.code == 0, "\(done.talk)")

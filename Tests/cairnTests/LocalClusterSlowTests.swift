@@ -3,9 +3,9 @@ import RealNodes
 import TestSupport
 import Testing
 
-/// `cluster/local`, as somebody tries Cairn out.
+/// Runs `cluster/local` as a new user would.
 @Suite(.ownThread) struct LocalClusterSlowTests {
-    /// The script, with a folder whose path has spaces, at ports that nobody listens at.
+    /// Runs the script with a folder whose path has spaces, on free ports.
     private struct Local {
         let folder: String
         var port: UInt16
@@ -28,7 +28,7 @@ import Testing
         }
     }
 
-    /// As the lines say that `up` prints, also when the gateway dies that they name.
+    /// Follows the instructions that `up` prints, even after the gateway that they name has died.
     private func useFiles(_ local: Local, in folder: String) throws {
         let env = try local("env")
         var variables = ["HOME": folder]
@@ -53,7 +53,7 @@ import Testing
         #expect(bert.output.contains("export CAIRN_USER=bert\n"), "\(bert)")
     }
 
-    @Test func `it goes up and down, bears what is done to a node, and keeps what it holds`() throws
+    @Test func `the local cluster starts, stops, survives node faults and keeps its data`() throws
     {
         try withFolder { folder in
             var local = try Local(in: folder)
@@ -66,26 +66,27 @@ import Testing
 
             let second = try local("up", "1", folder: folder + "/other")
             #expect(second.code == 1)
-            #expect(second.talk.contains("somebody listens at port"), "\(second.talk)")
+            #expect(second.talk.contains("another process listens on port"), "\(second.talk)")
             #expect(second.talk.contains("LOCAL_PORT="))
 
             #expect(try local("kill", "2").code == 0)
             let dead = try local("pause", "2")
-            #expect(dead.talk.contains("node 2 does not run; restart starts it"), "\(dead.talk)")
+            #expect(
+                dead.talk.contains("node 2 is not running; start it with restart"), "\(dead.talk)")
             #expect(try local("restart", "2").code == 0)
             #expect(try local("pause", "1").code == 0)
             #expect(try local("cairn", "kv", "put", "a", "2").code == 0)
             #expect(try local("kill", "4").talk.contains("there is no node 4"))
 
-            // A node that stands still is woken to be stopped.
+            // A paused node is resumed so that it can be stopped.
             let down = try local("down")
             #expect(down.code == 0, "\(down.talk)")
-            // All of them elsewhere, and none knows where the others are.
+            // All nodes move to other ports, and none knows the new addresses of its peers.
             local.port = try freePort(count: 50)
             let moved = try local("up")
             #expect(moved.code == 0, "\(moved.talk)")
             #expect(try local("cairn", "kv", "get", "a").output == "2\n")
-            #expect(try local("status").output.hasPrefix("All is well.\n"))
+            #expect(try local("status").output.hasPrefix("Healthy\n"))
             #expect(try local("destroy").code == 0)
             #expect(!FileManager.default.fileExists(atPath: local.folder))
         }

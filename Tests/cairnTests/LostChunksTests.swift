@@ -5,7 +5,7 @@ import JSON
 import TestSupport
 import Testing
 
-/// What people and administrators are told about chunks that no node has.
+/// Tests how lost chunks are reported to users and administrators.
 @Suite(.ownThread) struct LostChunksTests {
     private static func save(
         _ bytes: [UInt8], as name: String, _ client: CloudClient
@@ -42,7 +42,9 @@ import Testing
 
             server = try Self.emptied(server)
             let lost = try server.cairn("admin", "storage", "status")
-            #expect(lost.code == 1 && lost.output.contains("3 chunks of files have no copy"))
+            #expect(
+                lost.code == 1 && lost.output.contains("3 chunks of files have no readable replica")
+            )
             #expect(try server.cairn("admin", "status").code == 1)
             // The film has its first chunk again, and still lacks the second.
             _ = try Self.save(head + [4], as: "other", client)
@@ -53,7 +55,7 @@ import Testing
                 let token = path == shared ? nil : anna.token
                 let answer = try server.answer(to: "GET /api/v1/\(path)", token: token)
                 #expect(answer.hasPrefix("HTTP/1.1 503"), "\(path): \(answer.prefix(200))")
-                #expect(answer.contains("no storage node has a good copy"), "\(path)")
+                #expect(answer.contains("no storage node has an intact replica"), "\(path)")
             }
             let part = try client.send("GET", "files/\(film)/download", .none, ["Range: bytes=5-6"])
             #expect(part.status == 206 && part.body == [1, 1])
@@ -85,7 +87,7 @@ import Testing
             #expect(try anna.cairn("rm", "/photo", "--permanent").code == 0)
             try anna.client().ask("DELETE", "trash")
             server = try Self.emptied(server)
-            // The drive lets go of the chunk a moment after the deletion.
+            // The drive releases the chunk shortly after the deletion.
             var backup = try server.cairn(create + ["--log-only"])
             for _ in 0..<10 where backup.code != 0 {
                 backup = try server.cairn(create + ["--log-only"])

@@ -2,9 +2,9 @@ import Foundation  // Files of the repository.
 import TestSupport
 import Testing
 
-/// What a node tells those who watch it.
+/// Tests of a node's metrics and health checks.
 @Suite(.ownThread) struct MetricsTests {
-    /// What is said of a metric, and its samples.
+    /// Returns each metric's description and samples.
     private static func metrics(of server: RunningServer) throws -> String {
         let answer = try server.answer(to: "GET /metrics")
         #expect(answer.hasPrefix("HTTP/1.1 200 "), "\(answer.prefix(200))")
@@ -12,7 +12,7 @@ import Testing
         return String(answer[head.upperBound...])
     }
 
-    @Test func `every layer has metrics, with a sentence for each`() throws {
+    @Test func `every layer has metrics, each with a description`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             #expect(try server.cairn("kv", "put", "a", "1").code == 0)
@@ -22,13 +22,13 @@ import Testing
             for sample in [
                 #"cairn_node_ready 1"#, #"cairn_raft_groups{role="leader"} 3"#,
                 #"cairn_raft_leader{group="0"} 1"#, #"cairn_raft_groups_leaderless 0"#,
-                #"cairn_disk_state{state="well"} 1"#, #"cairn_links_up 0"#,
+                #"cairn_disk_state{state="healthy"} 1"#, #"cairn_peers_connected 0"#,
                 #"cairn_native_requests_total{kind="read"} 1"#,
-                #"cairn_http_requests_total{path="/metrics"} 1"#, "cairn_clock_off 0",
+                #"cairn_http_requests_total{path="/metrics"} 1"#, "cairn_clock_skewed 0",
             ] {
                 #expect(lines.contains { $0 == sample }, "\(sample)")
             }
-            // These are not known beforehand, but not zero.
+            // The exact values are unknown, but must not be zero.
             for name in [
                 "cairn_journal_sync_seconds_count", "cairn_journal_written_bytes_total",
                 "cairn_journal_segments_max", "cairn_state_applied_entries_total",
@@ -36,7 +36,7 @@ import Testing
                 #"cairn_command_stage_seconds_count{stage="durable"}"#,
                 #"cairn_raft_commit_index{group="4294967296"}"#, "process_cpu_seconds_total",
                 "process_resident_memory_bytes", "process_open_fds", "process_threads",
-                "cairn_data_free_bytes", "cairn_certificate_left_seconds",
+                "cairn_data_free_bytes", "cairn_certificate_ttl_seconds",
             ] {
                 let sample = lines.first { $0.hasPrefix(name + " ") }
                 #expect(sample.map { !$0.hasSuffix(" 0") } == true, "\(name): \(sample ?? "-")")
@@ -48,7 +48,7 @@ import Testing
         }
     }
 
-    @Test func `what is named in alerts and on the dashboard is served`() throws {
+    @Test func `all metrics used by alerts and the dashboard are served`() throws {
         let monitoring = URL(filePath: #filePath).deletingLastPathComponent()
             .deletingLastPathComponent().deletingLastPathComponent()
             .appending(path: "cluster/monitoring")
@@ -74,13 +74,13 @@ import Testing
         }
     }
 
-    @Test func `a deep look says how each part is`() throws {
+    @Test func `the deep health check reports each component`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let deep = try server.answer(to: "GET /health/deep")
             #expect(deep.hasPrefix("HTTP/1.1 200 "), "\(deep)")
             for part in ["replicas", "journal", "state", "links", "clock", "certificate"] {
-                #expect(deep.contains(#""\#(part)":"well""#), "\(deep)")
+                #expect(deep.contains(#""\#(part)":"healthy""#), "\(deep)")
             }
             #expect(server.stop() == 0)
         }

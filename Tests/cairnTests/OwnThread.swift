@@ -1,8 +1,8 @@
 import Platform
 import Testing
 
-/// Each test of the suite has a thread to itself, since it blocks while it waits for programs. Of those
-/// that tests share there are as many as processors.
+/// Gives each test of a suite its own thread, since tests block while they wait for processes. The
+/// shared pool has only one thread per processor.
 struct OwnThread: SuiteTrait, TestTrait, TestScoping {
     var isRecursive: Bool { true }
 

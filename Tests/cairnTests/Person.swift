@@ -4,16 +4,16 @@ import JSON
 import TestSupport
 import Testing
 
-/// Somebody with an account, whose commands reach the cluster through one gateway.
+/// A user with an account, whose commands reach the cluster through one gateway.
 struct Person {
     let name: String
-    /// For their log-in.
+    /// The home directory, which stores the user's login.
     let home: String
     let url: String
     let token: String
     private let authority: String?
 
-    /// Makes the account, and replaces the temporary password.
+    /// Creates the account, and replaces the temporary password.
     init(_ name: String, of server: RunningServer, isPlain: Bool = true) throws {
         self.name = name
         home = "\(server.folder)/home of \(name)"
@@ -44,7 +44,7 @@ struct Person {
 }
 
 extension CloudClient {
-    /// The status of the answer, also of a refusal.
+    /// Returns the response's status, even for an error.
     func status(_ method: String, _ path: String, _ body: String? = nil) throws -> Int {
         do {
             return try send(method, path, body.map { .bytes(Array($0.utf8)) } ?? .none).status

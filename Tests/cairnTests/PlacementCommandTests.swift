@@ -13,7 +13,7 @@ import Testing
         let nodes = "a 100 attic\nb 100 cellar  # a comment\n\nc 100 shed\n"
         let before = try run(nodes)
         #expect(before.code == 0)
-        #expect(before.output.hasPrefix("3 nodes, 3 copies of each chunk."), "\(before.output)")
+        #expect(before.output.hasPrefix("3 nodes, 3 replicas of each chunk."), "\(before.output)")
         let after = try run(nodes, ["--add", "d:100:shed", "--json"])
         #expect(after.code == 0)
         #expect(after.output.contains(#""moves":2048,"moves_least":2048"#), "\(after.output)")
@@ -32,7 +32,7 @@ import Testing
             ("a 1\n", ["--remove", "b"], "--remove b: there is no such node in the file"),
             ("# nothing\n", [], "has 0 nodes; 1 to 1000 are allowed"),
         ] as [(String, [String], String)])
-    func `a mistake is named and nothing is done`(
+    func `an invalid argument is reported and nothing is done`(
         _ nodes: String, _ flags: [String], _ reason: String
     ) throws {
         let run = try run(nodes, flags)

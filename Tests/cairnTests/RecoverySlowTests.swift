@@ -2,9 +2,9 @@ import Foundation  // Folders.
 import TestSupport
 import Testing
 
-/// A cluster that loses most of its nodes for good.
+/// A cluster that permanently loses most of its nodes.
 @Suite(.ownThread) struct RecoverySlowTests {
-    @Test func `what is left goes on once its operator says so, and what comes back falls silent`()
+    @Test func `the survivor resumes after a forced recovery, and returning nodes are fenced`()
         throws
     {
         try withFolder { folder in
@@ -21,7 +21,7 @@ import Testing
             #expect(look.output.contains("--accept-loss-of 2,3"))
             #expect(look.output.contains("cairn server --peers"), "they may only have moved")
             let wrong = try three.cairn(at: [0], "admin", "recover-quorum", "--accept-loss-of", "3")
-            #expect(wrong.code == 1 && wrong.talk.contains("name exactly those"))
+            #expect(wrong.code == 1 && wrong.talk.contains("list exactly the unreachable nodes"))
             #expect(try three.cairn(at: [0], "kv", "put", "a", "2", "--timeout", "1s").code == 1)
 
             let done = try three.cairn(
@@ -30,7 +30,8 @@ import Testing
             #expect(try three.cairn(at: [0], "kv", "get", "a").output == "1\n")
             #expect(try three.cairn(at: [0], "kv", "put", "a", "3").code == 0)
 
-            // Two of three once: a quorum among themselves, until they hear of the new epoch.
+            // These two nodes form a quorum of the old membership until they learn of the new
+            // epoch.
             try three.restart(1, awaiting: #""message":"started""#)
             try three.restart(2, awaiting: #""message":"started""#)
             var isSilent = false
@@ -44,12 +45,13 @@ import Testing
             #expect(
                 try three.cairn(at: [1, 2], "kv", "get", "a", "--timeout", "1s").code == 1)
 
-            // Taken back, they begin anew with what the others have, and vote again.
+            // Once readmitted, the nodes start afresh from the survivor's data, and vote again.
             for node in ["2", "3"] {
                 #expect(try three.cairn(at: [0], "admin", "node", "undrain", node).code == 0)
             }
             var groups = ""
-            // Settled: until then a majority of those before counts as well.
+            // Wait for the change to finish. Until then, a majority of the old members is needed
+            // too.
             for _ in 0..<300
             where groups.components(separatedBy: "[1,2,3]").count < 4
                 || groups.contains(#""isSettled":false"#)
@@ -63,8 +65,8 @@ import Testing
         }
     }
 
-    /// Two of three once, so they could elect one of themselves.
-    @Test func `lost nodes that were removed meanwhile end when they come back`() throws {
+    /// The two lost nodes were a majority, so they could elect a leader among themselves.
+    @Test func `lost nodes that were removed meanwhile exit when they come back`() throws {
         try withFolder { folder in
             let three = try RunningCluster(3, in: folder)
             three.kill(1)
@@ -85,7 +87,7 @@ import Testing
         }
     }
 
-    @Test func `the only node goes on with what it can still read of a damaged log`() throws {
+    @Test func `the only node resumes with the readable part of a damaged log`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(1, in: folder)
             for value in ["before", "needle", "after"] {
@@ -97,14 +99,14 @@ import Testing
 
             let look = try cluster.cairn("admin", "recover-quorum")
             #expect(look.code == 1 && look.output.contains("quorum lost"), "\(look.output)")
-            #expect(look.output.contains("on a disk that is damaged"), "\(look.output)")
+            #expect(look.output.contains("on a damaged disk"), "\(look.output)")
             #expect(look.output.contains("--accept-loss-of none"), "\(look.output)")
             let done = try cluster.cairn("admin", "recover-quorum", "--accept-loss-of", "none")
             #expect(done.code == 0, "\(done.talk)")
             #expect(try cluster.cairn("kv", "put", "b", "1").code == 0)
             #expect(try cluster.cairn("kv", "get", "b").output == "1\n")
 
-            // What is in a later epoch is as good in a backup.
+            // Data from a later epoch can be backed up as well.
             let made = try cluster.cairn(
                 "admin", "backup", "create", "--backups", folder + "/kept", "--new")
             #expect(made.code == 0, "\(made.talk)")
@@ -116,7 +118,7 @@ import Testing
         }
     }
 
-    /// Where these bytes are in a file, one of them is another from now on.
+    /// Corrupts one byte wherever this text occurs in a file.
     private static func damage(_ text: String, in folder: String) throws {
         for name in try FileManager.default.contentsOfDirectory(atPath: folder) {
             let handle = try #require(FileHandle(forUpdatingAtPath: "\(folder)/\(name)"))

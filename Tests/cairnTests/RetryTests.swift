@@ -13,7 +13,7 @@ import Testing
     private struct Case {
         let request: String
         let before: [String]
-        /// What happens between the two attempts. The retry must not undo it.
+        /// The requests that are sent between the two attempts. The retry must not undo them.
         let between: [String]
 
         init(before: String..., send request: String, between: String...) {
@@ -25,7 +25,7 @@ import Testing
 
     private static let save = "PUT files/{file_id}/content newer"
     private static let trash = "DELETE files/{file_id}"
-    private static let purge = "DELETE files/{file_id}?for_good=true"
+    private static let purge = "DELETE files/{file_id}?permanent=true"
     private static let restore = "POST files/{file_id}/restore"
     private static let comment = #"POST files/{file_id}/comments {"text":"hello"}"#
     private static let share = #"POST shares {"resource_id":"{file_id}","share_with":["zoe"]}"#
@@ -39,10 +39,10 @@ import Testing
     private static let begin =
         #"POST files/upload/init {"name":"{name}","size":4,"chunk_hashes":["{hash}"]}"#
     private static let chunk = "PUT files/upload/{upload_id}/chunks/{hash} text"
-    private static let draw = "POST me/second-factor"
+    private static let draw = "POST me/two-factor"
     private static let setFactor =
-        #"PUT me/second-factor {"secret":"{secret}","code":"{otp}","password":"{own}"}"#
-    private static let removeFactor = #"POST me/second-factor/remove {"password":"{own}"}"#
+        #"PUT me/two-factor {"secret":"{secret}","code":"{otp}","password":"{own}"}"#
+    private static let removeFactor = #"POST me/two-factor/remove {"password":"{own}"}"#
     private static let form =
         "--cut\r\nContent-Disposition: form-data; name=\"file\"; filename=\"{name}\"\r\n\r\n"
         + "text\r\n--cut--\r\n"
@@ -88,7 +88,7 @@ import Testing
         Case(before: link, send: "DELETE admin/links/{share_id}"),
         Case(send: device, between: "DELETE devices/{device_id}"),
         Case(before: device, send: "DELETE devices/{device_id}"),
-        Case(send: #"POST notifications/seen {"notification_id":"0"}"#),
+        Case(send: #"POST notifications/read {"notification_id":"0"}"#),
         Case(send: #"POST access-requests {"resource_id":"{file_id}"}"#),
         Case(send: token),
         Case(before: token, "GET me/tokens", send: "DELETE me/tokens/{token_id}"),
@@ -110,7 +110,7 @@ import Testing
         Case(send: #"PUT me/password {"password":"{own}","new_password":"another horse"}"#),
     ]
 
-    /// Routes that ignore the key, and the status of their retry. The log-out has to come last.
+    /// Routes that ignore the key, and the status of their retry. The logout has to come last.
     private static let casesWithoutKey = [
         (Case(send: #"POST login {"name":"zoe","password":"correct horse zoe"}"#), 200),
         (Case(before: account, send: #"POST login/link {"code":"{user_id}-{password}"}"#), 200),
@@ -175,7 +175,7 @@ import Testing
         #expect(search.exitCode() == 1)
     }
 
-    /// Bodies are part of a request, and visitors of different links don't share keys.
+    /// Bodies are part of a request, and guests of different links don't share keys.
     private func checkOtherContent(_ fixture: Fixture) throws {
         let long = String(repeating: "x", count: 20_000)
         for (index, request) in [
@@ -225,7 +225,8 @@ import Testing
                 Case(
                     before: Self.account,
                     send: login
-                        + #","new_password":"a long password","display_name":"A","program":""}"#),
+                        + #","new_password":"a long password","display_name":"A","client_name":""}"#
+                ),
                 400
             ),
         ] {
@@ -272,7 +273,8 @@ import Testing
             _ = try cluster.cairn("admin", "user", "set", "anna", "--administrator")
         }
 
-        /// Runs what has to come before, and returns the request with its names filled in.
+        /// Sends the prerequisite requests, and returns the request with its placeholders filled
+        /// in.
         func prepare(_ item: Case) throws -> String {
             caseCount += 1
             values["name"] = "n\(caseCount).example"
@@ -342,7 +344,7 @@ import Testing
             ].map { path in
                 let answer = try send("GET " + path)
                 #expect(answer.status == 200, "\(path): \(answer)")
-                // These fall in the background, some time after a file is deleted.
+                // These values decrease in the background, some time after a file is deleted.
                 return answer.body.replacing(/"(used|file_count)":\d+/, with: "")
             }
         }

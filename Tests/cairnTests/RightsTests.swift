@@ -4,7 +4,7 @@ import JSON
 import TestSupport
 import Testing
 
-/// Every route of the OpenAPI document, asked by every kind of caller.
+/// Sends every route of the OpenAPI document as every kind of caller.
 @Suite(.ownThread) struct RightsTests {
     /// The owner has a folder, and has shared it with the three roles and by a link that may read.
     private enum Caller: CaseIterable {
@@ -18,8 +18,8 @@ import Testing
     private static let commenters = editors.union([.commenter])
     private static let editors: Set<Caller> = [.editor, .owner]
 
-    /// The callers that are let in, and their requests: method, path and body. `Fixture` fills in the
-    /// names in braces with things of the owner.
+    /// The callers that are allowed, and their requests: method, path and body. `Fixture` fills in
+    /// the names in braces with the owner's resources.
     private static let table: [(callers: Set<Caller>, requests: String)] = [
         (
             anybody,
@@ -105,15 +105,15 @@ import Testing
             DELETE admin/links/{share_id}
             """
         ),
-        // These are about the caller's own account. The log-out has to come last.
+        // These routes concern the caller's own account. The logout has to come last.
         (
             accounts,
             """
             GET me
             PUT me/password {}
-            POST me/second-factor
-            PUT me/second-factor {}
-            POST me/second-factor/remove {}
+            POST me/two-factor
+            PUT me/two-factor {}
+            POST me/two-factor/remove {}
             GET me/tokens
             POST me/tokens {"name":"program"}
             GET gateways
@@ -132,14 +132,14 @@ import Testing
             GET devices
             POST devices/register {"device_name":"phone"}
             GET notifications
-            POST notifications/seen {"notification_id":"0"}
+            POST notifications/read {"notification_id":"0"}
             POST access-requests {"resource_id":"{file_id}"}
             POST logout
             """
         ),
     ]
 
-    @Test func `every route lets in the callers that the table names, and no others`() throws {
+    @Test func `every route allows the callers that the table names, and no others`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let fixture = try Fixture(server)
@@ -205,7 +205,8 @@ import Testing
             }
         }
 
-        /// Makes what the request names, since an earlier caller may have removed it.
+        /// Creates the resources that the request refers to, since an earlier caller may have
+        /// removed them.
         private func prepare(_ request: String) throws {
             requestCount += 1
             values["name"] = "n\(requestCount).example"

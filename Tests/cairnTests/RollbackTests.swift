@@ -6,7 +6,7 @@ import Testing
 
 /// Clients that remember ids, ETags and cursors while their cluster goes back in time.
 @Suite(.ownThread) struct RollbackTests {
-    /// What one series of changes has given out.
+    /// The ids, ETags and cursors that one series of changes has issued.
     private struct Issued {
         var ids: Set<String> = []
         var etag = ""

@@ -4,7 +4,7 @@ import RealNodes
 import Testing
 import TestSupport
 
-/// The first node, and others that join it one after the other.
+/// A cluster of real processes: a first node, and others that join it one by one.
 final class RunningCluster {
     let folder: String
     private(set) var servers: [RunningServer] = []
@@ -29,7 +29,7 @@ final class RunningCluster {
         while servers.count < count { try join() }
     }
 
-    /// Flags for a node that others find again.
+    /// Returns flags with fixed free ports, so that peers find the node after a restart.
     static func freeAddresses() throws -> [String] {
         [
             "--node-listen", "127.0.0.1:\(try freePort())",
@@ -57,7 +57,7 @@ final class RunningCluster {
         try nodes.map { "127.0.0.1:\(try servers[$0].port(of: "native"))" }.joined(separator: ",")
     }
 
-    /// A command as the administrator, who knows all nodes or those of `nodes`, from 0.
+    /// Runs a command as the administrator, against all nodes or the zero-based `nodes`.
     func cairn(at nodes: [Int]? = nil, _ words: String...) throws -> Run {
         try cairn(at: nodes, words)
     }
@@ -74,8 +74,8 @@ final class RunningCluster {
         ]
     }
 
-    /// Once all is well, or as it is after some minutes: on a busy machine leaders change, and disks
-    /// seem to stall.
+    /// Returns the status once the cluster is healthy, or after a few minutes. On a busy machine,
+    /// leaders change and disks seem to stall.
     func status(_ flags: String...) throws -> Run {
         var status = try cairn(["admin", "status"] + flags)
         for _ in 0..<300 where status.code != 0 {
@@ -92,7 +92,7 @@ final class RunningCluster {
         return try #require(Int(groups[map.upperBound...].prefix { $0.isNumber }))
     }
 
-    /// Starts a node that has ended, from 0, where it was.
+    /// Restarts a stopped node at its old addresses. `node` is zero-based.
     func restart(
         _ node: Int, flags: [String] = [], awaiting part: String = #""message":"ready""#
     ) throws {
@@ -124,7 +124,7 @@ final class RunningCluster {
         }
     }
 
-    /// Starts a node that has ended, from 0, where it never was.
+    /// Restarts a stopped node at new addresses. `node` is zero-based.
     func move(_ node: Int) throws {
         servers[node] = try RunningServer(
             try Self.freeAddresses(), folder: servers[node].folder)

@@ -3,15 +3,15 @@ import Glibc
 import Synchronization
 import TestSupport
 
-/// A server in a process of its own, with a folder of its own, at ports of the system's choice.
+/// A server in its own process and folder, on ports that the system chooses.
 final class RunningServer {
     private let child: Child
     private let lines: LogLines
-    /// The data folder is in it.
+    /// The folder that contains the data folder.
     let folder: String
 
-    /// Makes a cluster, unless the flags join one or the folder is a node's already, and returns
-    /// when the server says that it is ready, or what else is awaited, or has ended.
+    /// Creates a cluster, unless the flags join one or the folder already belongs to a node.
+    /// Returns when the server logs that it is ready, logs the awaited text, or exits.
     init(
         _ flags: [String] = [], folder: String, isPlain: Bool = true,
         variables: [String: String] = [:],
@@ -25,7 +25,7 @@ final class RunningServer {
             try made.output.write(
                 toFile: folder + "/made", atomically: true, encoding: .utf8)
         }
-        // As few descriptors as a shell may allow.
+        // Use the lowest file descriptor limit that a shell is likely to set.
         let arguments =
             [
                 "-c", #"ulimit -Sn 256; exec "$0" "$@""#, builtProgram("cairn"),
@@ -46,12 +46,12 @@ final class RunningServer {
         child.exitCode()
     }
 
-    /// What `init` said, as JSON.
+    /// Returns a field of the JSON output of `init`.
     func made(_ name: String) throws -> String {
         try value(of: name, in: String(contentsOfFile: folder + "/made", encoding: .utf8))
     }
 
-    /// A command to the cluster, as its administrator.
+    /// Runs a command against the cluster, as its administrator.
     func cairn(_ words: String..., token: String? = nil) throws -> Run {
         try cairn(words, token: token)
     }
@@ -69,7 +69,7 @@ final class RunningServer {
         child.signal(signal)
     }
 
-    /// Asks it to end and waits for that.
+    /// Stops the server and waits for it to exit.
     func stop() -> Int32 {
         signal(SIGTERM)
         return exitCode()
@@ -79,7 +79,7 @@ final class RunningServer {
         child.exitCode()
     }
 
-    /// The first line, of those that came and those to come, with all of the parts.
+    /// Returns the first log line that contains all parts, waiting for it if necessary.
     func line(with parts: String...) -> String? {
         lines.first { line in parts.allSatisfy { line.contains($0) } }
     }
@@ -89,7 +89,7 @@ final class RunningServer {
 
     var talk: String { lines.all.joined(separator: "\n") }
 
-    /// Where it listens: the first address in the log's field of that name.
+    /// Returns the port of the first address in the named log field.
     func port(of field: String) throws -> UInt16 {
         guard let line = line(with: #""message":"started""#),
             let start = line.range(of: "\"\(field)\":\"127.0.0.1:"),

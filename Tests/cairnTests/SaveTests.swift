@@ -56,7 +56,7 @@ import Testing
     }
 
     private func checkChecksumsAndRetries(_ way: Saver.Way, _ saver: Saver) throws {
-        // Empty, in the log, and in a chunk.
+        // The contents cover an empty file, an inline file and a file of one chunk.
         for content in ["", "small", String(repeating: "large", count: 5_000)] {
             let name = "retries \(way) \(content.count)"
             let base = try saver.save(.name, name, "base").text("etag")
@@ -91,7 +91,7 @@ import Testing
         let stated = try saver.begin("chunks", ["c", "d"], ["checksum": sha256("cd")])
         #expect(try saver.send(stated).text("checksum") == sha256("cd"))
 
-        // More chunks than one command names: the gateway makes an upload of its own.
+        // The file has more chunks than one command lists, so the gateway creates an upload itself.
         let bytes = [UInt8](repeating: 7, count: 33 << 20)
         let large = Saver.Request("PUT", "folders/root/files/large", bytes, ["If-None-Match: *"])
         for _ in 0..<2 {
@@ -110,7 +110,9 @@ import Testing
         visitor.headers = ["Cairn-Link: \(try #require(link["short_code"]?.string))"]
         let fields = ["parent_folder_id": id, "checksum": sha256("ab")]
         let forged = try visitor.send(visitor.begin("forged", ["x", "y"], fields))
-        #expect(forged.json["checksum"]?.text == "null")
+        #expect(forged.outcome == "400 checksum_mismatch")
+        let honest = try visitor.send(visitor.begin("honest", ["a", "b"], fields))
+        #expect(honest.text("checksum") == sha256("ab"))
         let verified = try visitor.send(visitor.begin("verified", ["ab"], fields))
         #expect(verified.text("checksum") == sha256("ab"))
     }
@@ -192,7 +194,7 @@ import Testing
         for (method, path, body, outcome) in [
             ("POST", "me/tokens", #"{"name":"a","read_only":true}"#, "400 bad_field"),
             ("POST", "shares/public", #"{"resource_id":"\#(id)","pasword":"a"}"#, "400 bad_field"),
-            ("DELETE", "files/\(id)?for_good=1", "", "400 bad_query"),
+            ("DELETE", "files/\(id)?permanent=1", "", "400 bad_query"),
         ] {
             #expect(try saver.send(.init(method, path, Array(body.utf8))).outcome == outcome)
         }

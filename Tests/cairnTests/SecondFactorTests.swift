@@ -21,15 +21,15 @@ import Testing
         #expect(OneTimeCode.secret("GEZD") == nil && OneTimeCode.secret("1" + text) == nil)
     }
 
-    @Test func `log-ins ask for a code, each of which counts once`() throws {
+    @Test func `logins need a one-time code, which works only once`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let anna = try Person("anna", of: server)
             let client = try anna.client()
-            let drawn = try client.ask("POST", "me/second-factor")
+            let drawn = try client.ask("POST", "me/two-factor")
             let text = try #require(drawn["secret"]?.string)
             let secret = try #require(OneTimeCode.secret(text))
-            #expect(drawn["address"]?.string == "otpauth://totp/anna?secret=\(text)&issuer=Cairn")
+            #expect(drawn["uri"]?.string == "otpauth://totp/anna?secret=\(text)&issuer=Cairn")
             func code(_ steps: UInt64) -> String {
                 OneTimeCode.code(
                     at: UInt64(Date().timeIntervalSince1970) / 30 + steps, secret: secret)
@@ -40,14 +40,14 @@ import Testing
                     ("secret", .string(text)), ("code", .string(code)),
                     ("password", .string(password)),
                 ])
-                return try client.ask("PUT", "me/second-factor", body)
+                return try client.ask("PUT", "me/two-factor", body)
             }
             #expect(throws: CloudClient.Refused.self) { try set("000 000") }
             let first = code(0)
             #expect(throws: CloudClient.Refused.self) { try set(first, "a stolen token") }
             let recoveryCodes = try set(first)["recovery_codes"]?.items.compactMap(\.string) ?? []
             #expect(Set(recoveryCodes).count == 10)
-            #expect(try client.ask("GET", "me")["has_second_factor"]?.boolean == true)
+            #expect(try client.ask("GET", "me")["has_two_factor"]?.boolean == true)
 
             func login(_ code: String?) throws -> Run {
                 try Run(
@@ -61,12 +61,12 @@ import Testing
             #expect(try login(code(1)).code == 0)
             #expect(try login(recoveryCodes[3].uppercased()).code == 0)
             #expect(try login(recoveryCodes[3]).code == 1)
-            let help = try server.cairn("admin", "user", "set", "anna", "--without-second-factor")
+            let help = try server.cairn("admin", "user", "set", "anna", "--disable-two-factor")
             #expect(help.code == 0, "\(help.talk)")
             #expect(try login(nil).code == 0)
 
             #expect(try anna.cairn("ls").code == 0)
-            let all = ["admin", "settings", "set", "account.second-factor", "true"]
+            let all = ["admin", "settings", "set", "account.require-two-factor", "true"]
             #expect(try server.cairn(all).code == 0)
             #expect(try anna.cairn("ls").talk.contains("set up yours first"))
             #expect(try client.ask("GET", "me")["name"]?.string == "anna")

@@ -6,9 +6,9 @@ import TestSupport
 import Testing
 import World
 
-/// `cairn server` as whoever runs it sees it.
+/// Tests `cairn server` from an operator's point of view.
 @Suite(.ownThread) struct ServerTests {
-    @Test func `a server says when it is ready, answers, and ends when asked`() throws {
+    @Test func `a server reports readiness, serves requests, and stops on request`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let live = try server.answer(to: "GET /health/live")
@@ -53,7 +53,7 @@ import World
         }
     }
 
-    /// Tries to be let in.
+    /// A peer that tries to connect without valid credentials.
     final class Stranger: LinkHandler {
         func linkOpened(_ link: any MessageLink) {}
         func link(_ link: any MessageLink, received message: RawSpan) {}
@@ -61,7 +61,8 @@ import World
         func linkClosed(_ link: any MessageLink, reason: NetworkError) {}
     }
 
-    @Test func `who is not of the cluster is refused, with a log line that says why`() throws {
+    @Test func `a peer from outside the cluster is refused, with a log line that says why`() throws
+    {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let cluster = try Self.cluster(of: server)
@@ -77,16 +78,16 @@ import World
                         handler: Stranger())
                 }
             }
-            let refused = #""message":"link refused""#
+            let refused = #""message":"connection rejected""#
             connect(try Cluster("other").tls("2", trusting: cluster))
-            #expect(server.line(with: refused, "not of this cluster's authority") != nil)
+            #expect(server.line(with: refused, "not signed by this cluster's authority") != nil)
             connect(try cluster.tls("2", from: -3, to: -1))
             #expect(server.line(with: refused, "expired") != nil)
             connect(try cluster.tls("2", from: 1, to: 3))
             #expect(server.line(with: refused, "not valid yet") != nil)
             // Without TLS, and so without a certificate.
             connect(nil)
-            #expect(server.line(with: refused, "not of the protocol") != nil, "\(server.talk)")
+            #expect(server.line(with: refused, "protocol error") != nil, "\(server.talk)")
             #expect(server.stop() == 0)
         }
     }
@@ -110,7 +111,7 @@ import World
         }
     }
 
-    /// Signs with the authority of the server's own cluster.
+    /// Signs with the CA of the server's own cluster.
     private static func cluster(of server: RunningServer) throws -> Cluster {
         let tls = server.folder + "/data/tls/authority"
         return try Cluster(

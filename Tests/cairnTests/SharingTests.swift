@@ -4,14 +4,14 @@ import JSON
 import TestSupport
 import Testing
 
-/// Giving access and taking it away, through the REST API.
+/// Tests of granting and revoking access through the REST API.
 @Suite(.ownThread) struct SharingTests {
     private static func body(_ text: String) throws -> JSONValue {
         try JSONValue(
             parsing: Array(text.utf8), limits: JSONLimits(byteCountMax: 1 << 20, depthMax: 16))
     }
 
-    /// Returns its id.
+    /// Saves a file and returns its id.
     private static func save(
         _ name: String, in folder: String, _ client: CloudClient
     ) throws -> String {
@@ -20,7 +20,7 @@ import Testing
         return try #require(file["file_id"]?.string)
     }
 
-    @Test func `revoked means out, also by one's own link and by a conflicted copy`() throws {
+    @Test func `revoking access also covers the user's own links and conflicted copies`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let (owner, editor) = (
@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test func `an upload-only link shows no names, and ends with its maker's rights`() throws {
+    @Test func `an upload-only link shows no names, and ends with its creator's rights`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let (owner, editor) = (
@@ -73,7 +73,7 @@ import Testing
         }
     }
 
-    @Test func `a forged cursor doesn't tell where a closed child's name is`() throws {
+    @Test func `a forged cursor doesn't reveal the position of a hidden child's name`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let (owner, viewer) = (
@@ -104,7 +104,7 @@ import Testing
         }
     }
 
-    @Test func `one list has everything that the own drive shares, to change or end it`() throws {
+    @Test func `one list has all of a user's shares, for changing or revoking them`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let owner = try Person("owner", of: server)
@@ -145,7 +145,7 @@ import Testing
         }
     }
 
-    @Test func `groups and domains give access for as long as somebody belongs to them`() throws {
+    @Test func `groups and domains give access for as long as a user belongs to them`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let owner = try Person("owner", of: server)
@@ -185,12 +185,12 @@ import Testing
                     try bob.status("POST", "access-requests", #"{"resource_id":"\#(wanted)"}"#)
                         == 204)
             }
-            #expect(try owner.ask("GET", "me")["unseen_count"]?.integer == 1)
+            #expect(try owner.ask("GET", "me")["unread_count"]?.integer == 1)
             let request = try #require(try owner.ask("GET", "notifications")["items"]?.items.first)
             #expect(request["file_id"]?.string == id && request["share_with"]?.string == "bob")
             let seen = object([("notification_id", request["notification_id"]?.content ?? .null)])
-            try owner.ask("POST", "notifications/seen", seen)
-            #expect(try owner.ask("GET", "me")["unseen_count"]?.integer == 0)
+            try owner.ask("POST", "notifications/read", seen)
+            #expect(try owner.ask("GET", "me")["unread_count"]?.integer == 0)
         }
     }
 
@@ -219,7 +219,7 @@ import Testing
         }
     }
 
-    @Test func `a token that may only read changes nothing and makes no other`() throws {
+    @Test func `a read-only token changes nothing and creates no other token`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let anna = try Person("anna", of: server)

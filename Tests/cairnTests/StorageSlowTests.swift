@@ -2,7 +2,7 @@ import Foundation  // Folders and files.
 import TestSupport
 import Testing
 
-/// Disks with chunks that fail, under three real nodes.
+/// Tests of failing chunk disks, with three real nodes.
 @Suite(.ownThread) struct StorageSlowTests {
     private func waitUntilSafe(_ cluster: RunningCluster) throws {
         var run = try cluster.cairn("admin", "storage", "status")
@@ -13,7 +13,7 @@ import Testing
         #expect(run.code == 0, "\(run.output)\(run.talk)")
     }
 
-    /// All three nodes have all three chunks.
+    /// Waits until all three nodes have all three chunks.
     private func waitForCopies(_ cluster: RunningCluster) throws {
         var counts = try figures("chunks", cluster)
         for _ in 0..<120 where counts != ["3", "3", "3"] {
@@ -35,7 +35,7 @@ import Testing
         return content
     }
 
-    /// Of each node.
+    /// Returns the named statistic of each node.
     private func figures(_ name: String, _ cluster: RunningCluster) throws -> [Substring] {
         let output = try cluster.cairn("admin", "storage", "list", "--json").output
         return output.split(separator: "\"\(name)\":").dropFirst().map { part in
@@ -43,7 +43,7 @@ import Testing
         }
     }
 
-    @Test func `what all disks have lost comes back by saving the files again`() throws {
+    @Test func `chunks lost from all disks come back when the files are saved again`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(3, in: folder)
             let anna = try Person("anna", of: cluster.servers[0])
@@ -54,13 +54,13 @@ import Testing
             }
             for node in 0..<3 { try cluster.restart(node, awaiting: #""message":"started""#) }
             var status = ""
-            for _ in 0..<120 where !status.contains("3 chunks of files have no copy") {
+            for _ in 0..<120 where !status.contains("3 chunks of files have no readable replica") {
                 usleep(500_000)
                 let run = try cluster.cairn("admin", "storage", "status")
                 #expect(run.code != 0, "\(run.output)")
                 status = run.output
             }
-            #expect(status.contains("3 chunks of files have no copy"), "\(status)")
+            #expect(status.contains("3 chunks of files have no readable replica"), "\(status)")
             let back = folder + "/back"
             try FileManager.default.createDirectory(
                 atPath: back, withIntermediateDirectories: false)
@@ -75,7 +75,7 @@ import Testing
             }
             #expect(try cairn("get", "/film", back).code == 1)
             var put = try cairn("put", "--force", folder + "/film")
-            // Nodes of tests get other ports when they start again, and tell each other.
+            // Test nodes get new ports when they restart, and need time to announce them.
             for _ in 0..<60 where put.code != 0 {
                 usleep(500_000)
                 put = try cairn("put", "--force", folder + "/film")
@@ -86,21 +86,21 @@ import Testing
         }
     }
 
-    @Test func `an emptied disk is filled again, and a damaged copy replaced`() throws {
+    @Test func `an emptied disk is refilled, and a damaged replica is replaced`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(3, in: folder)
             let anna = try Person("anna", of: cluster.servers[0])
             let content = try putFilm(from: folder, as: anna, cluster)
             try waitUntilSafe(cluster)
 
-            // The disk of the third is replaced by an empty one.
+            // Replace the third node's disk with an empty one.
             cluster.servers[2].signal(SIGKILL)
             _ = cluster.servers[2].exitCode()
             try FileManager.default.removeItem(atPath: folder + "/3/data/chunks")
             try cluster.restart(2)
             try waitForCopies(cluster)
 
-            // A bit of the first's copy turns.
+            // Flip a bit in the first node's replica.
             let volumes = folder + "/1/data/chunks/volumes"
             let names = try FileManager.default.contentsOfDirectory(atPath: volumes).sorted()
             let volume = try #require(names.first)
@@ -116,10 +116,10 @@ import Testing
             #expect(try anna.cairn("get", "/film", back).code == 0)
             #expect(try Data(contentsOf: URL(filePath: back + "/film")) == content)
             // Read already, or found now.
-            _ = try cluster.cairn("admin", "storage", "verify", "1")
-            let verified = try cluster.cairn("admin", "storage", "verify")
+            _ = try cluster.cairn("admin", "storage", "scrub", "1")
+            let verified = try cluster.cairn("admin", "storage", "scrub")
             #expect(verified.code == 0, "\(verified.output)\(verified.talk)")
-            #expect(verified.output.contains("Node 3 has read 3 chunks, 9.0 MB: all are whole."))
+            #expect(verified.output.contains("Node 3 scrubbed 3 chunks, 9.0 MB: no damage found."))
             for _ in 0..<60 where try figures("repaired", cluster)[0] == "0" { usleep(500_000) }
             #expect(try figures("repaired", cluster)[0] == "1")
             try waitUntilSafe(cluster)
@@ -137,17 +137,17 @@ import Testing
             let client = try anna.client()
             for _ in 0..<200 { _ = try client.status("GET", "folders/root/children") }
             let verify = try Child(
-                "cairn", ["admin", "storage", "verify", "1"], variables: cluster.variables(),
+                "cairn", ["admin", "storage", "scrub", "1"], variables: cluster.variables(),
                 reading: .errors)
-            #expect(verify.readLine() == "node 1 is reading 9.0 MB")
+            #expect(verify.readLine() == "node 1 is scrubbing 9.0 MB")
             cluster.kill(0)
             try cluster.restart(0)
-            #expect(verify.readLine()?.contains("has restarted") == true)
+            #expect(verify.readLine()?.contains("restarted during the scrub") == true)
             #expect(verify.exitCode() == 1)
         }
     }
 
-    @Test func `a drained node has passed on all of its chunks`() throws {
+    @Test func `a drained node has handed over all of its chunks`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(4, in: folder)
             let anna = try Person("anna", of: cluster.servers[0])

@@ -3,16 +3,16 @@ import RealNodes
 import TestSupport
 import Testing
 
-/// Three processes that have found each other by tokens.
+/// Three processes that formed a cluster with join tokens.
 @Suite(.ownThread) struct ThreeNodesSlowTests {
     @Test func `nodes join, take over from a leader that is killed, and leave`() throws {
         try withFolder { folder in
             let nodes = try RunningCluster(3, in: folder)
             let status = try nodes.status()
             #expect(status.code == 0, "\(status.output)\(status.talk)")
-            #expect(status.output.hasPrefix("All is well.\n"))
+            #expect(status.output.hasPrefix("Healthy\n"))
 
-            // Every acknowledged write is there, whoever leads.
+            // Every acknowledged write is present, whichever node leads.
             for number in 0..<5 {
                 #expect(try nodes.cairn("kv", "put", "key \(number)", "\(number)").code == 0)
             }
@@ -24,7 +24,7 @@ import Testing
                 try nodes.cairn("kv", "range").output
                     == (0...5).map { "key \($0)\t\($0)\n" }.joined())
 
-            // Two of three: one more would leave no majority.
+            // Two of three nodes run, so losing another would lose the majority.
             let other = leader % 3 + 1
             let refused = try nodes.cairn("admin", "node", "remove", "\(other)")
             #expect(refused.code == 1)
@@ -37,11 +37,12 @@ import Testing
         }
     }
 
-    @Test func `a drained node is called so while it runs, and unreachable once it doesn't`() throws
+    @Test func `a drained node shows as drained while it runs, and as unreachable afterwards`()
+        throws
     {
         try withFolder { folder in
             let nodes = try RunningCluster(2, in: folder)
-            // Through itself alone.
+            // Query only the drained node itself.
             let drained = try nodes.servers[1].cairn(
                 "admin", "node", "drain", "2", token: nodes.servers[0].made("token"))
             try #require(drained.code == 0, "\(drained.talk)")
@@ -49,7 +50,8 @@ import Testing
             #expect(running.code == 0, "\(running.output)")
             #expect(
                 running.output.contains(/2 +node-\w+ +all +drained +drained/), "\(running.output)")
-            // It says so itself, once it hears of no leader any more, and that is no alarm.
+            // Once it has no leader, the node itself reports that it is drained, which is not an
+            // alarm.
             var ready = ""
             for _ in 0..<300 where !ready.contains("the node is drained") {
                 ready = try nodes.servers[1].answer(to: "GET /health/ready")
@@ -70,7 +72,7 @@ import Testing
         }
     }
 
-    @Test func `a token lets in so many nodes, for so long, and none with a wrong name`() throws {
+    @Test func `a join token limits the number of nodes, their names and its lifetime`() throws {
         try withFolder { folder in
             let nodes = try RunningCluster(1, in: folder)
             let token = try value(
@@ -89,7 +91,7 @@ import Testing
         }
     }
 
-    @Test func `who could not start, or would be at another's address, is no node of the cluster`()
+    @Test func `a node that can't start, or has another node's address, does not join`()
         throws
     {
         try withFolder { folder in
@@ -111,14 +113,14 @@ import Testing
             ])
             #expect(here.code == 1)
             #expect(here.talk.contains("is in use by another process"), "\(here.talk)")
-            // As from a machine whose own loopback is free there.
+            // Simulate a machine on whose own loopback interface that address is free.
             let there = try join([
                 "127.0.0.2:\(try freePort())", "--node-listen", "127.0.0.2:\(taken)",
                 "--advertise", "127.0.0.1",
             ])
             #expect(there.code == 1)
             #expect(there.talk.contains("is the address of node 1"), "\(there.talk)")
-            // Listening as by default, where the cluster is on other machines.
+            // The node listens on the default addresses, while the cluster is on other machines.
             let unreachable = try Run([
                 "server", "--data", folder + "/late", "--join", "192.0.2.1:7402", "--token", token,
                 "--client-listen", "127.0.0.1:0", "--storage-listen", "127.0.0.1:0",

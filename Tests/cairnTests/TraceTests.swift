@@ -6,9 +6,9 @@ import Synchronization
 import TestSupport
 import Testing
 
-/// Spans as a collector gets them.
+/// Tests the spans that a trace collector receives.
 @Suite(.ownThread) struct TraceTests {
-    @Test func `spans of a command and of its being applied reach a collector`() throws {
+    @Test func `the spans of a command and of applying it reach a collector`() throws {
         try withFolder { folder in
             let collector = try Collector()
             let server = try RunningServer(
@@ -51,7 +51,7 @@ import Testing
         }
     }
 
-    @Test func `a collector that is not there stops nothing`() throws {
+    @Test func `an unreachable collector blocks nothing`() throws {
         try withFolder { folder in
             let server = try RunningServer(
                 ["--otlp-endpoint", "127.0.0.1:\(try freePort())", "--trace-every", "1"],
@@ -64,7 +64,7 @@ import Testing
     }
 }
 
-/// Takes whatever is posted to it.
+/// A fake collector that records all posted spans.
 private final class Collector: Sendable {
     let port: UInt16
     private let requests = Mutex<[String]>([])
@@ -116,7 +116,7 @@ private final class Collector: Sendable {
         }
     }
 
-    /// Nil if none comes in time.
+    /// Returns nil if no matching span arrives in time.
     func first(where matches: (String) -> Bool) -> String? {
         while true {
             if let request = requests.withLock({ $0.first(where: matches) }) { return request }

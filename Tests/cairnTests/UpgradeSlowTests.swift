@@ -6,7 +6,7 @@ import Testing
 /// Processes of two releases in one cluster: `--format-version-max 2` stands for the next release.
 @Suite(.ownThread) struct UpgradeSlowTests {
     @Test(arguments: [[0, 1, 2], [2, 1, 0]])
-    func `a cluster is upgraded node by node while it works, and does not go back`(
+    func `a running cluster is upgraded node by node, and can't be downgraded`(
         order: [Int]
     ) throws {
         try withFolder { folder in
@@ -24,11 +24,11 @@ import Testing
                 try nodes.restart(node, flags: flags)
             }
 
-            // By hand: until then any node may go back.
+            // With a manual upgrade, any node may be downgraded until the version is raised.
             #expect(
-                try nodes.cairn("admin", "settings", "set", "upgrade.by-hand", "true").code == 0)
+                try nodes.cairn("admin", "settings", "set", "upgrade.manual", "true").code == 0)
             for (place, node) in order.enumerated() {
-                try expectStatus(#""formatVersion":1,"agreed":1,"byHand":true"#)
+                try expectStatus(#""formatVersion":1,"agreed":1,"manual":true"#)
                 #expect(try nodes.cairn("kv", "put", "key \(place)", "\(place)").code == 0)
                 let early = try nodes.cairn("admin", "upgrade", "finish")
                 #expect(early.code == 1)
@@ -39,33 +39,33 @@ import Testing
                 }
                 try restart(node, next)
             }
-            try expectStatus(#""formatVersion":1,"agreed":2,"byHand":true"#)
+            try expectStatus(#""formatVersion":1,"agreed":2,"manual":true"#)
             try restart(order[0])
-            try expectStatus(#""formatVersion":1,"agreed":1,"byHand":true"#)
+            try expectStatus(#""formatVersion":1,"agreed":1,"manual":true"#)
             try restart(order[0], next)
-            try expectStatus(#""formatVersion":1,"agreed":2,"byHand":true"#)
+            try expectStatus(#""formatVersion":1,"agreed":2,"manual":true"#)
 
-            // By itself.
+            // The version is raised automatically.
             #expect(
-                try nodes.cairn("admin", "settings", "set", "upgrade.by-hand", "false").code == 0)
+                try nodes.cairn("admin", "settings", "set", "upgrade.manual", "false").code == 0)
             for server in nodes.servers {
                 #expect(
-                    server.line(with: "the cluster works at format version 2") != nil,
+                    server.line(with: "the cluster is at format version 2") != nil,
                     "\(server.talk)")
             }
-            try expectStatus(#""formatVersion":2,"agreed":2,"byHand":false"#)
+            try expectStatus(#""formatVersion":2,"agreed":2,"manual":false"#)
             #expect(
                 try nodes.cairn("kv", "range").output
                     == (0..<3).map { "key \($0)\t\($0)\n" }.joined())
             let finish = try nodes.cairn("admin", "upgrade", "finish")
             #expect(finish.code == 1)
-            #expect(finish.talk.contains("the latest that its nodes speak"), "\(finish.talk)")
+            #expect(finish.talk.contains("the latest that its nodes support"), "\(finish.talk)")
 
-            // No way back.
+            // A downgrade is no longer possible.
             try restart(order[0])
             #expect(nodes.servers[order[0]].exitCode() == 1)
             #expect(
-                nodes.servers[order[0]].talk.contains("this program speaks 1 at most"),
+                nodes.servers[order[0]].talk.contains("this release supports 1 at most"),
                 "\(nodes.servers[order[0]].talk)")
         }
     }

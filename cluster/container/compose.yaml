@@ -1,4 +1,4 @@
-# Three nodes on one machine, in containers. The first is made once, then the others join:
+# Three nodes on one machine, in containers. Initialize the first one, then let the others join:
 #
 #   podman-compose -f cluster/container/compose.yaml build node1
 #   podman-compose -f cluster/container/compose.yaml run --rm --no-deps node1 init
@@ -9,7 +9,7 @@
 #   export JOIN_TOKEN=cairn-join-…
 #   podman-compose -f cluster/container/compose.yaml up -d
 #
-# For more than trying out, run one node on each machine, each with a disk of its own.
+# In production, run one node per machine, each with its own disk.
 x-node: &node
   image: cairn
   build:
@@ -18,14 +18,14 @@ x-node: &node
   # A node that has lost its volume must not create a new cluster.
   command: [server, --no-auto-init]
   restart: on-failure
-  # Handing over what a node leads takes a moment.
+  # A node needs a moment to transfer its leadership.
   stop_grace_period: 60s
   read_only: true
   tmpfs: [/tmp]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   ulimits:
-    nofile: 65536  # more than this not everybody may give
+    nofile: 65536  # rootless containers may not be allowed more
 
 services:
   node1:

@@ -1,5 +1,5 @@
-# Three nodes as a StatefulSet. cairn-0 makes the cluster; the others join by the token in the
-# secret cairn-join, which you make once cairn-0 is ready:
+# Three nodes as a StatefulSet. cairn-0 creates the cluster; the others join with the token in the
+# secret cairn-join, which you create once cairn-0 is ready:
 #
 #   kubectl apply -f cairn.yaml
 #   kubectl exec cairn-0 -- cairn admin user add NAME --administrator --page https://HOST
@@ -7,8 +7,8 @@
 #   kubectl create secret generic cairn-join --from-literal=token=cairn-join-…
 #   kubectl scale statefulset cairn --replicas=3
 #
-# That token lets in two nodes, within a day. Before you scale up later, or when a node has lost its
-# volume and joins anew (after `cairn admin node remove NODE --dead`), put another one in its place:
+# That token admits two nodes within a day. Before you scale up later, or when a node has lost its
+# volume and must rejoin (after `cairn admin node remove NODE --dead`), replace the token:
 #
 #   kubectl create secret generic cairn-join --from-literal=token=cairn-join-… \
 #       --dry-run=client -o yaml | kubectl apply -f -
@@ -16,7 +16,7 @@
 # Keep that secret, even when its token has expired: without it, cairn-0 creates a new cluster if
 # it loses its volume.
 #
-# Removing one for good: `cairn admin node remove`, then scale down, then delete its claim. Scaling
+# To remove a node: run `cairn admin node remove`, scale down, and delete its claim. Scaling
 # down always takes the pod with the highest number, so that is the only one to remove this way.
 apiVersion: v1
 kind: Service
@@ -24,7 +24,7 @@ metadata:
   name: cairn-nodes
   labels: { app: cairn }
 spec:
-  # Each node by its own name, also before it is ready: it becomes ready by talking to the others.
+  # Each pod needs a DNS name before it is ready, because it becomes ready by reaching its peers.
   clusterIP: None
   publishNotReadyAddresses: true
   selector: { app: cairn }
@@ -49,7 +49,7 @@ kind: PodDisruptionBudget
 metadata:
   name: cairn
 spec:
-  # Of three, a majority stays.
+  # Two of three nodes keep the quorum.
   maxUnavailable: 1
   selector:
     matchLabels: { app: cairn }
@@ -61,8 +61,8 @@ metadata:
   labels: { app: cairn }
 spec:
   serviceName: cairn-nodes
-  # No number of replicas: one at first, and then as many as you scale to, also when this file is
-  # applied again. All are started at once: one alone would wait for the others to be ready.
+  # `replicas` is omitted, so that applying this file again doesn't undo scaling; the default is 1.
+  # Pods start in parallel, because a single pod can't become ready without its peers.
   podManagementPolicy: Parallel
   selector:
     matchLabels: { app: cairn }
@@ -75,7 +75,7 @@ spec:
         prometheus.io/scheme: https
     spec:
       terminationGracePeriodSeconds: 60
-      # Variables such as CAIRN_PORT, which these would make, are no settings of ours, and refused.
+      # Service links would set variables such as CAIRN_PORT, which Cairn rejects as unknown.
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
@@ -96,8 +96,8 @@ spec:
           command: ["/bin/sh", "-c"]
           args:
             - |
-              # Only the first pod, and only before there is a token to join with: if it loses its
-              # volume later, it joins again, once the lost node is removed.
+              # Only the first pod creates a cluster, and only while there is no join token. If it
+              # loses its volume later, it rejoins once the lost node is removed.
               [ "$HOSTNAME" != cairn-0 ] || [ -e /data/node/node.json ] || [ -n "$CAIRN_TOKEN" ] ||
                   exec cairn init --data /data/node --name cairn-0 > /dev/null
           env: &token
@@ -119,9 +119,9 @@ spec:
               if [ -e /data/node/node.json ]; then
                   unset CAIRN_TOKEN
               else
-                  door=cairn-0
-                  [ "$HOSTNAME" != cairn-0 ] || door=cairn-1
-                  export CAIRN_JOIN="$door.cairn-nodes:7402" CAIRN_NAME="$HOSTNAME"
+                  seed=cairn-0
+                  [ "$HOSTNAME" != cairn-0 ] || seed=cairn-1
+                  export CAIRN_JOIN="$seed.cairn-nodes:7402" CAIRN_NAME="$HOSTNAME"
               fi
               exec cairn server --no-auto-init --advertise "$HOSTNAME.cairn-nodes"
           env: *token

@@ -1,4 +1,4 @@
-# Who hears of which severity: `amtool check-config alertmanager.yml`. Replace the addresses.
+# Routes alerts by severity: `amtool check-config alertmanager.yml`. Replace the addresses.
 route:
   receiver: this-week
   group_by: [alertname]
@@ -18,14 +18,14 @@ route:
     - matchers: ['severity="info"']
       receiver: for-the-record
 
-# Without a quorum, and with most nodes down, all else follows from that.
+# A lost quorum causes many other alerts, so suppress those.
 inhibit_rules:
   - source_matchers: ['alertname=~"CairnNoQuorum|CairnMostNodesDown"']
     target_matchers: ['severity=~"high|warning|info"']
 
 receivers:
   - name: now
-    webhook_configs: [{ url: "http://127.0.0.1:9095/wake-somebody" }]
+    webhook_configs: [{ url: "http://127.0.0.1:9095/page" }]
   - name: today
     webhook_configs: [{ url: "http://127.0.0.1:9095/ticket" }]
   - name: this-week

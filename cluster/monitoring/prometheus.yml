@@ -1,5 +1,5 @@
-# Scrapes the nodes of a cluster: `promtool check config prometheus.yml`. Replace the addresses by
-# where your nodes listen for clients (--client-listen).
+# Scrapes the nodes of a cluster: `promtool check config prometheus.yml`. Replace the targets with
+# the --client-listen addresses of your nodes.
 global:
   scrape_interval: 10s
   evaluation_interval: 10s

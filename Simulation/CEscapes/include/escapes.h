@@ -1,11 +1,11 @@
-// Notices when code that runs in the simulation hands work to the threads of the real world, draws
-// from its random source or reads its clocks.
+// Detects when simulated code hands work to real threads, or reads the real random source or
+// clocks.
 #pragma once
 
-/// From now on, jobs that this thread hands to the global executor are counted and dropped instead
-/// of run, and so are its draws and its readings of clocks. (Jobs for the main actor can't be caught
-/// here; nothing below the programs uses it.)
+/// Starts counting this thread's escapes: jobs for the global executor, which are dropped instead
+/// of run, random draws and clock reads. (Jobs for the main actor can't be caught here; only the
+/// executables use it.)
 void escapes_begin(void);
 
-/// Ends that, and says how many there were.
+/// Stops counting, and returns the number of escapes.
 int escapes_end(void);

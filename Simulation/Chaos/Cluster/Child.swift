@@ -7,7 +7,7 @@ internal import Platform
     private static let nursery = Result { try EventLoop(name: "children", mayBlock: true) }
 
     let number: pid_t
-    /// As `waitpid` gives it, once the process has ended.
+    /// The status from `waitpid`, once the process has exited.
     private var status: Int32?
 
     struct CannotStart: Error, CustomStringConvertible {
@@ -42,7 +42,8 @@ internal import Platform
         var attributes = posix_spawnattr_t()
         unsafe posix_spawnattr_init(&attributes)
         defer { unsafe posix_spawnattr_destroy(&attributes) }
-        // Its own process group, so that ^C ends only the run, which then checks the cluster.
+        // Give the child its own process group, so that ^C interrupts only the run, which then
+        // checks the cluster.
         unsafe posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETPGROUP))
         unsafe posix_spawnattr_setpgroup(&attributes, 0)
         var arguments = unsafe words.map { unsafe strdup($0) } + [nil]
@@ -55,7 +56,8 @@ internal import Platform
         return code == 0 ? .success(process) : .failure(CannotStart(word: words[0], code: code))
     }
 
-    /// Nil while it runs; 128 and more: ended by a signal.
+    /// The exit code; nil while the process runs. A code of 128 or more means that a signal ended
+    /// it.
     var exitCode: Int32? {
         if status == nil {
             var found: Int32 = 0
@@ -64,12 +66,12 @@ internal import Platform
         return status.map { $0 & 0x7f == 0 ? $0 >> 8 & 0xff : 128 + $0 & 0x7f }
     }
 
-    /// Does nothing if the process has ended.
+    /// Sends a signal, unless the process has exited.
     func signal(_ signal: Int32) {
         if exitCode == nil { _ = Glibc.kill(number, signal) }
     }
 
-    /// Nil if it has not ended in time.
+    /// Waits for the process to exit, and returns its exit code; nil on a timeout.
     func end(within time: Duration) async throws -> Int32? {
         let deadline = ContinuousClock.now + time
         while exitCode == nil, ContinuousClock.now < deadline {
@@ -93,7 +95,7 @@ internal import Platform
         let description: String
     }
 
-    /// The command's combined output is read back from `file`.
+    /// Runs a command. Its combined output is read back from `file`.
     init(
         _ words: [String], variables: [String] = [], within time: Duration = .seconds(30),
         saysTo file: String

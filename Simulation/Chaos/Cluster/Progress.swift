@@ -14,7 +14,7 @@ final class Progress: Sendable {
     private struct State {
         var isCounting = false
         var last = Instant(nanoseconds: 0)
-        /// The longest first, `gapCountMax` at most.
+        /// The longest gaps, longest first; at most `gapCountMax`.
         var gaps: [Gap] = []
         var writeCount = 0
 
@@ -26,7 +26,7 @@ final class Progress: Sendable {
         }
     }
 
-    /// Enough to see whether the longest gap is an outlier.
+    /// The number of gaps to keep: enough to see whether the longest gap is an outlier.
     static let gapCountMax = 5
 
     private let clock: any Clock

@@ -6,9 +6,9 @@ internal import Platform
     /// The node's number in the cluster: from 1, in the order of joining.
     let number: Int
     let host: String
-    /// Contains the data folder and the log.
+    /// The folder that contains the node's data folder and log.
     let folder: String
-    /// Nil while the node is meant to be down.
+    /// The node's process; nil while the node is meant to be down.
     private(set) var child: Child?
     /// The process was asked to stop, or was killed.
     private var isEnding = false
@@ -64,7 +64,7 @@ internal import Platform
         guard let child else { return }
         let code = try await child.end(within: .seconds(30))
         guard code == 0 || isLeaving && code == 1 else {
-            throw Finding("node \(number) does not stop within 30 seconds, or says that it failed")
+            throw Finding("node \(number) did not stop within 30 seconds, or exited with an error")
         }
         self.child = nil
     }

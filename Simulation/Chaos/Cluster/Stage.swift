@@ -1,21 +1,21 @@
 internal import Glibc
 
-/// Where a run takes place: on this machine's own network and disks, or with namespaces that vanish
+/// The environment of a run: this machine's own network and disks, or namespaces that vanish
 /// however the run ends.
 package enum Stage {
-    /// On loopback, where links between nodes can't be cut. `reason` says why no lab is used.
+    /// The run uses loopback, where nodes can't be partitioned. `reason` says why no lab is used.
     case plain(reason: String)
-    /// With the network that `cluster/lab within` has made. `network` is the prefix of its
-    /// addresses.
+    /// The run uses the network that `cluster/lab within` has created. `network` is the prefix of
+    /// its addresses.
     case lab(network: String)
-    /// In a private mount namespace.
+    /// The run uses a private mount namespace.
     case mounts
     case skipped(reason: String)
 
     private static let variable = "CAIRN_CHAOS_STAGE"
 
     /// Restarts the program in the required namespaces, unless it is there already. `lab` is the
-    /// number of nodes that get their own network. If this machine can't make a lab, the run uses
+    /// number of nodes that get their own network. If this machine can't create a lab, the run uses
     /// loopback, or is skipped if it `requiresLab`.
     @MainActor package static func enter(
         lab nodeCount: Int?, requiresLab: Bool, mounts: Bool, words: [String]

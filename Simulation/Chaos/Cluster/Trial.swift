@@ -18,7 +18,7 @@ internal import World
         package var folder = ""
         /// The path of `cairn`. If nil, it is found beside this program.
         package var cairn: String?
-        /// The network of the namespaces that `cluster/lab within` has made. If nil, nodes use
+        /// The network of the namespaces that `cluster/lab within` has created. If nil, nodes use
         /// loopback.
         package var lab: String?
         package var gapMax: Duration = .seconds(5)
@@ -70,7 +70,7 @@ internal import World
     /// The offset of the last number in the nodes' addresses.
     private let base: Int
 
-    // MARK: Making the cluster
+    // MARK: Creating the cluster
 
     /// Starts a cluster of `count` nodes, and waits until they are ready.
     private func begin(_ count: Int, of countMax: Int? = nil, _ settings: Load.Settings = .init())
@@ -112,7 +112,7 @@ internal import World
     }
 
     func join(_ node: ServerNode) async throws {
-        let made = try await tool(["token", "create", "--for", "10m", "--json"])
+        let made = try await tool(["token", "create", "--ttl", "10m", "--json"])
         guard let start = made.firstRange(of: "cairn-join-") else {
             throw Finding("token: \(made)")
         }
@@ -148,9 +148,9 @@ internal import World
                 + (last ?? "its log can't be read"))
     }
 
-    // MARK: Acting
+    // MARK: Actions
 
-    /// A command of `cairn`, as the administrator.
+    /// Runs a `cairn` command as the administrator.
     @discardableResult
     func tool(_ words: [String], within time: Duration = .seconds(90)) async throws -> String {
         toolCount += 1
@@ -208,13 +208,14 @@ internal import World
 
     func count(_ kind: String) { counts[kind, default: 0] += 1 }
 
-    /// Throws as soon as (2) or (4) is violated. Returns when it is cancelled.
+    /// Throws as soon as rule 2 (writes make progress) or rule 4 (no process exits by itself) is
+    /// violated. Returns when it is cancelled.
     private func watch() async throws {
         while !Task.isCancelled {
             for node in nodes where node.hasFailed { throw await failed(node) }
             if progress.longestGap > order.gapMax {
                 throw Finding(
-                    "no write went through for \(order.gapMax) while a majority was well")
+                    "no write succeeded for \(order.gapMax) while a majority was healthy")
             }
             try? await Task.sleep(for: .milliseconds(200))
         }
@@ -229,7 +230,7 @@ internal import World
         count("disk with chunks emptied")
     }
 
-    /// Checks whether all chunks have three copies, before a disk is emptied. The nodes' reports
+    /// Checks whether all chunks have three replicas, before a disk is emptied. The nodes' reports
     /// may be some seconds old.
     func lookForSpareCopies() async {
         let isLongAgo = chunksEmptied.map { SystemClock.shared.now() - $0 > .seconds(30) } ?? true
@@ -237,7 +238,7 @@ internal import World
         isChunkDiskSpare = isLongAgo && status != nil
     }
 
-    // MARK: From begin to end
+    // MARK: Running and checking
 
     /// Runs an action on a cluster under load, while `watch` checks it. Returns false if a
     /// violation was found.
@@ -302,12 +303,12 @@ internal import World
             note("  \(count) times \(kind)")
         }
         let done = counts.sorted { $0.key < $1.key }.map { "\($0.value) \($0.key)" }
-        note("done to it: " + (done.isEmpty ? "nothing" : done.joined(separator: ", ")))
+        note("faults injected: " + (done.isEmpty ? "none" : done.joined(separator: ", ")))
         let gaps = progress.gaps.map { "\($0.time.text) until \(time(of: $0.end))" }
-        note("longest without a write while a majority was well: " + gaps.joined(separator: ", "))
+        note("longest write gaps while a majority was healthy: " + gaps.joined(separator: ", "))
         if requiresAnswers, outcome.unknownCount + outcome.refusedCount > 0 {
             flaws.append(
-                "\(outcome.unknownCount + outcome.refusedCount) requests were not answered, retries and all"
+                "\(outcome.unknownCount + outcome.refusedCount) requests failed despite retries"
             )
         }
         if flaws.isEmpty {
@@ -317,23 +318,24 @@ internal import World
         }
         note(
             flaws.isEmpty
-                ? "all is well, and the histories in \(histories) are linearizable"
+                ? "passed: the histories in \(histories) are linearizable"
                 : "FAILED: " + flaws.joined(separator: "\n"))
         try SmallFile.write(timeline, to: order.folder + "/timeline")
         return flaws.isEmpty
     }
 
-    /// All nodes are back, so repair has to give each chunk all of its copies.
+    /// Waits for repair to restore all replicas of each chunk, now that all nodes are back. Returns
+    /// a violation on a timeout.
     private func missingCopies() async -> [String] {
         let begun = SystemClock.shared.now()
         while true {
             do {
                 _ = try await tool(["admin", "storage", "status"])
-                note("all chunks have all of their copies")
+                note("all chunks are fully replicated")
                 return []
             } catch {
                 guard SystemClock.shared.now() - begun < .seconds(180) else {
-                    return ["some chunks lack copies after three minutes: \(error)"]
+                    return ["some chunks lack replicas after three minutes: \(error)"]
                 }
             }
             try? await Task.sleep(for: .seconds(2))
@@ -349,7 +351,7 @@ internal import World
 }
 
 extension Duration {
-    /// In seconds.
+    /// The duration as text, in seconds.
     var text: String {
         let milliseconds = nanoseconds / 1_000_000
         let rest = "\(milliseconds % 1000)"

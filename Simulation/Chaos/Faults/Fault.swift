@@ -8,15 +8,15 @@ enum Fault: String, CaseIterable, Sendable {
     /// Empties the disk with the node's replicas. Its name and certificate stay. No other node is
     /// wiped until this one votes in all groups again, so that committed data survives.
     case wipe
-    /// All nodes at once, as when the power fails.
+    /// Kills all nodes at once, as a power failure does.
     case killAll = "kill-all"
-    /// In the lab: the node is cut off from the others in both directions.
+    /// Partitions the node from the others in both directions. Needs the lab.
     case part
-    /// In the lab: the node hears nobody.
+    /// Drops all packets to the node. Needs the lab.
     case deafen
-    /// In the lab: nobody hears the node.
+    /// Drops all packets from the node. Needs the lab.
     case mute
-    /// In the lab: two nodes are cut off from each other, but not from the rest.
+    /// Partitions two nodes from each other, but not from the rest. Needs the lab.
     case split
 
     var needsLab: Bool {

@@ -14,7 +14,7 @@ internal import RandomDraws
         draws = Draws(seed: trial.order.seed)
     }
 
-    /// One line: the possible faults, the impossible ones, and the reason.
+    /// A line that lists the possible faults, and the impossible faults with the reason.
     package nonisolated static func summary(at stage: Stage) -> String {
         func names(_ faults: [Fault]) -> String { faults.map(\.rawValue).joined(separator: ", ") }
         guard case .plain(let reason) = stage else { return "faults: \(names(Fault.allCases))\n" }
@@ -105,20 +105,20 @@ internal import RandomDraws
             try await Task.sleep(for: time)
             try await healAll(of: node)
         case .split:
-            try await trial.lab("part", "\(node.number)", "\(other.number)")
+            try await trial.lab("partition", "\(node.number)", "\(other.number)")
             try await Task.sleep(for: time)
             try await healAll(of: node)
-        case .killAll: preconditionFailure("not of one node")
+        case .killAll: preconditionFailure("kill-all is not a fault of one node")
         }
         try await trial.waitUntilReady(node)
-        trial.note("\(node.number) is well after: \(fault.rawValue)")
+        trial.note("\(node.number) has recovered from: \(fault.rawValue)")
     }
 
     /// Removes all network faults that involve this node, on every node.
     private func healAll(of node: ServerNode) async throws {
         for peer in trial.nodes where peer !== node {
-            try await trial.lab("mend", "\(peer.number)", "\(node.number)")
-            try await trial.lab("mend", "\(node.number)", "\(peer.number)")
+            try await trial.lab("restore", "\(peer.number)", "\(node.number)")
+            try await trial.lab("restore", "\(node.number)", "\(peer.number)")
         }
     }
 
@@ -137,7 +137,7 @@ internal import RandomDraws
             }
             try await group.waitForAll()
         }
-        trial.note("all are well again")
+        trial.note("all nodes have recovered")
     }
 
     private func start(_ node: ServerNode, after time: Duration) async throws {

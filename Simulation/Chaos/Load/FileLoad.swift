@@ -6,7 +6,7 @@ internal import Platform
 internal import RandomDraws
 internal import Synchronization
 
-/// Simulated people who save, replace and read their own files, and verify each by its SHA-256.
+/// Simulated users who save, replace and read their own files, and verify each by its SHA-256.
 ///
 /// A file whose last save got no answer isn't checked any more, because that save may still happen.
 final class FileLoad: Sendable {
@@ -24,7 +24,7 @@ final class FileLoad: Sendable {
     private let clients: [CloudClient]
     private let seed: UInt64
 
-    /// `people` are tokens of accounts.
+    /// `people` holds the token of each user's account.
     init(_ people: [String], through gateway: String, seed: UInt64) throws {
         self.seed = seed
         clients = try people.map { token in
@@ -35,7 +35,7 @@ final class FileLoad: Sendable {
         }
     }
 
-    /// Makes the accounts; returns their tokens.
+    /// Creates the accounts, and returns their tokens.
     @MainActor static func makePeople(
         through gateway: String, by trial: Trial
     ) async throws -> [String] {
@@ -44,21 +44,21 @@ final class FileLoad: Sendable {
         for number in 1...personCount {
             let made = try await trial.tool(["admin", "user", "add", "person-\(number)", "--json"])
             let parts = made.split(separator: "\"password\":\"")
-            guard parts.count == 2 else { throw Finding("no password for a person: \(made)") }
+            guard parts.count == 2 else { throw Finding("no password for a user: \(made)") }
             let login = object([
                 ("name", .string("person-\(number)")),
                 ("password", .string(String(parts[1].prefix { $0 != "\"" }))),
                 ("new_password", .string("correct horse \(number)")),
             ])
             guard let token = try nobody.ask("POST", "login", login)["token"]?.string else {
-                throw Finding("person \(number) can't log in")
+                throw Finding("user \(number) can't log in")
             }
             tokens.append(token)
         }
         return tokens
     }
 
-    /// Each person has a thread, which blocks while it waits for answers.
+    /// Runs the users. Each user has a thread, which blocks while it waits for answers.
     func run() async throws {
         let loops = try clients.indices.map { try EventLoop(name: "person-\($0)", mayBlock: true) }
         await withTaskGroup(of: Void.self) { group in
@@ -109,14 +109,14 @@ final class FileLoad: Sendable {
                 files[name] = unsafe SHA256.digest(of: content.span.bytes)
                 state.withLock { $0.saveCount += 1 }
             } catch {
-                // It may still be saved, now or later.
+                // The file may still be saved, now or later.
                 files[name] = nil
             }
         }
-        // By now all is well again.
+        // All faults have ended by now, so every file must be readable.
         for (name, digest) in files.sorted(by: { $0.key < $1.key })
         where !compare(name, digest, client) {
-            state.withLock { $0.flaws.append("person \(person + 1): \(name) can't be read") }
+            state.withLock { $0.flaws.append("user \(person + 1): \(name) can't be read") }
         }
     }
 
@@ -130,7 +130,7 @@ final class FileLoad: Sendable {
         }
     }
 
-    /// Returns whether there was an answer.
+    /// Downloads a file and checks its digest. Returns whether the server answered.
     @discardableResult
     private func compare(_ name: String, _ digest: Digest?, _ client: CloudClient) -> Bool {
         do {
@@ -143,7 +143,7 @@ final class FileLoad: Sendable {
             state.withLock { state in
                 state.readCount += 1
                 if !isRight {
-                    state.flaws.append("\(name) has \(bytes.count) bytes, and not its own")
+                    state.flaws.append("\(name) has \(bytes.count) bytes with the wrong content")
                 }
             }
             return true

@@ -18,22 +18,22 @@ struct KeyRecord {
     enum Answer {
         case read(Int)
         case done
-        /// The register held something else.
+        /// A compare-and-set failed, because the register held another value.
         case differed
-        /// It was not done: the call is no part of the history.
+        /// The operation had no effect, so its call is removed from the history.
         case refused
         case unknown
     }
 
     let name: String
     private(set) var operationCount = 0
-    /// No value is written twice.
+    /// The last value that was allocated for a write. No value is written twice.
     var valueLast = 0
     /// The value that was last read or written. Compare-and-set uses it as its guess.
     private(set) var valueSeen = 0
     private(set) var text = ""
 
-    /// False if even the key's first removal was refused.
+    /// Whether the key was initialized. False if even its first removal was refused.
     var isMade: Bool { !text.isEmpty }
 
     init(_ name: String) {
@@ -75,7 +75,7 @@ struct KeyRecord {
         text += "INFO  jepsen.util - \(process)\t:\(type)\t:\(function)\t\(value)\n"
     }
 
-    /// Returns nil if the history is linearizable.
+    /// Describes why the history fails the check; nil if it is linearizable.
     func flaw() -> String? {
         do {
             switch try HistoryFile(text).check() {

@@ -12,7 +12,7 @@ actor Load {
     struct Settings {
         var clientCount = 8
         var callersPerClient = 3
-        /// Between an answer and the next call.
+        /// The pause between an answer and the next call, in milliseconds.
         var pause: Range<Int> = 20..<100
         var timeout: Duration = .seconds(10)
         /// Keys in use at a time: fewer than callers, to cause conflicts.
@@ -37,7 +37,7 @@ actor Load {
     private let progress: Progress
     private let clients: [ClusterClient]
     private var draws: Draws
-    /// By number. The last few are in use.
+    /// All keys, indexed by number. The last few are in use.
     private(set) var keys: [KeyRecord] = []
     private var inUse: [Int] = []
     private var makingCount = 0
@@ -192,7 +192,7 @@ actor Load {
         let answer = try await client.read(GroupMachines.map, query)
         let pairs = try unsafe coder.decode(MapPairs.self, from: answer.span.bytes).pairs
         guard let pair = pairs.first else { return 0 }
-        // -1 is a value that nobody writes, and fits into no history.
+        // No caller writes -1, so this value makes any history fail.
         return Int(String(decoding: pair.value, as: UTF8.self)) ?? -1
     }
 

@@ -12,7 +12,7 @@ extension Story {
         return try await trial.run(startingWith: 3) {
             guard let leader = await trial.leader(),
                 let follower = trial.nodes.first(where: { $0 !== leader })
-            else { throw Finding("nobody knows who leads") }
+            else { throw Finding("the leader is unknown") }
             for (node, role) in [(follower, "a follower"), (leader, "the leader")] {
                 try await fill([node], "\(role), node \(node.number)")
                 trial.count("full disk of \(role)")
@@ -41,16 +41,16 @@ extension Story {
                 ["dd", "if=/dev/zero", "of=\(ballast(node))", "bs=1M"],
                 saysTo: trial.order.folder + "/dd")
         }
-        trial.note("no room on the disk of \(whose)")
+        trial.note("filled the disk of \(whose)")
     }
 
     private func free(_ nodes: [ServerNode]) async throws {
         for node in nodes { _ = unsafe unlink(ballast(node)) }
-        trial.note("there is room again")
+        trial.note("freed the disk space")
         for node in nodes { try await trial.waitUntilReady(node) }
         for node in nodes {
             guard try await eventually({ try await !self.isFull(node) }) else {
-                throw Finding("node \(node.number) says that its disk is full, and it isn't")
+                throw Finding("node \(node.number) still reports a full disk")
             }
         }
     }
@@ -59,10 +59,10 @@ extension Story {
     private func writeMuch() async throws {
         let bench = try? await trial.tool(
             [
-                "bench", "put", "--callers", "8", "--size", "256KiB", "--keys", "100",
+                "bench", "put", "--clients", "8", "--size", "256KiB", "--keys", "100",
                 "--seconds", "4", "--timeout", "5s",
             ], within: .seconds(60))
-        trial.note("wrote much: " + (bench ?? "refused"))
+        trial.note("bulk write: " + (bench ?? "refused"))
     }
 
     private func isFull(_ node: ServerNode) async throws -> Bool {
@@ -84,7 +84,7 @@ extension Story {
             throw Finding("node \(node.number) does not say that its disk is full")
         }
         if await trial.leader() === node {
-            throw Finding("node \(node.number) leads, with a full disk")
+            throw Finding("node \(node.number) still leads with a full disk")
         }
     }
 

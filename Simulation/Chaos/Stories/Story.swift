@@ -1,4 +1,4 @@
-/// Something that operators do, or that happens to them, played out on a cluster under load.
+/// A scripted operator task or incident, run on a cluster under load.
 @MainActor package struct Story {
     package enum Title: String, CaseIterable, Sendable {
         case replace
@@ -65,7 +65,8 @@ extension Story {
     }
 
     private func remove(_ number: Int) async throws {
-        // The load never pauses, and the time below is for chunks that move at full speed.
+        // Raise the repair rate: the load never pauses, and the timeout below assumes that chunks
+        // move at full speed.
         try await trial.tool(["admin", "settings", "set", "repair.bytes-per-second-busy", "64MiB"])
         node(number).isLeaving = true
         try await trial.tool(["admin", "node", "remove", "\(number)"], within: .seconds(120))

@@ -35,7 +35,7 @@ extension Story {
         return nil
     }
 
-    /// On a thread of its own: it blocks.
+    /// Sends random bytes and partial handshakes. Runs on its own thread, because it blocks.
     @concurrent private nonisolated static func babble(
         at host: String, _ port: UInt16, _ seed: UInt64
     ) async {
@@ -55,7 +55,8 @@ extension Story {
         for descriptor in halfOpen { close(descriptor) }
     }
 
-    /// Returns how many connections were accepted. All stay open until the last has been tried.
+    /// Opens idle connections, and returns how many were accepted. All stay open until the last has
+    /// been tried.
     @concurrent private nonisolated static func crowd(_ count: Int, at host: String, _ port: UInt16)
         async
         -> Int

@@ -44,7 +44,7 @@ extension Story {
         }
         trial.note("node \(number) leads")
         // Tokens are issued and checked by the date that the nodes agree on.
-        try await trial.tool(["token", "create", "--for", "10m"])
+        try await trial.tool(["token", "create", "--ttl", "10m"])
         try await Task.sleep(for: .seconds(4))
     }
 }

@@ -1,5 +1,5 @@
-/* Loaded before a process: its date is off by CLOCK_OFF_SECONDS, and all else is as it was. The
- * usual tool for that, libfaketime, moves timers of the monotonic clock too, asked or not. */
+/* Preloaded into a process: shifts its wall clock by CLOCK_OFF_SECONDS, and nothing else. The
+ * usual tool, libfaketime, always shifts timers of the monotonic clock too. */
 #include <stdlib.h>
 #include <sys/syscall.h>
 #include <sys/time.h>

@@ -13,14 +13,14 @@ internal import World
 ///
 /// The backups are on a machine of their own, which sometimes loses power.
 ///
-/// 1. A completed backup stays whole, whatever happens to the machine.
+/// 1. A completed backup stays intact, whatever happens to the machine.
 /// 2. It contains every write that was acknowledged before the backup began.
 /// 3. Each group, restored also as of an earlier time, has a state that the replicas had, by the
 ///    digest that they agreed on at that index.
 /// 4. No restored group is later than the requested time.
 /// 5. No drive has received a delivery that its source has not sent.
 /// 6. It contains every group that existed when its cut was chosen.
-/// 7. It names every chunk to which a restored state refers.
+/// 7. It lists every chunk to which a restored state refers.
 /// 8. It has the bytes of every file in a restored state, where the run has files.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
@@ -48,7 +48,7 @@ final class Backups: @unchecked Sendable {
         let time: UInt64
     }
 
-    /// One backup under way. `@unchecked Sendable` for the reason that `Simulator` gives.
+    /// A backup in progress. `@unchecked Sendable` for the reason that `Simulator` gives.
     private final class Attempt: @unchecked Sendable {
         var run: BackupRun
         var indexes: [UInt64: UInt64] = [:]
@@ -170,7 +170,8 @@ final class Backups: @unchecked Sendable {
     }
 
     private func finish(_ manifest: BackupManifest, _ attempt: Attempt) throws {
-        // Publishing is the critical moment for (1), so crash more often.
+        // Publishing is the critical moment for invariant 1 (a completed backup stays intact), so
+        // crash more often.
         vault.disk.settings.crashProbability = 0.1
         let name = try attempt.archive.publish(manifest)
         vault.disk.settings.crashProbability = Self.crashProbability
@@ -408,7 +409,7 @@ final class Backups: @unchecked Sendable {
         if cluster.hasDrives { try compareDrives(store, at: time) }
     }
 
-    /// Checks invariant (8).
+    /// Checks invariant 8: the backup has the bytes of every file in a restored state.
     private func lookForGaps(
         in manifest: BackupManifest, _ state: StoredMachineState, at time: UInt64
     ) throws {
@@ -425,7 +426,7 @@ final class Backups: @unchecked Sendable {
         }
     }
 
-    /// Checks invariant (5).
+    /// Checks invariant 5: no drive has received a delivery that its source has not sent.
     private func compareDrives(_ store: MemoryStore, at time: UInt64) throws {
         var counts: [UInt64: DeliveryCounts] = [:]
         for drive in cluster.record.shards.drives {

@@ -14,7 +14,7 @@ package struct Flaw: Equatable, Sendable, CustomStringConvertible {
         case onceOnly = "once-only"
         /// Leadership went to a node that had reported a bad disk, or changed too often.
         case balance
-        /// An answer that doesn't fit its question, or an error that no fault explains.
+        /// An answer doesn't fit its request, or no fault explains an error.
         case answers
         case linearizability
         /// An acknowledged write is missing at the end.

@@ -1,6 +1,6 @@
 package import VirtualWorld
 
-/// States that runs should reach now and then, over all seeds. The list in the code is the order of
+/// States that runs should reach occasionally, over all seeds. The list in the code is the order of
 /// the report.
 package enum Landmark: Int, CaseIterable, Sendable {
     // Elections

@@ -1,9 +1,9 @@
 package import Raft
 package import Replication
 
-/// Compares what each node reports with all reports before it, from any node and any of its lives.
+/// Compares what each node reports with all earlier reports, from any node and across restarts.
 ///
-/// 1. A term of a group has one leader, in one life.
+/// 1. A term of a group has one leader, which has not restarted during the term.
 /// 2. A new leader has every entry that was applied anywhere.
 /// 3. Members apply the same entry at an index, with the same outcome. The same holds when a
 ///    restarted node applies it again.
@@ -99,7 +99,7 @@ package struct Ledger {
         excused.insert(node)
     }
 
-    /// The groups go on without this node.
+    /// Excludes a permanently lost node: the groups continue without it.
     package mutating func cast(out node: NodeID) {
         outcast.insert(node)
     }

@@ -3,8 +3,8 @@ internal import Raft
 internal import Replication
 internal import VirtualWorld
 
-/// Observes one life of a node. Reports the events that the checkers need to the record, and counts
-/// the landmarks that the node reaches.
+/// Observes a node from one start until it goes down. Reports the events that the checkers need to
+/// the record, and counts the landmarks that the node reaches.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class NodeWatch: ReplicaObserver, @unchecked Sendable {
@@ -12,7 +12,7 @@ final class NodeWatch: ReplicaObserver, @unchecked Sendable {
     private let life: Int
     private let record: Record
 
-    /// A core as of its last step.
+    /// The state of a Raft core after its last step.
     private struct Seen {
         var role = Role.follower
         var term = Term.zero

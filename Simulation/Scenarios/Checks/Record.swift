@@ -17,7 +17,7 @@ final class Record: @unchecked Sendable {
     private(set) var flaw: Flaw?
     /// The nodes that currently believe they lead each group.
     private var leading: [UInt64: Set<NodeID>] = [:]
-    /// Since when each node has been reporting a bad disk.
+    /// The time since which each node has been reporting a bad disk.
     private var unfitSince: [NodeID: Instant] = [:]
     var isMended = false
     /// The leadership transfers of each group since the cluster was healed.
@@ -77,7 +77,8 @@ final class Record: @unchecked Sendable {
         unfitSince[node] = state == .well ? nil : unfitSince[node] ?? simulator.time
     }
 
-    /// The time within which all nodes learn of a bad disk, or find the link to its node dead.
+    /// The time within which all nodes learn of a bad disk, or find the connection to its node
+    /// dead.
     private static let newsDuration: Duration = .seconds(5)
 
     /// How often a group may change leaders after healing, while disks and members are still

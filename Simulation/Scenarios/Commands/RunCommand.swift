@@ -1,4 +1,4 @@
-/// `cairn-sim run`
+/// The `cairn-sim run` command.
 package enum RunCommand {
     package struct Order: Sendable {
         package var seeds: ClosedRange<UInt64>
@@ -24,7 +24,7 @@ package enum RunCommand {
         let clock = ContinuousClock()
         let start = clock.now
         var summary = Summary()
-        /// Returns whether to go on.
+        /// Runs a plan, and returns whether to continue.
         func run(_ plan: NamedPlan) -> Bool {
             let report = Run.report(of: plan.plan)
             summary.duration = clock.now - start

@@ -1,4 +1,4 @@
-/// `cairn-sim shrink`
+/// The `cairn-sim shrink` command.
 package enum ShrinkCommand {
     /// The scenario file of the smallest plan found that fails as `plan` does. Nil if `plan`
     /// passes.

@@ -83,7 +83,8 @@ package struct Summary: Sendable {
         let failures = failures.map { failure in
             JSONValue(
                 .object([
-                    // A string, because a seed may have more bits than a JSON reader's numbers.
+                    // The seed is a string, because it may have more bits than a JSON reader's
+                    // numbers.
                     JSONMember("seed", JSONValue(.string("\(failure.run.plan.seed)"))),
                     JSONMember("scenario", JSONValue(.string(failure.run.scenario))),
                     JSONMember("checker", JSONValue(.string(failure.flaw.checker.rawValue))),

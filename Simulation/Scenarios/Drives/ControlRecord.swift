@@ -44,8 +44,8 @@ final class ControlRecord: @unchecked Sendable {
 
     func isOver(move: UInt64) -> Bool { model?.moves[move] == nil }
 
-    /// What is wrong with a replica's rows at rest. All replicas are equal, so only the first is
-    /// compared with the model.
+    /// Checks a replica's rows at rest. All replicas are equal, so only the first is compared with
+    /// the model.
     func flaw(of rows: some StoreReader, isFirst: Bool) throws(StoreError) -> String? {
         guard let model else { return nil }
         if let problem = try ControlAuditor.problems(in: rows, limits: limits).first {
@@ -63,7 +63,7 @@ final class ControlRecord: @unchecked Sendable {
         return nil
     }
 
-    /// Tokens and audit records that should be gone at that time of the group.
+    /// Finds tokens and audit records that should have been swept by this time of the group.
     func sweepFlaw(at time: UInt64) -> String? {
         guard let due = model?.sweepDue, due + Record.sweepPatience < time else { return nil }
         return "at \(time), there still is what was due to be swept at \(due)"

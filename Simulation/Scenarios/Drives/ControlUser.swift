@@ -9,7 +9,7 @@ internal import VirtualWorld
 internal import World
 
 /// An operator who creates a cluster in the control group, moves slots, cancels moves, and runs all
-/// other commands of people. The record of the control group checks the answers.
+/// other administrative commands. The record of the control group checks the answers.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class ControlUser: Caller, @unchecked Sendable {
@@ -34,7 +34,7 @@ final class ControlUser: Caller, @unchecked Sendable {
 
     /// The size limit of an operation. Nodes accept slightly more.
     private static let byteCountMax = 900
-    /// The limit on moves that are planned or under way.
+    /// The limit on moves that are planned or in progress.
     private static let moveCountMax = 3
 
     private var simulator: Simulator { cluster.simulator }
@@ -122,7 +122,7 @@ final class ControlUser: Caller, @unchecked Sendable {
                 .planMoves, .splitShard, .advanceMove, .abortMove:
                 continue
             // A low limit would keep other moves waiting until the end of the run.
-            case .putSetting(let put) where put.name == "slot.moves-at-once": continue
+            case .putSetting(let put) where put.name == "slot.max-concurrent-moves": continue
             case .putSetting(let put) where put.name == Setting.replicaCount.name: continue
             case .resetSetting where cluster.memberships != nil: continue
             // `MembershipRecord` changes the nodes that exist.

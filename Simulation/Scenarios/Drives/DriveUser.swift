@@ -31,7 +31,7 @@ final class DriveUser: Caller, @unchecked Sendable {
 
     private struct Survey {
         var core: ReferenceSurvey
-        /// The remaining questions, in reverse order.
+        /// The remaining queries, in reverse order.
         var questions: [Action] = []
         let step: UInt64
     }
@@ -248,7 +248,7 @@ final class DriveUser: Caller, @unchecked Sendable {
 
     private func note(sent body: ClientRequestBody) {
         if case .command(let command) = body { group = command.group }
-        // Not a read of the slot table, which the client may send meanwhile.
+        // Skip reads of the slot table, which the client may send meanwhile.
         if case .query(let query, _) = action, case .read(let read) = body,
             read.group != GroupMachines.control
         {

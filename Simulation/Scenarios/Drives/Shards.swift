@@ -34,7 +34,8 @@ final class Shards: @unchecked Sendable {
         let answer: [UInt8]
     }
 
-    /// How many past states are kept. It exceeds the number of entries applied while a query waits.
+    /// The number of past states that are kept. It exceeds the number of entries applied while a
+    /// query waits.
     private static let pastCountMax = 400
     private static let stepCountMax = 40
     let limits: Limits
@@ -76,7 +77,7 @@ final class Shards: @unchecked Sendable {
 
     init(_ plan: Plan) {
         var limits = Self.lowLimits
-        // Long copies see more changes, short ones leave time for more moves.
+        // Long slot copies overlap with more changes, and short copies leave time for more moves.
         limits.exportedRowCount = plan.seed % 2 == 0 ? 3 : 12
         // With the other seeds something expires every second, and that sweep also collects deleted
         // data. Here a deletion has to trigger its own sweep.
@@ -87,7 +88,7 @@ final class Shards: @unchecked Sendable {
             limits.versionAgeMax = Self.hour
         }
         if plan.hasFiles {
-            // Together less than `condemnedTime` of the storage nodes.
+            // The sum of these times is less than the storage nodes' `condemnedTime`.
             limits.checkTimeMax = 3 * Self.second
             limits.clockSkewMax = Self.second
         }
@@ -112,7 +113,7 @@ final class Shards: @unchecked Sendable {
 
     func isOpen(_ group: UInt64) -> Bool { slots[group] != nil }
 
-    /// Low enough for a run to reach every limit.
+    /// Limits that are low enough for a run to reach each of them.
     private static var lowLimits: Limits {
         var limits = Limits()
         limits.depthMax = 5

@@ -51,7 +51,7 @@ struct WatchedMachines: StateMachine {
         }
         let answer = try machines.apply(bytes[...], index: index, time: time, to: &state)
         if case .transaction = command.body {
-            // Gateways repeat a request in another group, and after they have made the drive.
+            // Gateways repeat a request in another group, and after they have created the drive.
             let refused = decoded(DriveAnswer.self, answer)?.refused
             let isDone = refused?.isAboutSlot != true && refused?.code != .noDrive
             record.note(record.ledger.executed(bytes, at: index, isDone: isDone))
@@ -67,7 +67,8 @@ struct WatchedMachines: StateMachine {
 }
 
 extension DriveError {
-    /// Another shard has the drive, or will have it soon. The caller asks again there.
+    /// Whether the error says that another shard has the drive, or will have it soon. The caller
+    /// retries there.
     fileprivate var isAboutSlot: Bool {
         switch code {
         case .slotFrozen, .slotMoved, .slotElsewhere: true

@@ -54,7 +54,7 @@ actor FileGateway: StorageFollower {
     nonisolated func follow(_ view: PlacementView) { run { await $0.storage.follow(view) } }
 }
 
-/// Storage nodes beside a simulated cluster, and what goes wrong with them.
+/// Storage nodes beside a simulated cluster, and their faults.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class FileStorage: @unchecked Sendable {
@@ -151,7 +151,7 @@ extension FileStorage: ChunkReferences {
     }
 }
 
-/// The contents that people have sent, and the versions of files that were acknowledged.
+/// The contents that users have sent, and the versions of files that were acknowledged.
 final class FileRecord {
     struct Version: Hashable {
         let drive: UInt64
@@ -176,7 +176,7 @@ final class FileRecord {
     /// The contents sent so far, without duplicates.
     var sent: [Content] = []
     private(set) var acknowledged: [Version: Content] = [:]
-    /// In the order of their acknowledgement.
+    /// The acknowledged versions, in the order of their acknowledgement.
     private(set) var versions: [Version] = []
 
     func add(_ version: Version, _ content: Content) -> String? {
@@ -189,7 +189,7 @@ final class FileRecord {
         return nil
     }
 
-    /// After a recovery that went back in time. The numbers of lost versions are given again.
+    /// Drops the versions that a rollback has lost, since their numbers are reused.
     func keepVersions(of shards: Shards) {
         versions.removeAll { !shards.has($0) }
         acknowledged = acknowledged.filter { shards.has($0.key) }

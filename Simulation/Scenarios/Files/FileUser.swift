@@ -17,7 +17,7 @@ internal import World
 ///    happens once.
 /// 2. An acknowledged version has the bytes that were sent, until it is deleted.
 /// 3. At the end, every version that the drives' models still have is read once more.
-/// 4. A file is acknowledged only when each of its chunks has two copies.
+/// 4. A file is acknowledged only when each of its chunks has two replicas.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class FileUser: Caller, @unchecked Sendable {
@@ -101,7 +101,7 @@ final class FileUser: Caller, @unchecked Sendable {
         }
     }
 
-    /// Reads all versions (3). Only one user does this.
+    /// Reads all versions (invariant 3). Only one user does this.
     func readAll() {
         unread = storage.record.versions.filter(cluster.record.shards.has)
         next()
@@ -146,7 +146,7 @@ final class FileUser: Caller, @unchecked Sendable {
         }
     }
 
-    /// Often the same content as an earlier upload, whose chunks may be condemned.
+    /// Often returns the same content as an earlier upload, whose chunks may be condemned.
     private func drawContent() -> FileRecord.Content {
         if random.chance(0.4),
             let sent = storage.record.sent.suffix(12).randomElement(using: &random)
@@ -269,7 +269,7 @@ final class FileUser: Caller, @unchecked Sendable {
 
     // MARK: Answers
 
-    /// (4).
+    /// Checks invariant 4: each chunk of an acknowledged file has two replicas.
     private func copiesFlaw(of version: FileRecord.Version) -> String? {
         cluster.record.shards.chunks(of: version)?
             .first { storage.machines.holders(of: $0).count < 2 }
@@ -298,7 +298,7 @@ final class FileUser: Caller, @unchecked Sendable {
             flaw = "\(version) was acknowledged, and is gone: \(error)"
         case (_, .failed(let error)):
             simulator.note("\(name): \(action): \(error)")
-            // (1). A full disk or a lost answer; another gateway may do better.
+            // Invariant 1: retry after a full disk or a lost answer. Another gateway may succeed.
             simulator.schedule(after: .milliseconds(200)) { [self] in ask() }
             return
         case (_, .refused), (.delete, .done), (.open, .done): break

@@ -5,9 +5,9 @@ struct Absences {
     private var awaySince: [UInt64: Instant] = [:]
     private var steadySince: [UInt64: Instant] = [:]
 
-    /// Shorter than the time until a node counts as lost, and than the timeout of a silent link.
+    /// A short absence ends before a node counts as lost, and before a silent connection times out.
     private static let shortDuration: Duration = .seconds(2)
-    /// Longer than any change takes that an earlier absence may have started.
+    /// An absence is remembered for longer than any change takes that it may have started.
     private static let memory: Duration = .seconds(10)
 
     mutating func note(_ node: UInt64, isHere: Bool, isFit: Bool, at now: Instant) {

@@ -8,14 +8,14 @@ internal import Schema
 internal import VirtualWorld
 internal import World
 
-/// Makes the requests of nodes that join, renew their certificates, or ask whether they were removed.
-/// Each goes to the `NodeRegistry` of any member. Without an answer it is repeated at another member,
-/// while the first one may still work on it.
+/// Sends the requests of nodes that join, renew their certificates, or ask whether they were
+/// removed. Each goes to the `NodeRegistry` of any member. Without an answer it is repeated at
+/// another member, while the first one may still work on it.
 ///
 /// 1. A machine gets one number, however often it asks.
 /// 2. Only a node's own key gets a certificate, and none once the node is removed.
-/// 3. A node hears that it is removed if, and only if, it is.
-/// 4. Each request gets an answer in the end.
+/// 3. A node learns that it is removed if, and only if, it is.
+/// 4. Each request gets an answer eventually.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class Applicant: @unchecked Sendable {
@@ -35,7 +35,7 @@ final class Applicant: @unchecked Sendable {
     private var random: SeededGenerator
     private(set) var request: Request?
     private var attempt = 0
-    /// One for each process that was asked.
+    /// One client for each process that received a request.
     private var clients: [LocalClient] = []
     private(set) var counts: [String: Int] = [:]
     private(set) var flaw: String?
@@ -47,7 +47,7 @@ final class Applicant: @unchecked Sendable {
         random = cluster.simulator.draws(for: name)
     }
 
-    /// Does nothing while another request is under way.
+    /// Does nothing while another request is in progress.
     func begin(_ request: Request) {
         guard self.request == nil else { return }
         self.request = request
@@ -98,7 +98,7 @@ final class Applicant: @unchecked Sendable {
         } catch { return .failure(error) }
     }
 
-    /// `before` are the nodes when the attempt began.
+    /// `before` lists the nodes at the start of the attempt.
     private func take(_ result: Result<Answer, any Error>, _ before: [UInt64: ClusterNodeRow]) {
         guard let request, let after = model?.nodes else { return }
         let code =
@@ -131,7 +131,7 @@ final class Applicant: @unchecked Sendable {
         self.request = nil
     }
 
-    /// The control group, as a member asks it.
+    /// A member's client for the control group.
     private struct Asking: ControlCommanding {
         let client: LocalClient
         let clock: any Clock

@@ -3,15 +3,15 @@ internal import Raft
 internal import VirtualWorld
 internal import World
 
-/// The certificates of a cluster's nodes, which last only seconds. Nodes with the authority's key
-/// sign certificates for themselves and for the other nodes.
+/// The certificates of a cluster's nodes, which last only seconds. Nodes with the CA key sign
+/// certificates for themselves and for the other nodes.
 ///
 /// A certificate may expire only while its node can't reach any signer.
 final class CertificateRecord {
     private struct Holder {
         var renewal: CertificateRenewal
         var life: Int
-        /// Since when the node has been running and able to reach a signer.
+        /// The time since which the node has been running and able to reach a signer.
         var reachedSince: Instant?
     }
 
@@ -27,7 +27,7 @@ final class CertificateRecord {
 
     init(_ cluster: SimulatedCluster) { self.cluster = cluster }
 
-    /// To be called for each node that runs, ten times a second.
+    /// Call this for each running node, ten times a second.
     func look(at node: SimulatedCluster.Node) {
         let clock = node.machine.clock
         var holder =

@@ -21,7 +21,7 @@ final class MembershipRecord: @unchecked Sendable {
     /// Nodes that never came back but are still registered in the cluster.
     private var dead: Set<UInt64> = []
     private var ownCounts: [String: Int] = [:]
-    /// Since when there have been enough nodes for every group.
+    /// The time since which there have been enough nodes for every group.
     private var plentySince: Instant?
     /// Groups that have had all their voters since the last change.
     private var full: Set<UInt64> = []
@@ -87,7 +87,7 @@ final class MembershipRecord: @unchecked Sendable {
         }
     }
 
-    /// Keeps links to the nodes in the cluster's tables, as `NodeMaintenance` does.
+    /// Keeps connections to the nodes in the cluster's tables, as `NodeMaintenance` does.
     private func meetPeers(of node: SimulatedCluster.Node, _ host: isolated ReplicaHost) {
         let reconciler = node.tasks?.assumeIsolated { $0.reconciler }
         guard let map = reconciler?.map, map.node(node.id) != nil else { return }
@@ -144,7 +144,7 @@ final class MembershipRecord: @unchecked Sendable {
         }
     }
 
-    /// Whether the node runs and none of its links is cut.
+    /// Whether the node runs and none of its connections is cut.
     private func isHeard(_ number: UInt64) -> Bool {
         guard let node = cluster.node(NodeID(number)), node.host != nil else { return false }
         let network = cluster.network
@@ -256,7 +256,8 @@ final class MembershipRecord: @unchecked Sendable {
         return body
     }
 
-    /// Also for nodes that were removed or don't exist yet, and with the key of another node.
+    /// Sends a node's request, sometimes for a node that was removed or doesn't exist yet, or with
+    /// another node's key.
     private func askAsNode(_ model: Model) {
         let node = UInt64.random(in: 1...model.last.node + 1, using: &random)
         guard let key = model.nodes[random.chance(0.8) ? node : 1]?.key, random.chance(0.5) else {
@@ -409,7 +410,7 @@ final class MembershipRecord: @unchecked Sendable {
         return !cluster.nodes.contains { $0.incarnation.rawValue == row.founder && !$0.isLost }
     }
 
-    /// Replicas that remaining nodes have of groups that they don't belong to.
+    /// Finds replicas on remaining nodes that don't belong to the replica's group.
     func leftover() throws -> String? {
         guard let model else { return nil }
         for node in cluster.nodes where model.nodes[node.id.rawValue]?.state == .active {

@@ -24,7 +24,7 @@ package struct NamedPlan: Sendable {
         self.plan = plan
     }
 
-    /// What to give to `replay` and `shrink`.
+    /// The argument for `replay` and `shrink` that selects this plan.
     package var reference: String {
         path ?? "\(plan.seed) --scenario \(scenario)\(isBrief ? " --brief" : "")"
     }

@@ -1,10 +1,10 @@
 internal import VirtualWorld
 internal import World
 
-/// One thing that goes wrong, or is done to the cluster, at one moment of a run.
+/// A failure or an operator's action at one moment of a run.
 ///
-/// To add a kind: a case of `Kind`, its `shape`, and what it does in `carryOut`. Drawing, writing,
-/// reading and shrinking follow from the shape.
+/// To add a kind: a case of `Kind`, its `shape`, and what it does in `carryOut`. Generating,
+/// formatting, parsing and shrinking follow from the shape.
 package struct Fault: Equatable, Sendable {
     package enum Kind: String, CaseIterable, Sendable {
         /// The power fails; it comes back after a while.
@@ -21,13 +21,13 @@ package struct Fault: Equatable, Sendable {
         case blackout
         /// The node is stopped as an operator would, and started again after a while.
         case stop
-        /// Two nodes don't reach each other for a while.
+        /// Two nodes can't reach each other for a while.
         case cut
-        /// The first doesn't reach the second for a while.
+        /// The first node can't reach the second for a while.
         case cutOneWay = "cut-one-way"
-        /// A node and all others don't reach each other for a while.
+        /// A node is partitioned from all other nodes for a while.
         case isolate
-        /// A node reaches nobody for a while, though all reach it.
+        /// A node can receive but not send for a while.
         case mute
         /// From now on the monotonic clock runs fast by `amount` parts per million.
         case drift
@@ -49,7 +49,7 @@ package struct Fault: Equatable, Sendable {
         case loseSegment = "lose-segment"
         /// `amount` rows of the store become unreadable.
         case rotState = "rot-state"
-        /// A bit of a row that nobody reads flips, and no checksum shows it.
+        /// A bit flips in a row that is never read, and no checksum detects it.
         case rotSilently = "rot-silently"
         /// The whole store is damaged. It fails to open or, if `amount` is odd, opens and fails all
         /// writes.
@@ -61,7 +61,7 @@ package struct Fault: Equatable, Sendable {
         /// The power fails, and data that the disk reported durable in the last `amount`
         /// milliseconds may be lost.
         case lie
-        /// Neither files nor store have any room left for a while.
+        /// The disks for files and for the store are full for a while.
         case fill
         /// As `fill`, but after `amount` milliseconds the power fails for the same duration.
         case fillThenCrash = "fill-then-crash"
@@ -89,7 +89,7 @@ package struct Fault: Equatable, Sendable {
         case setBack = "set-back"
         /// A full backup is taken or, if `amount` is odd, a backup of the log only.
         case backup
-        /// The node is stopped, and started again with this program, if it ran an older one.
+        /// The node is stopped and, if it ran an older release, restarted with the current one.
         case upgrade
         /// The next operations crash every state machine that executes them. If `amount` is odd, a
         /// node that crashes stays down for a while, and may return without the bug.
@@ -165,9 +165,9 @@ package struct Fault: Equatable, Sendable {
     package var kind: Kind
     /// The numbers of the affected nodes, from 1.
     package var nodes: [Int] = []
-    /// For how long; zero where the kind has no duration.
+    /// The fault's duration, or zero if its kind has none.
     package var duration: Duration = .zero
-    /// By how much; 0 where the kind has no amount.
+    /// The fault's magnitude, or zero if its kind has none.
     package var amount = 0
 
     package init(at: Duration, _ kind: Kind) {

@@ -4,25 +4,25 @@ internal import World
 ///
 ///     seed 17
 ///     nodes 5
-///     witnesses 1                     of these nodes
+///     witnesses 1                     how many of these nodes are witnesses
 ///     spares 1                        nodes that belong to no group at first
 ///     old 2                           nodes with an older release
 ///     groups 2
 ///     drives true                     groups are shards with drives
 ///     moves true                      and slots move between them
-///     stewards true                   which the nodes look after by themselves
+///     stewards true                   and the nodes manage their groups themselves
 ///     files true                      callers work on files, with storage nodes
 ///     keys 1
-///     value-bytes 400                 of each value at least
-///     leases                          leaders serve reads by them
-///     client 200                      a caller, and the operations that it does at most
-///     die loss 0.05                   what goes wrong by itself, and how often
-///     at 1.25s crash n2 for 800ms     what is done, when, to which nodes
+///     value-bytes 400                 the minimum size of a value
+///     leases                          leaders serve reads under leases
+///     client 200                      a caller, and its maximum number of operations
+///     die loss 0.05                   a random fault, and its probability
+///     at 1.25s crash n2 for 800ms     a scheduled fault, its time and its nodes
 ///     at 2s cut-one-way n1 n3 for 4s
 ///     at 3s jump n1 by -500
-///     heal 12s                        everything is mended
-///     stop 22s                        callers begin nothing new
-///     end 34s                         all is at rest
+///     heal 12s                        all faults end
+///     stop 22s                        callers stop sending new requests
+///     end 34s                         the cluster has to be idle
 ///
 /// `#` begins a comment. The first comment says what the plan once found.
 extension Plan {
@@ -140,7 +140,7 @@ extension Fault {
         return words.joined(separator: " ")
     }
 
-    /// `at 1.25s crash n2 for 800ms`
+    /// Parses a line such as `at 1.25s crash n2 for 800ms`.
     fileprivate init(_ words: [String]) throws(PlanError) {
         guard words.count >= 3, let at = Duration(unitText: words[1]) else {
             throw PlanError("a fault is written as in `at 1.25s crash n2 for 800ms`")
@@ -198,7 +198,8 @@ extension Duration {
         ("ms", 1_000_000), ("us", 1000), ("ns", 1), ("s", 1_000_000_000),
     ]
 
-    /// In the unit that leaves the fewest digits, and exact: `1.25s`, `800ms`, `17us`.
+    /// Formats the duration exactly, in the unit that needs the fewest digits: `1.25s`, `800ms`,
+    /// `17us`.
     var unitText: String {
         let (name, unit) =
             nanoseconds >= 1_000_000_000

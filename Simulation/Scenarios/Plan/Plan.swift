@@ -35,13 +35,13 @@ package struct Plan: Equatable, Sendable {
     package var clients: [Int] = []
     package var network = NetworkSettings()
     package var disk = DiskSettings()
-    /// In the order of their times.
+    /// The scheduled faults, sorted by time.
     package var faults: [Fault] = []
-    /// When all faults end: cuts, random faults, slowness and full disks.
+    /// The time at which all faults end: partitions, random faults, slowness and full disks.
     package var healAt: Duration = .seconds(12)
-    /// When callers stop sending new requests.
+    /// The time at which callers stop sending new requests.
     package var stopAt: Duration = .seconds(22)
-    /// When the cluster has to be at rest.
+    /// The time by which the cluster has to be idle.
     package var endAt: Duration = .seconds(34)
 
     package init(seed: UInt64) {
@@ -133,7 +133,7 @@ package struct Plan: Equatable, Sendable {
             || Set(faults.filter { $0.kind == .leap }.flatMap(\.nodes)).count > 1
     }
 
-    /// A random minority: nodes that may be lost for good without losing data.
+    /// A random minority: nodes that may be lost permanently without losing data.
     func minority(_ random: inout SeededGenerator) -> [Int] {
         Array((1...nodeCount).shuffled(using: &random).prefix((nodeCount - 1) / 2))
     }

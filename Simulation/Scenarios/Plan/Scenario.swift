@@ -330,7 +330,8 @@ extension Plan {
         sortFaults()
     }
 
-    /// Damages the data of a fixed minority only, so that a quorum keeps a good copy of each item.
+    /// Damages the data of a fixed minority only, so that a quorum keeps an intact copy of all
+    /// data.
     fileprivate mutating func addDamage(_ scenario: Scenario, _ random: inout SeededGenerator) {
         let interval = random.duration(in: .milliseconds(300)...(.seconds(3)))
         switch scenario {

@@ -1,7 +1,8 @@
 #pragma once
 #include <curl/curl.h>
 
-// `curl_easy_setopt` and `curl_easy_getinfo` take any type after the option, which Swift can't call.
+// Typed wrappers for `curl_easy_setopt` and `curl_easy_getinfo`, which are variadic and so can't be
+// called from Swift.
 typedef size_t (*cairn_transfer)(char *buffer, size_t size, size_t count, void *context);
 typedef int (*cairn_progress)(void *context, curl_off_t, curl_off_t, curl_off_t, curl_off_t);
 

@@ -11,15 +11,15 @@ static inline void cisal_clear_upper_halves(void) {
 #endif
 
 /* ISA-L's AVX-512 CRC returns with the upper halves of the vector registers in use. Code in the older
-   encoding, SHA-256 among it, then runs slower on this thread until somebody clears them: measured
-   1.34 instead of 1.79 GB/s. To be called after each call into ISA-L. */
+   encoding, SHA-256 among it, then runs slower on this thread until they are cleared: measured
+   1.34 instead of 1.79 GB/s. Call this after each call into ISA-L. */
 static inline void cisal_finish(void) {
 #if defined(__x86_64__)
     if (__builtin_cpu_supports("avx")) cisal_clear_upper_halves();
 #endif
 }
 
-/* The length of the gzip stream, or 0 if it has no room. Swift can't see the macros for the levels. */
+/* Returns the gzip stream's length, or 0 if it doesn't fit. Swift can't see the level macros. */
 static inline uint32_t cisal_gzip(const uint8_t *input, uint32_t input_length, uint8_t *output,
                                   uint32_t output_length) {
     struct isal_zstream *stream = malloc(sizeof *stream);

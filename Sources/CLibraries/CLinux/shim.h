@@ -1,7 +1,7 @@
-// What the toolchain's Glibc module leaves out of the system's own interface.
+// Linux APIs that the toolchain's Glibc module omits.
 #pragma once
-// First, so that the system's types belong to the toolchain's Glibc module and not, depending on
-// what is compiled first, to this one.
+// This import comes first, so that system types always belong to the toolchain's Glibc module,
+// regardless of the compilation order.
 #pragma clang module import SwiftGlibc
 #include <fcntl.h>
 #include <linux/falloc.h>
@@ -11,7 +11,8 @@
 #include <sys/statvfs.h>
 #include <sys/uio.h>
 
-// Variadic in C, and so not visible to Swift. The kernel keeps 15 bytes.
+// `prctl` and `openat` are variadic, and so not visible to Swift. The kernel truncates a thread
+// name to 15 bytes.
 static inline void name_this_thread(const char *name) {
     prctl(PR_SET_NAME, name, 0, 0, 0);
 }
@@ -20,8 +21,8 @@ static inline int open_at(int folder, const char *path, int flags, mode_t mode) 
     return openat(folder, path, flags, mode);
 }
 
-// Declared by the system only under _GNU_SOURCE, with which its types would have another shape
-// here than in the Glibc module.
+// The system declares these only under _GNU_SOURCE, which would make its types differ from those in
+// the Glibc module.
 enum { open_direct = __O_DIRECT };
 extern int fallocate(int file, int mode, off_t offset, off_t length);
 extern int accept4(int listener, struct sockaddr *address, socklen_t *length, int flags);

@@ -8,9 +8,9 @@
 #include <gnutls/gnutls.h>
 #include <microhttpd.h>
 
-// Starting a daemon and asking about it takes variable arguments, which Swift doesn't see.
+// Wrappers for libmicrohttpd's variadic functions, which Swift can't call.
 
-// Where the library's words go. Outlives the daemon.
+// The receiver of libmicrohttpd's log messages. It must outlive the daemon.
 struct daemon_log {
     void *context;
     void (*note)(void *context, const char *text);
@@ -78,7 +78,7 @@ static inline size_t connection_header_size(struct MHD_Connection *connection) {
     return MHD_get_connection_info(connection, MHD_CONNECTION_INFO_REQUEST_HEADER_SIZE)->header_size;
 }
 
-// Null without TLS.
+// Returns the connection's TLS session, or null without TLS.
 static inline gnutls_session_t connection_tls(struct MHD_Connection *connection) {
     const union MHD_ConnectionInfo *info =
         MHD_get_connection_info(connection, MHD_CONNECTION_INFO_GNUTLS_SESSION);

@@ -7,24 +7,24 @@ package import World
 ///
 /// `@unchecked Sendable`: a buffer has one user at a time, who may pass it on to another lane.
 package final class ChunkBuffer: @unchecked Sendable {
-    /// Of one chunk.
+    /// The maximum size of a chunk.
     package static let byteCountMax = 16 << 20
 
-    /// Zeros until the chunk has a name.
+    /// The chunk's SHA-256, or zeros until it is computed.
     package private(set) var id: Digest
     private let buffer: AlignedBuffer
-    /// Of the chunk, without header and padding.
+    /// The size of the chunk, without header and padding.
     package private(set) var byteCount = 0
 
-    /// A chunk whose bytes are still to come. `giveName` ends that.
+    /// Creates an empty chunk without a hash. Call `giveName` after the last byte.
     package convenience init(in buffer: AlignedBuffer) {
         self.init(Digest(bytes: .init(repeating: 0)), in: buffer)
     }
 
-    /// Names the chunk after its bytes. Takes half a second for a gigabyte.
+    /// Sets `id` to the hash of the content. Takes half a second per gigabyte.
     package func giveName() { id = withBytes { SHA256.digest(of: $0) } }
 
-    /// Takes over `buffer`, which has to be empty and have room for the record.
+    /// Takes over `buffer`, which has to be empty and have space for the record.
     package init(_ id: Digest, in buffer: AlignedBuffer) {
         precondition(buffer.byteCount == 0)
         self.id = id
@@ -32,7 +32,8 @@ package final class ChunkBuffer: @unchecked Sendable {
         buffer.appendZeros(byteCount: RecordHeader.byteCount)
     }
 
-    /// The chunk in a record that was read; nil if the record is damaged or another one.
+    /// Parses a record that was read from disk. Fails if the record is damaged, or is not the
+    /// expected one.
     init?(reading buffer: AlignedBuffer, at place: ChunkPlace) {
         let header = buffer.withBytes { bytes -> RecordHeader? in
             let header = RecordHeader(bytes, volume: place.volume, block: place.block)
@@ -45,12 +46,12 @@ package final class ChunkBuffer: @unchecked Sendable {
         checksum = header.checksum
     }
 
-    /// How large a buffer a chunk needs.
+    /// The buffer capacity that a chunk of this size needs.
     package static func capacity(for byteCount: Int) -> Int {
         ChunkPlace.recordByteCount(byteCount)
     }
 
-    /// How many bytes there is still room for.
+    /// The number of bytes that can still be appended.
     package var byteCountFree: Int { buffer.byteCountFree }
 
     /// Lets `body` fill the free part of the buffer.
@@ -61,7 +62,7 @@ package final class ChunkBuffer: @unchecked Sendable {
         byteCount = buffer.byteCount - RecordHeader.byteCount
     }
 
-    /// Takes as many of `bytes` as there is room for, and says how many that were.
+    /// Appends as many bytes as fit, and returns their count.
     package func append(_ bytes: RawSpan) -> Int {
         let taken = buffer.append(bytes)
         byteCount += taken
@@ -77,20 +78,21 @@ package final class ChunkBuffer: @unchecked Sendable {
         }
     }
 
-    /// The memory with the chunk, and where the chunk is in it.
+    /// The underlying buffer, and the chunk's range in it.
     package var storage: (buffer: AlignedBuffer, range: Range<Int>) {
         (buffer, RecordHeader.byteCount..<RecordHeader.byteCount + byteCount)
     }
 
-    /// CRC-32C of the bytes. Computed once, after the last byte has arrived.
+    /// The CRC-32C of the content. Computed once, after the last byte has arrived.
     package private(set) lazy var checksum = withBytes { CRC32C.checksum(of: $0) }
 
-    /// Whether the bytes are those that the name stands for.
+    /// Whether the content matches the hash.
     package var isGenuine: Bool { withBytes { SHA256.digest(of: $0) } == id }
 
     var recordByteCount: Int { ChunkPlace.recordByteCount(byteCount) }
 
-    /// Whether some bytes of the chunk would pass for a record of their own if it lay at this place.
+    /// Whether a part of the content would parse as a valid record if the chunk were written at
+    /// this location.
     func imitatesRecord(at place: ChunkPlace) -> Bool {
         let size = RecordHeader.blockByteCount
         return seal(at: place).withBytes { bytes in
@@ -102,8 +104,8 @@ package final class ChunkBuffer: @unchecked Sendable {
         }
     }
 
-    /// The record for this place, as it is written. After this nothing can be appended; a record
-    /// that could not be written can be sealed again for another place.
+    /// Returns the on-disk record for this location. Nothing can be appended afterwards. If the
+    /// write fails, the record can be sealed again for another location.
     func seal(at place: ChunkPlace) -> AlignedBuffer {
         let header = RecordHeader(kind: .chunk, place: place, id: id, checksum: checksum)
         buffer.withMutableBytes { header.write(into: &$0) }

@@ -1,18 +1,19 @@
 internal import Crypto
 internal import KeyValue
 
-/// Where each chunk lies, in an ordered store. It can be lost: (2) of `ChunkStore`.
+/// Maps each chunk to its location, in an ordered store. The index can be rebuilt from the volumes
+/// (invariant 2 of `ChunkStore`).
 ///
-///     01 chunk (32 bytes)   place; of a condemned chunk also: number u64, end u64
-///     02                    how far the volumes are in the index: volume u32, blocks u32
-///     04 chunk              place, time u64; of a chunk that was deleted, whose bytes are still kept
-///     05                    the last chunk that was verified, and when that began: 32 bytes, time u64
-///     06                    for each volume that was found missing or short: volume u32, its bytes u64
-///     07 place              nothing; of a hole that is still to be punched, or isn't durable yet
+///     01 chunk (32 bytes)   location; if condemned, also: number u64, expiry u64
+///     02                    the indexed position in the volumes: volume u32, blocks u32
+///     04 chunk              location, time u64; a deleted chunk that is not purged yet
+///     05                    scrub progress: the last chunk (32 bytes), start time u64
+///     06                    for each missing or truncated volume: volume u32, length u64
+///     07 location           empty; a hole that is not punched yet, or not durable yet
 ///
-/// A place is: volume u32, block u32, byte count u32. All numbers are little-endian, and times are
-/// nanoseconds since 1970. Every group of changes says how far it goes, so that after a crash the volumes
-/// are read again from there.
+/// A location is: volume u32, block u32, byte count u32. All numbers are little-endian, and times
+/// are nanoseconds since 1970. Every batch records the volume position that it covers, and crash
+/// recovery scans the volumes from there.
 struct ChunkIndex: Sendable {
     struct Entry: Equatable {
         var place: ChunkPlace
@@ -25,20 +26,20 @@ struct ChunkIndex: Sendable {
         var time: UInt64
     }
 
-    /// What one group of records does to the index.
+    /// The index changes for one batch of records.
     struct Changes {
         fileprivate var places: [Digest: ChunkPlace?] = [:]
-        /// Where chunks of `places` were, as far as the caller has said so.
+        /// The previous locations of changed chunks, if the caller has provided them.
         private(set) var before: [Digest: ChunkPlace] = [:]
         fileprivate var order: [Digest] = []
         fileprivate var purged: [Digest] = []
-        /// Places whose records are no longer needed.
+        /// Locations whose records are no longer needed.
         var holes: [ChunkPlace] = []
 
-        /// Chunks that come, go or get another place.
+        /// The chunks that are added, removed or moved.
         var ids: [Digest] { order }
 
-        /// Nil if nothing changes about the chunk, or it is removed.
+        /// Returns nil if the chunk is unchanged or removed.
         func place(of id: Digest) -> ChunkPlace? { places[id] ?? nil }
 
         mutating func put(_ id: Digest, at place: ChunkPlace, before: ChunkPlace? = nil) {
@@ -47,7 +48,7 @@ struct ChunkIndex: Sendable {
 
         mutating func remove(_ id: Digest, before: ChunkPlace? = nil) { set(id, nil, before) }
 
-        /// Of what was deleted before, also the bytes are gone.
+        /// Records that the bytes of a deleted chunk have been freed.
         mutating func purge(_ id: Digest) { purged.append(id) }
 
         private mutating func set(
@@ -109,7 +110,7 @@ struct ChunkIndex: Sendable {
         try write(batch)
     }
 
-    /// Chunks whose names follow `after`, in their order.
+    /// Visits the chunks after `after`, in hash order.
     func forEach(
         after: Digest? = nil, _ body: (Digest, Entry) -> Bool
     ) throws(ChunkError) {
@@ -185,7 +186,7 @@ struct ChunkIndex: Sendable {
         }
     }
 
-    /// The length that each had when its chunks were dropped.
+    /// The missing or truncated volumes, each with its length when its chunks were dropped.
     func incompleteVolumes() throws(ChunkError) -> [UInt32: Int] {
         try read(Self.incompleteVolumes) { value in
             stride(from: 0, through: value.byteCount - 12, by: 12).reduce(into: [:]) {

@@ -1,11 +1,11 @@
 package import Crypto
 internal import Synchronization
 
-/// The names and lengths of a disk's chunks, in memory: about 60 bytes for each. Every upload asks
-/// which chunks are stored, and the answer needs neither the disk nor a blocking lane.
+/// An in-memory table of the hashes and sizes of a disk's chunks, about 60 bytes each. Every upload
+/// checks which chunks are stored, and this check needs neither the disk nor a blocking lane.
 ///
-/// `ChunkStore` fills it at its start, and updates it after each change of the index. Any thread
-/// may ask.
+/// `ChunkStore` fills the table at startup, and updates it after each change of the index. Queries
+/// are thread-safe.
 package final class ChunkInventory: Sendable {
     private struct Entry {
         let id: Digest
@@ -14,17 +14,17 @@ package final class ChunkInventory: Sendable {
 
     /// The chunks of one partition. Small enough that an insertion moves little memory.
     private struct Bucket {
-        /// Sorted by name.
+        /// The entries, sorted by hash.
         var entries: [Entry] = []
         var condemnations: [Digest: Condemnation] = [:]
 
-        /// Where the chunk probably is, because names are spread evenly.
+        /// Estimates the chunk's index by interpolation, since hashes are uniformly distributed.
         func guess(_ id: Digest) -> Int {
             let fraction = (Int(id.bytes[1]) & 15) << 16 | Int(id.bytes[2]) << 8 | Int(id.bytes[3])
             return (fraction * entries.count) >> 20
         }
 
-        /// Where the chunk is, or would be inserted. Tries the guess and its neighbourhood first.
+        /// Finds the chunk's index, or its insertion point. The search starts at the estimate.
         func search(_ id: Digest) -> (place: Int, isFound: Bool) {
             var (low, high) = (0, entries.count)
             var (middle, step) = (guess(id), 1)

@@ -1,11 +1,11 @@
 package import Crypto
 package import World
 
-/// Reads chunks, on one blocking lane. There may be several, beside the lane that writes.
+/// Reads chunks on one blocking lane. Several readers may run concurrently with the writer.
 ///
 /// `@unchecked Sendable`: a reader has one user, on the lane that it is handed to.
 package final class ChunkReader: @unchecked Sendable {
-    /// A record that is read into a buffer, perhaps in slices.
+    /// The state of a read in progress, which may proceed in slices.
     package struct Reading {
         let id: Digest
         let place: ChunkPlace
@@ -19,7 +19,7 @@ package final class ChunkReader: @unchecked Sendable {
     private let files: any FileSystem
     private let index: ChunkIndex
     private let sliceByteCount: Int
-    /// Those used last come last.
+    /// The open volume files, least recently used first.
     private var open: [(volume: UInt32, file: any File)] = []
 
     init(files: any FileSystem, index: ChunkIndex, sliceByteCount: Int) {
@@ -35,7 +35,7 @@ package final class ChunkReader: @unchecked Sendable {
             deleted: deleted?.time, byteCountDeleted: deleted.map { Int($0.place.byteCount) })
     }
 
-    /// Names and lengths of stored chunks, in the order of their names.
+    /// Returns the hashes and sizes of stored chunks, in hash order.
     package func list(
         after id: Digest?, through last: Digest? = nil, countMax: Int
     ) throws(ChunkError) -> [(Digest, Int)] {
@@ -48,8 +48,9 @@ package final class ChunkReader: @unchecked Sendable {
         return found
     }
 
-    /// The chunk, with its checksum verified; nil if it isn't stored here. `makeBuffer` hands out an
-    /// empty buffer with at least that capacity. With `evenIfDeleted`, a chunk whose bytes are still kept.
+    /// Reads a chunk and verifies its checksum. Returns nil if it isn't stored here. `makeBuffer`
+    /// must return an empty buffer with at least the given capacity. `evenIfDeleted` also finds
+    /// deleted chunks that are not purged yet.
     package func read(
         _ id: Digest, evenIfDeleted: Bool = false,
         into makeBuffer: (_ capacity: Int) -> AlignedBuffer
@@ -60,7 +61,8 @@ package final class ChunkReader: @unchecked Sendable {
         return try finish(reading)
     }
 
-    /// `read` in steps: this one, any number of `readSlice`, and `finish`.
+    /// Starts an incremental read. Follow it with any number of `readSlice` calls, and then
+    /// `finish`.
     package func begin(
         _ id: Digest, evenIfDeleted: Bool, into makeBuffer: (_ capacity: Int) -> AlignedBuffer
     ) throws(ChunkError) -> Reading? {
@@ -69,7 +71,8 @@ package final class ChunkReader: @unchecked Sendable {
         return found.map { Reading(id: id, place: $0, buffer: makeBuffer($0.range.count)) }
     }
 
-    /// False if at most one slice was left, or the disk has failed. `finish` deals with both.
+    /// Reads one slice. Returns false if at most one slice was left, or the read failed; `finish`
+    /// handles both cases.
     package func readSlice(of reading: Reading) -> Bool {
         let left = reading.byteCountLeft
         guard left > sliceByteCount else { return false }
@@ -85,8 +88,8 @@ package final class ChunkReader: @unchecked Sendable {
                 try fill(reading, byteCount: reading.byteCountLeft)
             }
         } catch {
-            // The chunk may have been removed since, and its volume with it.
-            // The disk can't read this place any more, or not the whole volume.
+            // Either the chunk and its volume were removed meanwhile, or the disk can no longer
+            // read this location.
             guard [.notFound, .inputOutput, .corrupt].contains(error.kind) else {
                 throw .disk(error)
             }

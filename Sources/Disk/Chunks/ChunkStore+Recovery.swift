@@ -8,8 +8,8 @@ extension ChunkStore {
         let byteCounts = try volumeByteCounts()
         var missing = try index.incompleteVolumes()
         var start = try index.position() ?? ChunkIndex.Position(volume: 0, blockCount: 0)
-        // (3): the index may name places in lost volumes, so their numbers are not used again. The
-        // newest one is noted, because the scan below may move the position back.
+        // Invariant 3: the index may point into lost volumes, so their numbers are never reused.
+        // The newest one is recorded, because the scan below may move the position back.
         if start.volume > 0, byteCounts[start.volume] == nil {
             missing[start.volume] = 0
             try index.drop([], incompleteVolumes: missing)
@@ -40,8 +40,8 @@ extension ChunkStore {
         return byteCounts
     }
 
-    /// Forgets the chunks of volumes that are missing or too short, and counts the others. The
-    /// comparison with other owners then finds at once what the disk has lost.
+    /// Drops the chunks of missing or truncated volumes from the index, and counts the others. The
+    /// next comparison with other owners then finds the chunks that this disk has lost.
     private func dropUnreadable(_ incomplete: [UInt32: Int]) throws(ChunkError) {
         let byteCounts = try volumeByteCounts()
         var incomplete = incomplete
@@ -61,8 +61,8 @@ extension ChunkStore {
         try index.drop(dropped, incompleteVolumes: incomplete)
     }
 
-    /// Each record is read whole and compared with its checksum. A block where none begins is passed
-    /// over: of what was being written in a crash any part may be there.
+    /// Scans a volume, and verifies each record's checksum. Blocks that start no valid record are
+    /// skipped, because any part of a write may have survived a crash.
     private func recover(
         _ number: UInt32, from blockFirst: Int, skipping holes: [Range<Int>]
     ) throws(ChunkError) {
@@ -75,7 +75,7 @@ extension ChunkStore {
                 end = scan.block
                 switch record {
                 case .chunk(let id, let place):
-                    // A deleted record stays deleted: `purge` is going to punch its place.
+                    // A deleted record stays deleted: `purge` is going to punch its location.
                     guard try index.deletedChunk(id)?.place != place,
                         !holes.contains(where: place.range.overlaps)
                     else { continue }
@@ -95,7 +95,7 @@ extension ChunkStore {
                     }
                 }
             }
-            // Gives back what was reserved for records that never came.
+            // Frees preallocated space that was never written.
             let byteCount = min(end * RecordHeader.blockByteCount, try scan.file.byteCount())
             try scan.file.truncate(byteCount: byteCount)
         } catch let error as ChunkError {
@@ -108,7 +108,7 @@ extension ChunkStore {
     }
 }
 
-/// Finds the intact records of a volume, one after the other.
+/// Iterates over the intact records of a volume.
 private final class VolumeScan {
     enum Record {
         case chunk(Digest, ChunkPlace)
@@ -119,9 +119,9 @@ private final class VolumeScan {
     let file: any File
     private let volume: UInt32
     private let blockCount: Int
-    /// Where the next record may begin.
+    /// The first block at which the next record may start.
     private(set) var block: Int
-    /// Blocks from `windowFirst` on, to find headers in.
+    /// A read-ahead buffer for finding headers, starting at block `windowFirst`.
     private let window = AlignedBuffer(capacity: 256 * RecordHeader.blockByteCount)
     private var windowFirst = 0
     private let record = AlignedBuffer(
@@ -131,7 +131,7 @@ private final class VolumeScan {
         self.file = file
         self.volume = volume
         self.block = block
-        // What can be read may so far be in the device's memory only.
+        // Readable data may still be only in the device's volatile cache.
         try file.syncData()
         blockCount = try file.byteCount() / RecordHeader.blockByteCount
     }
@@ -162,8 +162,8 @@ private final class VolumeScan {
         }
     }
 
-    /// Nil if the bytes aren't those of the header. A chunk has to have the content that its name
-    /// stands for: what looks like a record may be a part of somebody's file.
+    /// Returns nil if the content doesn't match the header. A chunk must also match its hash,
+    /// because an apparent record may be part of a user's file.
     private func read(_ header: RecordHeader) throws(FileError) -> Record? {
         guard header.place.byteCount <= ChunkBuffer.byteCountMax else { return nil }
         guard header.kind != .reservation else { return .unfinished(header.place) }

@@ -2,22 +2,22 @@ internal import Crypto
 internal import World
 
 // Writing a large chunk in slices, so that other users of the disk wait for one slice at most. The
-// chunk's place is reserved first, and other records follow it meanwhile.
+// chunk's location is reserved first, and other records follow it meanwhile.
 //
-// 1. The index says that it is complete only up to that place, until the chunk is in it. So a start
-//    after a crash finds the chunk, although later records were entered earlier.
-// 2. The write is given up if the chunk is stored in another way meanwhile, or its volume ends. So
-//    a volume still has a chunk's records in the order of their effects.
-// 3. The place begins with a reservation, which the chunk's first block replaces last. A start that
-//    finds a reservation gives its room back, and never looks for records in the unfinished bytes.
+// 1. Until the chunk is indexed, the index claims to be complete only up to its location. So crash
+//    recovery finds the chunk, although later records were indexed first.
+// 2. The write is abandoned if the chunk is stored by another write meanwhile, or its volume is
+//    closed. So a volume always has a chunk's records in the order of their effects.
+// 3. The location starts with a reservation, which the chunk's first block overwrites last.
+//    Recovery frees a reservation's space, and never looks for records in the unfinished bytes.
 extension ChunkStore {
     struct SlicedWrite {
         let id: Digest
         let place: ChunkPlace
         let record: AlignedBuffer
-        /// Where the next slice begins.
+        /// The offset of the next slice.
         var offset = RecordHeader.blockByteCount
-        /// The chunk was stored in another way.
+        /// Whether another write has stored the chunk meanwhile.
         var isOvertaken = false
 
         var start: ChunkIndex.Position {
@@ -29,12 +29,13 @@ extension ChunkStore {
         case unfinished
         /// The chunk is durable, as after `write`.
         case stored
-        /// The chunk has to go to `write`.
+        /// The caller must store the chunk with `write` instead.
         case givenUp
     }
 
-    /// False if the chunk has to go to `write`: it is small or known, or another one is being written.
-    /// Otherwise, call `writeSlice` until the outcome isn't `unfinished`.
+    /// Starts a sliced write; call `writeSlice` until the outcome isn't `unfinished`. Returns false
+    /// if the caller must use `write`: the chunk is small or already stored, or another sliced
+    /// write is in progress.
     package func beginSlices(of chunk: ChunkBuffer) throws(ChunkError) -> Bool {
         guard sliced == nil, chunk.recordByteCount > settings.sliceByteCount,
             try index.place(of: chunk.id) == nil
@@ -56,15 +57,15 @@ extension ChunkStore {
         return true
     }
 
-    /// An error ends the write.
+    /// Writes the next slice. An error aborts the whole write.
     package func writeSlice() throws(ChunkError) -> SliceOutcome {
         guard var write = sliced.take() else { return .givenUp }
         guard let volume = current, volume.number == write.place.volume, !write.isOvertaken else {
-            try discard(write.place)  // (2)
+            try discard(write.place)  // Rule 2: abandon the write.
             return .givenUp
         }
         let isLast = write.offset == write.record.byteCount
-        let offset = isLast ? 0 : write.offset  // (3)
+        let offset = isLast ? 0 : write.offset  // Rule 3: header last.
         let slice = AlignedBuffer(
             capacity: isLast ? RecordHeader.blockByteCount : settings.sliceByteCount)
         write.offset += write.record.withBytes { slice.append($0.extracting(offset...)) }

@@ -2,45 +2,46 @@ package import Crypto
 package import KeyValue
 package import World
 
-/// The chunks of one disk: bytes that are named by their SHA-256, appended to large volume files.
+/// Stores the chunks of one disk, addressed by their SHA-256 and appended to large volume files.
 ///
 /// **Using it.** An actor on a blocking lane owns the store and calls everything but `reader`. It
-/// collects the chunks that arrive, gives them to `write` as one group, and acknowledges them when
-/// that returns. Reads go through `ChunkReader`s, one for each lane that reads. `checkpoint`, called
-/// every few minutes and before a clean stop, bounds what the next `init` has to read again.
+/// collects the chunks that arrive, passes them to `write` as one batch, and acknowledges them when
+/// that returns. Reads go through `ChunkReader`s, one for each lane that reads. `checkpoint`,
+/// called every few minutes and before a clean stop, bounds what the next `init` has to read again.
 ///
-/// **Deleting.** `condemn` announces it, and says by which number `delete` has to name the chunk
-/// later. A chunk that is written again before the deletion gets another number, and stays. `purge`
-/// gives the room of deleted chunks back.
+/// **Deleting.** `condemn` marks a chunk for deletion, and returns a number that `delete` must
+/// present later. Writing the chunk again invalidates that number, so the chunk survives. `purge`
+/// frees the space of deleted chunks.
 ///
-/// **Errors.** `full` means that nothing was written and that reads and removals go on. After `disk`
-/// nothing of the group counts; the store goes on in a new volume. `probe`, called every second,
-/// tells transient errors from a disk that has failed. A failed disk takes no more writes.
+/// **Errors.** After `full`, nothing was written, and reads and removals still work. After `disk`,
+/// the whole batch has failed, and the store continues in a new volume. `probe`, called every
+/// second, distinguishes transient errors from a failed disk. A failed disk accepts no more writes.
 ///
-/// **What holds**
-/// 1. What `write` returned for is found after every crash, byte for byte, or reported as damaged.
-/// 2. The volumes are the truth: the index can be lost, and is made anew from them.
-/// 3. A place in a volume holds one record ever. So a removal names a place, not a chunk, and can be done
-///    again after a crash though the chunk was stored anew elsewhere.
-/// 4. What follows the last good sync of a volume that failed doesn't count, and nothing more is
-///    written to that volume.
-/// 5. No chunk lies at a place where some of its bytes pass for a record. Recovery looks for records
-///    inside torn and damaged chunks, and would obey a removal that somebody has forged in a file.
-/// 6. A record that is no longer needed is freed, whatever crashes. The index lists its place until
-///    the hole is durable.
+/// **Invariants**
+/// 1. After `write` returns, its chunks survive any crash intact, or are reported as damaged.
+/// 2. The volumes are the source of truth: a lost index is rebuilt from them.
+/// 3. A location in a volume is never reused. A removal refers to a location, not a chunk, so it is
+///    safe to replay after a crash even if the chunk was stored again elsewhere.
+/// 4. After a write error, data past the volume's last successful sync is invalid, and nothing more
+///    is written to that volume.
+/// 5. No chunk is written at a location where part of its content would parse as a record. Recovery
+///    looks for records inside torn and damaged chunks, and would obey a removal forged in a user's
+///    file.
+/// 6. A record that is no longer needed is freed, even across crashes. The index lists its location
+///    until the hole is durable.
 ///
-/// **On disk.** `RecordHeader` draws what a volume holds. Direct writes past the page cache are
-/// several times as fast as buffered ones, so all lengths and offsets are whole blocks of 4 KiB.
-/// Removing a chunk punches a hole into its volume: nothing is ever copied to compact a file.
+/// **On disk.** `RecordHeader` shows the record layout. Direct writes, which bypass the page cache,
+/// are several times as fast as buffered ones, so all lengths and offsets are whole blocks of 4
+/// KiB. Removing a chunk punches a hole into its volume: nothing is ever copied to compact a file.
 package final class ChunkStore {
     package struct Settings: Sendable {
-        /// A volume ends when it is this long.
+        /// The size at which a volume is closed and a new one starts.
         package var volumeByteCountMax = 1 << 30
-        /// Room is taken from the file system in steps of this, ahead of the writes.
+        /// Volume files are preallocated in steps of this size.
         package var byteCountAhead = 64 << 20
-        /// Bytes of the disk that chunks leave to the log, the state store and the index.
+        /// The disk space that is reserved for the log, the state store and the index.
         package var byteCountSpared = 256 << 20
-        /// Repair and verification read and write this much at a time while people are at work.
+        /// The size of each repair or scrub read and write under user load.
         package var sliceByteCount = 256 << 10
         /// The disk has failed when this many more probes have failed than succeeded.
         package var probeFailureCountMax = 30
@@ -51,24 +52,24 @@ package final class ChunkStore {
     let files: any FileSystem
     let settings: Settings
     let index: ChunkIndex
-    /// The volume that is written to; nil until the next write makes one.
+    /// The active volume; nil until the next write creates one.
     var current: Volume?
     var sliced: SlicedWrite?
     var volumeNext: UInt32 = 1
     /// Holes that were punched since the last checkpoint.
     private var punched: Set<ChunkPlace> = []
-    /// Failed probes less successful ones, since a write failed. Nil while the disk is trusted.
+    /// Failed probes minus successful ones since a write failed. Nil while the disk is healthy.
     private var probeFailureCount: Int?
-    /// Why the disk is out of service. It stays so until the store is opened again.
+    /// The error that took the disk out of service. Only reopening the store clears it.
     package private(set) var failure: ChunkError?
-    /// Of all chunks that are stored, condemned ones included.
+    /// The digests of all stored chunks, including condemned ones.
     package internal(set) var digests = PartitionDigests()
     package let inventory = ChunkInventory()
     private var condemnationLast: UInt64 = 0
     private lazy var ownReader = reader()
 
-    /// Opens the store in `files`, or makes one. `index` has to be the store of this disk's index,
-    /// or an empty one.
+    /// Opens the store in `files`, or creates one. `index` has to be the store of this disk's
+    /// index, or an empty one.
     package init(files: any FileSystem, index: any Store, _ settings: Settings = Settings())
         throws(ChunkError)
     {
@@ -76,12 +77,12 @@ package final class ChunkStore {
         self.settings = settings
         self.index = ChunkIndex(index)
         try recover()
-        // So a machine that crashes again and again doesn't read more each time.
+        // Without this, a machine in a crash loop would scan more at each start.
         try checkpoint()
     }
 
-    /// Makes the chunks durable, with one sync for all of them. Those that are stored already cost
-    /// nothing, unless they are condemned or `areReplaced`, since their copies are damaged.
+    /// Makes the chunks durable with a single sync. Chunks that are already stored are skipped,
+    /// unless they are condemned or `areReplaced` says that their replicas are damaged.
     package func write(
         _ chunks: [ChunkBuffer], at time: UInt64, areReplaced: Bool = false
     ) throws(ChunkError) {
@@ -95,7 +96,8 @@ package final class ChunkStore {
             if let known {
                 let isCondemned = known.condemnation?.isInForce(at: time) ?? false
                 if !isCondemned, !areReplaced, try isReadable(chunk.id) { continue }
-                // A new record, and not a flag that is cleared: a power cut could bring that back.
+                // Write a new record instead of clearing the condemnation, which a power cut could
+                // bring back.
                 replaced.append(RemovalRecord.Removal(id: chunk.id, place: known.place))
             }
             if let current, !records.isEmpty,
@@ -110,7 +112,8 @@ package final class ChunkStore {
                 volume: volume.number,
                 block: UInt32((volume.byteCount + byteCount) / RecordHeader.blockByteCount),
                 byteCount: UInt32(chunk.byteCount))
-            // (5). Each block of the chunk can rule out only one place.
+            // Invariant 5: skip locations where the content would parse as a record. Each block of
+            // the chunk can rule out only one location.
             while chunk.imitatesRecord(at: place) {
                 let gap = AlignedBuffer(capacity: RecordHeader.blockByteCount)
                 gap.appendZeros()
@@ -126,7 +129,7 @@ package final class ChunkStore {
         try giveBack(replaced) { _, _ in }
     }
 
-    /// The good bytes of a chunk have come once more, which is the chance to mend a damaged copy.
+    /// Checks the stored replica when a chunk is written again, which is a chance to repair it.
     private func isReadable(_ id: Digest) throws(ChunkError) -> Bool {
         do throws(ChunkError) {
             return try ownReader.read(id) { AlignedBuffer(capacity: $0) } != nil
@@ -136,7 +139,7 @@ package final class ChunkStore {
         }
     }
 
-    /// Gives the chunks' room back to the disk. Those that aren't stored don't matter.
+    /// Removes the chunks and frees their space. Chunks that aren't stored are ignored.
     package func remove(_ ids: [Digest]) throws(ChunkError) {
         var removals: [RemovalRecord.Removal] = []
         for id in Set(ids).sorted() {
@@ -146,7 +149,7 @@ package final class ChunkStore {
         try giveBack(removals) { $0.remove($1.id, before: $1.place) }
     }
 
-    /// `note` enters a removed chunk into the index.
+    /// Writes removal records and punches their holes. `note` updates the index for each removal.
     private func giveBack(
         _ removals: [RemovalRecord.Removal],
         _ note: (inout ChunkIndex.Changes, RemovalRecord.Removal) -> Void
@@ -160,8 +163,9 @@ package final class ChunkStore {
                 volume: volume.number, block: volume.position.blockCount, byteCount: 0)
             var changes = ChunkIndex.Changes()
             for removal in part { note(&changes, removal) }
-            changes.holes = part.map(\.place)  // (6)
-            // Durable then: (3) lets a restart punch the same holes again.
+            changes.holes = part.map(\.place)  // Invariant 6: list pending holes.
+            // The removal is durable after this. By invariant 3, recovery can safely punch the same
+            // holes again.
             try finish([RemovalRecord.make(of: part, at: place)], changes)
             for removal in part { try punch(removal.place) }
         }
@@ -180,7 +184,7 @@ package final class ChunkStore {
                 numbers.append(0)
                 continue
             }
-            // Higher than those before a restart, too.
+            // Using the time keeps the numbers increasing across restarts.
             condemnationLast = max(condemnationLast + 1, time)
             numbers.append(condemnationLast)
             condemned.append((id, place, Condemnation(number: condemnationLast, end: end)))
@@ -192,7 +196,8 @@ package final class ChunkStore {
         return numbers
     }
 
-    /// Chunks that are still condemned under these numbers aren't stored any more. Their bytes are kept.
+    /// Deletes the chunks that are still condemned under these numbers. Their bytes stay until
+    /// `purge`.
     package func delete(
         _ chunks: [(id: Digest, number: UInt64)], at time: UInt64
     ) throws(ChunkError) {
@@ -203,7 +208,7 @@ package final class ChunkStore {
             else { continue }
             deleted.append((id, entry.place))
         }
-        // Deleted before, and stored again since.
+        // Free older deleted records of chunks that were stored again since.
         var former: [RemovalRecord.Removal] = []
         for (id, _) in deleted {
             guard let place = try index.deletedChunk(id)?.place else { continue }
@@ -217,8 +222,8 @@ package final class ChunkStore {
         }
     }
 
-    /// Chunks that were deleted before `time`, in the order of their names and a page at a time.
-    /// The totals are those of all deleted chunks.
+    /// Returns a page of the chunks that were deleted before `time`, in hash order. The totals
+    /// cover all deleted chunks.
     package func deleted(
         before time: UInt64, after last: Digest? = nil
     ) throws(ChunkError) -> (due: [Digest], count: Int, byteCount: Int) {
@@ -234,7 +239,7 @@ package final class ChunkStore {
         return (due, count, byteCount)
     }
 
-    /// Gives the room of deleted chunks back.
+    /// Frees the space of deleted chunks.
     package func purge(_ ids: [Digest]) throws(ChunkError) {
         var removals: [RemovalRecord.Removal] = []
         for id in ids {
@@ -244,12 +249,12 @@ package final class ChunkStore {
         try giveBack(removals) { $0.purge($1.id) }
     }
 
-    /// Room for chunks.
+    /// The free space that is available for chunks.
     package var byteCountFree: Int {
         max(0, ((try? files.byteCountFree()) ?? 0) - settings.byteCountSpared)
     }
 
-    // MARK: Upkeep
+    // MARK: Maintenance
 
     package func verification() throws(ChunkError) -> VerificationProgress? {
         try index.verification()
@@ -259,11 +264,11 @@ package final class ChunkStore {
         try index.put(progress)
     }
 
-    /// What is before this needs not be read again by the next `init`.
+    /// Flushes the index, so that the next `init` doesn't have to scan earlier records.
     package func checkpoint() throws(ChunkError) {
         let holes = Dictionary(grouping: try index.pendingHoles(), by: \.volume)
         for (volume, places) in holes.sorted(by: { $0.key < $1.key }) {
-            // (6). After an error, the next checkpoint punches these holes again.
+            // Invariant 6: after an error, the next checkpoint punches these holes again.
             if (try? syncHoles(at: places, in: volume)) != nil { try index.removeHoles(at: places) }
         }
         punched = []
@@ -301,14 +306,14 @@ package final class ChunkStore {
         return error
     }
 
-    /// For one lane that reads.
+    /// Creates a reader for use on one lane.
     package func reader() -> ChunkReader {
         ChunkReader(files: files, index: index, sliceByteCount: settings.sliceByteCount)
     }
 
     // MARK: Volumes
 
-    /// Writes and syncs records at the end of the current volume, and enters them into the index.
+    /// Writes and syncs records at the end of the current volume, and indexes them.
     private func finish(
         _ records: [AlignedBuffer], _ changes: ChunkIndex.Changes
     ) throws(ChunkError) {
@@ -319,7 +324,7 @@ package final class ChunkStore {
 
     func changeVolume(_ body: () throws(FileError) -> Void) throws(ChunkError) {
         do { try body() } catch {
-            // (4). After a lack of room the volume is as good as before.
+            // Invariant 4: abandon the volume after an error, unless the disk was only full.
             guard error.kind != .full else { throw .full(byteCountFree: 0) }
             if let volume = current.take() {
                 if volume.byteCount == 0 { try? files.remove(Volume.name(volume.number)) }
@@ -349,8 +354,8 @@ package final class ChunkStore {
         }
     }
 
-    /// The volume that takes so many bytes next; a new one if the last one is full. Removals may use
-    /// the room that chunks leave to others, since they make more.
+    /// Returns the volume for the next `byteCount` bytes, and creates one if the current one is
+    /// full. Removals may use the reserved space, because they free more than they take.
     func currentVolume(
         for byteCount: Int, sparing byteCountSpared: Int
     ) throws(ChunkError) -> Volume {
@@ -395,7 +400,7 @@ package final class ChunkStore {
         try files.open(Volume.name(volume), OpenMode(.mustExist, isDirect: true))
     }
 
-    /// Frees a place that the index has never named: (6).
+    /// Frees a location that was never indexed (invariant 6).
     func discard(_ place: ChunkPlace) throws(ChunkError) {
         try index.addHole(at: place)
         try punch(place)
@@ -409,7 +414,7 @@ package final class ChunkStore {
             try file.punchHole(place.range)
             punched.insert(place)
         } catch {
-            // A volume that is gone has no bytes of it either.
+            // A missing volume has nothing to free.
             guard error.kind != .notFound else { return }
             throw .disk(error)
         }
@@ -418,11 +423,11 @@ package final class ChunkStore {
 
 /// Why a chunk could not be stored, read or removed.
 package enum ChunkError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// Chunks leave some room to the log and the state store.
+    /// The disk is full, except for the space that is reserved for the log and the state store.
     case full(byteCountFree: Int)
     case disk(FileError)
     case index(StoreError)
-    /// Its checksum is wrong. Another copy has to replace it.
+    /// The chunk's checksum is wrong. Another replica must replace it.
     case damaged(Digest)
 
     /// A lack of space or of file descriptors is not the fault of the disk.
@@ -437,12 +442,12 @@ package enum ChunkError: Error, Equatable, Sendable, CustomStringConvertible {
     package var description: String {
         switch self {
         case .full(let byteCountFree):
-            "the disk is full: \(byteCountFree) bytes are free, which are left to metadata; delete "
-                + "files or add a storage node"
+            "the disk is full: \(byteCountFree) bytes are free, which are reserved for metadata; "
+                + "delete files or add a storage node"
         case .disk(let error): "\(error)"
-        case .index(let error): "the index of chunks: \(error)"
+        case .index(let error): "chunk index: \(error)"
         case .damaged(let id):
-            "the copy of chunk \(id) is damaged here; another node has to send it"
+            "the local replica of chunk \(id) is damaged, and must be repaired from another node"
         }
     }
 }

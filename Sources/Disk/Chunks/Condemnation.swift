@@ -1,10 +1,11 @@
 package import Crypto
 
-/// Says that a chunk may soon be deleted. Until it ends, the chunk counts as missing and can be read.
+/// A deletion mark on a chunk. Until the mark expires, the chunk is reported as missing but can
+/// still be read.
 package struct Condemnation: Equatable, Sendable {
-    /// Never used again. A deletion has to quote it.
+    /// A unique number that the deletion must present.
     package var number: UInt64
-    /// Nanoseconds since 1970. Afterwards it is as if there had been none.
+    /// The expiry, in nanoseconds since 1970. An expired mark has no effect.
     package var end: UInt64
 
     package init(number: UInt64, end: UInt64) {
@@ -15,17 +16,17 @@ package struct Condemnation: Equatable, Sendable {
     package func isInForce(at time: UInt64) -> Bool { time < end }
 }
 
-/// What a disk has of a chunk.
+/// The state of a chunk on one disk.
 package struct StoredChunk: Equatable, Sendable {
     /// Nil if the chunk isn't stored.
     package var byteCount: Int?
     package var condemnation: Condemnation?
-    /// When it was deleted. Its bytes are kept for some days.
+    /// When the chunk was deleted. Its bytes are retained for some days.
     package var deleted: UInt64?
     package var byteCountDeleted: Int?
 }
 
-/// How far the reading of all chunks is.
+/// The progress of the current scrub.
 package struct VerificationProgress: Equatable, Sendable {
     /// The last chunk that was read.
     package var last: Digest?

@@ -1,7 +1,7 @@
 internal import Crypto
 
-/// What a disk holds, in short: for each partition, which the first 12 bits of a name say, how many chunks
-/// there are, and the exclusive or of 8 bytes of their names. Disks with equal digests hold the same chunks.
+/// A summary of a disk's chunks. For each partition (the first 12 bits of a hash), it has the chunk
+/// count and the XOR of 8 bytes of each hash. Disks with equal digests hold the same chunks.
 package struct PartitionDigests: Equatable, Sendable {
     package struct Partition: Equatable, Sendable {
         package var count: UInt32 = 0
@@ -13,7 +13,7 @@ package struct PartitionDigests: Equatable, Sendable {
 
     package private(set) var partitions = [Partition](repeating: Partition(), count: partitionCount)
     package private(set) var count = 0
-    /// Of all chunks.
+    /// The total size of all chunks.
     package private(set) var byteCount = 0
 
     package init() {}
@@ -34,7 +34,7 @@ package struct PartitionDigests: Equatable, Sendable {
 
     // MARK: On the wire
 
-    /// 12 bytes for each partition, little-endian.
+    /// The wire format: 12 bytes for each partition, little-endian.
     package var encoded: [UInt8] {
         var bytes: [UInt8] = []
         bytes.reserveCapacity(partitions.count * Self.byteCountEach)
@@ -49,7 +49,7 @@ package struct PartitionDigests: Equatable, Sendable {
         return bytes
     }
 
-    /// Nil unless these are the bytes of digests.
+    /// Returns nil if the input has the wrong length.
     package static func decoded(_ bytes: [UInt8]) -> [Partition]? {
         guard bytes.count == partitionCount * byteCountEach else { return nil }
         return stride(from: 0, to: bytes.count, by: byteCountEach).map { start in

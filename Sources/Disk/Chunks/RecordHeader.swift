@@ -2,7 +2,7 @@ internal import Coding
 internal import Crypto
 internal import World
 
-/// What stands before the bytes of each record in a volume.
+/// The header of a record in a volume.
 ///
 ///      0          8      12          16       20      24        32           64     68       72
 ///      +----------+------+-----------+--------+-------+---------+------------+------+--------+-------
@@ -10,15 +10,16 @@ internal import World
 ///      | 8 bytes  | u32  | u32       | u32    | u32   | 8 bytes | 32 bytes   | u32  | u32    |
 ///      +----------+------+-----------+--------+-------+---------+------------+------+--------+-------
 ///
-/// Little-endian; format version 1. The first CRC-32C is that of the bytes, the second that of the
-/// header before it. Records begin at blocks of 4 KiB and fill their last block with zeros. Each
-/// names its own place, so that a copy of a volume inside of a file isn't taken for records.
+/// Integers are little-endian; this is format version 1. The first CRC-32C covers the content, and
+/// the second the header before it. Records are aligned to 4 KiB blocks and padded with zeros. Each
+/// header contains its own location, so that a volume stored inside a user's file isn't mistaken
+/// for records.
 struct RecordHeader: Equatable {
     enum Kind: UInt32 {
         case chunk = 1
-        /// Places whose chunks were removed.
+        /// A list of the locations of removed chunks.
         case removal = 2
-        /// A place whose chunk is being written in slices. The chunk's header replaces this one.
+        /// A location whose chunk is being written in slices. The chunk's header replaces this one.
         case reservation = 3
     }
 
@@ -28,7 +29,7 @@ struct RecordHeader: Equatable {
 
     var kind: Kind
     var place: ChunkPlace
-    /// Zeros for a removal.
+    /// The chunk's hash; zeros for a removal.
     var id: Digest
     var checksum: UInt32
 
@@ -39,7 +40,7 @@ struct RecordHeader: Equatable {
         self.checksum = checksum
     }
 
-    /// Nil unless an intact header begins here that names this place.
+    /// Parses a header. Fails unless it is intact and contains this location.
     init?(_ bytes: RawSpan, volume: UInt32, block: UInt32) {
         guard bytes.byteCount >= Self.byteCount, bytes.uint64(at: 0) == Self.magic,
             bytes.uint32(at: 16) == volume, bytes.uint32(at: 20) == block,
@@ -53,10 +54,10 @@ struct RecordHeader: Equatable {
         checksum = bytes.uint32(at: 64)
     }
 
-    /// Where the content lies in the record.
+    /// The range of the content within the record.
     var contentRange: Range<Int> { Self.byteCount..<Self.byteCount + Int(place.byteCount) }
 
-    /// Whether the record is whole and its content is what the checksum says.
+    /// Whether the record is complete and its content matches the checksum.
     func matches(_ record: RawSpan) -> Bool {
         record.byteCount >= contentRange.upperBound
             && CRC32C.checksum(of: record.extracting(contentRange)) == checksum
@@ -75,15 +76,15 @@ struct RecordHeader: Equatable {
     }
 }
 
-/// Where a chunk lies.
+/// The location of a chunk's record on disk.
 struct ChunkPlace: Hashable {
     var volume: UInt32
-    /// Of 4 KiB, counted from the start of the volume.
+    /// The offset in the volume, in blocks of 4 KiB.
     var block: UInt32
-    /// Of the chunk itself.
+    /// The size of the chunk, without header and padding.
     var byteCount: UInt32
 
-    /// Of the whole record, in its volume.
+    /// The byte range of the whole record in its volume.
     var range: Range<Int> {
         let start = Int(block) * RecordHeader.blockByteCount
         return start..<start + Self.recordByteCount(Int(byteCount))

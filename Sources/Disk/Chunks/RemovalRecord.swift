@@ -2,7 +2,7 @@ internal import Coding
 internal import Crypto
 internal import World
 
-/// Says durably that chunks were removed: for each its name and where it lay, 44 bytes.
+/// A durable record of removed chunks: 44 bytes for each, with its hash and location.
 enum RemovalRecord {
     struct Removal: Equatable {
         var id: Digest
@@ -10,7 +10,7 @@ enum RemovalRecord {
     }
 
     private static let byteCountEach = 44
-    /// One block holds them.
+    /// The number of removals that fit in one block.
     static let countMax = (RecordHeader.blockByteCount - RecordHeader.byteCount) / byteCountEach
 
     static func make(of removals: some Collection<Removal>, at place: ChunkPlace) -> AlignedBuffer {
@@ -37,7 +37,7 @@ enum RemovalRecord {
         return buffer
     }
 
-    /// `content` is what follows the header.
+    /// Parses the content of a removal record, without its header.
     static func removals(in content: RawSpan) -> [Removal] {
         stride(from: 0, through: content.byteCount - byteCountEach, by: byteCountEach).compactMap {
             guard let id = Digest(copying: content.extracting($0..<$0 + 32)) else { return nil }

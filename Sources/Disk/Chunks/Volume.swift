@@ -1,13 +1,13 @@
 internal import World
 
-/// A file of records that is still written to.
+/// The volume file that records are currently appended to.
 final class Volume {
     let number: UInt32
     private let file: any File
     private let byteCountAhead: Int
-    /// Reserved on the disk.
+    /// The preallocated size of the file.
     private var byteCountReserved = 0
-    /// Written and synced, or left for slices.
+    /// The bytes that are written and synced, or reserved for a sliced write.
     private(set) var byteCount = 0
 
     var position: ChunkIndex.Position {
@@ -28,7 +28,7 @@ final class Volume {
 
     private static let suffix = ".volume"
 
-    /// `file` is empty, and its name is durable.
+    /// `file` must be empty, and its directory entry durable.
     init(_ number: UInt32, _ file: any File, byteCountAhead: Int) {
         self.number = number
         self.file = file
@@ -51,7 +51,7 @@ final class Volume {
         byteCount = end
     }
 
-    /// Writes only the first block of a record of `count` bytes, and leaves room for the rest.
+    /// Writes only the first block of a record of `count` bytes, and leaves space for the rest.
     func append(_ first: AlignedBuffer, ofByteCount count: Int) throws(FileError) {
         try reserve(through: byteCount + count)
         try write([first], at: byteCount)

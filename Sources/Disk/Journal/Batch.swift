@@ -4,12 +4,12 @@ internal import World
 package struct HardState: Equatable, Sendable {
     package var group: UInt64
     package var term: UInt64
-    /// Encoded by the runtime. The journal doesn't interpret it.
+    /// The vote, as the runtime encodes it. The journal doesn't interpret it.
     package var vote: UInt64
-    /// The incarnation of this replica's store. Writing a new one makes the group vouched for
-    /// again.
+    /// The incarnation of this replica's store. Writing a new incarnation makes the group's state
+    /// trusted again.
     package var incarnation: UInt64
-    /// At most `Batch.opaqueByteCountMax`.
+    /// Extra state that the journal doesn't interpret, of at most `Batch.opaqueByteCountMax` bytes.
     package var opaque: [UInt8]
 
     package init(
@@ -27,8 +27,8 @@ package struct HardState: Equatable, Sendable {
 /// `Journal.write` empties it. Batches are reused, so that adding a record allocates nothing and
 /// copies each payload once.
 ///
-/// `@unchecked Sendable`: a batch has one user at a time, who may pass it on to another lane. One
-/// can be filled while another is written.
+/// `@unchecked Sendable`: a batch has one user at a time, and may be handed over to another lane.
+/// One batch can be filled while another is written.
 package final class Batch: @unchecked Sendable {
     package static let opaqueByteCountMax = 4096
     /// The largest size that fits into 24 bits.
@@ -54,7 +54,7 @@ package final class Batch: @unchecked Sendable {
     private(set) var payloadByteCount = 0
     package private(set) var entryCount = 0
 
-    /// `byteCountMax` as in the journal's settings.
+    /// `byteCountMax` must match the batch size limit in the journal's settings.
     package init(byteCountMax: Int = Settings().batchByteCountMax) {
         sectorCountMax =
             min(byteCountMax / Sector.byteCount, Sector.countInBatchMax)
@@ -64,7 +64,7 @@ package final class Batch: @unchecked Sendable {
 
     package var isEmpty: Bool { recordCount == 0 && pending == nil }
 
-    /// What the batch takes on disk, at most.
+    /// An upper bound on the batch's size on disk.
     package var byteCount: Int {
         Sector.wholeBlocks(sectorCount(adding: 0, records: 0)) * Sector.byteCount
     }
@@ -115,7 +115,7 @@ package final class Batch: @unchecked Sendable {
         closeRecord()
     }
 
-    /// The group's log is empty, and its next entry follows `index`, as after a snapshot.
+    /// Empties the group's log, as after a snapshot. Its next entry follows `index`.
     package func reset(group: UInt64, index: UInt64, term: UInt64) throws(JournalError) {
         try addRecord(Record.Tag.reset, group, index, term)
     }
@@ -125,7 +125,7 @@ package final class Batch: @unchecked Sendable {
         try addRecord(Record.Tag.truncate, group, index)
     }
 
-    /// Entries below `index` are not needed any more: the state machine has flushed them.
+    /// Releases the entries below `index`, whose effects the state machine has flushed.
     package func release(group: UInt64, below index: UInt64) throws(JournalError) {
         try addRecord(Record.Tag.release, group, index)
     }
@@ -147,7 +147,8 @@ package final class Batch: @unchecked Sendable {
         entryCount = 0
     }
 
-    /// Ends a batch that lists all groups. Bounded by the caller, not by `sectorCountMax`.
+    /// Adds a checkpoint that lists all groups. The caller limits its size; `sectorCountMax`
+    /// doesn't apply.
     func addCheckpoint(of groups: [GroupCheckpoint]) {
         for group in groups {
             records.append(Record.Tag.group)
@@ -228,7 +229,7 @@ package final class Batch: @unchecked Sendable {
         pour(payload)
     }
 
-    /// Copies bytes into sectors, leaving room for each one's header.
+    /// Copies bytes into sectors, leaving space for each sector's header.
     private func pour(_ bytes: RawSpan) {
         var offset = 0
         while offset < bytes.byteCount {
@@ -305,7 +306,8 @@ package final class Batch: @unchecked Sendable {
         var seeds: SectorSeeds
     }
 
-    /// Fills in what depends on the place: the chain, the sectors' headers, their checksums.
+    /// Fills in the fields that depend on the batch's position: its predecessor, and the sector
+    /// headers and checksums.
     func stamp(_ place: Place) {
         precondition(isFinished)
         let (_, directorySectorCount, sectorCount) = shape

@@ -62,8 +62,8 @@ extension Journal {
         if let last = replay.lastBatch {
             try writeAgain(last.sector, last.sectorCount, newest)
         }
-        // A full segment with a damaged seal has no room for another seal. Nor is there always room
-        // for a checkpoint after other batches.
+        // A full segment with a damaged seal has no space for another seal. Nor is there always
+        // space for a checkpoint after other batches.
         let hasRoom = replay.lastBatch?.isSeal == true || tail < newest.sectorCount
         let isWhole =
             newest.isReusable && hasRoom && !replay.isDamaged
@@ -73,8 +73,7 @@ extension Journal {
             if needsCheckpoint { try writeCheckpoint() }
             if isTailDirty { try putSeal() }
         } else {
-            // The next segment's checkpoint records what survived, and which groups aren't vouched
-            // for.
+            // The next segment's checkpoint records what survived, and which groups aren't trusted.
             needsCheckpoint = false
             try roll(holdsEntries: false)
         }
@@ -124,7 +123,7 @@ extension Journal {
 
     // MARK: Files
 
-    /// The names of the segments, in order. Unfinished files are removed, spares opened.
+    /// Returns the names of the segments, in order. Also removes unfinished files and opens spares.
     private func list(_ findings: inout [Finding]) throws(JournalError) -> [SegmentName] {
         var segments: [(number: UInt32, name: SegmentName)] = []
         var spares: [UInt32] = []

@@ -1,6 +1,6 @@
 internal import World
 
-/// An entry as it was written.
+/// A log entry that was read back from the journal.
 package struct StoredEntry: Equatable, Sendable {
     package var index: UInt64
     package var term: UInt64
@@ -64,7 +64,7 @@ extension Journal {
         }
     }
 
-    /// Nil if a sector is damaged or stale.
+    /// Reads an entry's payload. Returns nil if a sector is damaged or stale.
     func payload(at location: Location, _ reader: inout SectorReader)
         throws(JournalError) -> [UInt8]?
     {

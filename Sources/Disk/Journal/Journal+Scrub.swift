@@ -13,7 +13,7 @@ struct Scrubbing {
     var places: [Place]
 }
 
-/// A damaged entry that was still good when it was written or last read.
+/// An entry with bit rot: it is corrupt now, but was intact when it was written or last read.
 package struct RottenEntry: Equatable, Sendable {
     package let group: UInt64
     package let index: UInt64
@@ -24,9 +24,9 @@ package struct RottenEntry: Equatable, Sendable {
     }
 }
 
-/// Reads old entries again, so that damage is found while other nodes still have good copies.
-/// Checks the live entries of one segment at a time. The newest segment was just written and is
-/// left out.
+/// Scrubbing rereads old entries, so that corruption is found while other nodes still have intact
+/// copies. It checks the live entries of one segment at a time. The newest segment was just written
+/// and is left out.
 extension Journal {
     /// Scrubs about `byteCountMax` more bytes, and returns the entries that turned out to be lost.
     package func scrub(byteCountMax: Int) throws(JournalError) -> [RottenEntry] {

@@ -3,7 +3,7 @@ internal import World
 /// The progress of copying entries out of the oldest segment.
 struct Copying {
     let segment: UInt32
-    /// In the order of their ids.
+    /// The groups to copy, sorted by ID.
     let groups: [UInt64]
     var position = 0
     var index: UInt64 = 0
@@ -44,7 +44,7 @@ extension Journal {
         needsCheckpoint = true
     }
 
-    /// Whether the reserved segment is in use. It takes only batches without entries.
+    /// Whether the reserved segment is in use. It accepts only batches without entries.
     var isReserveBegun: Bool { spares.isEmpty && segments.count >= settings.segmentCountMax }
 
     var full: JournalError {

@@ -3,26 +3,27 @@ internal import World
 /// The log of one node: the entries, terms and votes of all its Raft groups in one sequence of
 /// batches. One write and one sync make many groups' records durable.
 ///
-/// **Using it.** An actor on a blocking lane owns the journal. `create` makes a journal, once in a
-/// store's life; `open` reads an existing one. The owner collects records in a `Batch` and calls
-/// `write`. When that returns, the whole batch is durable and may be acknowledged. One batch is
-/// written at a time, and others can be filled meanwhile.
+/// **Using it.** An actor on a blocking lane owns the journal. `create` initializes a journal, once
+/// in a store's life; `open` reads an existing one. The owner collects records in a `Batch` and
+/// calls `write`. When that returns, the whole batch is durable and may be acknowledged. One batch
+/// is written at a time, and others can be filled meanwhile.
 ///
 /// `seal` records that all earlier batches are complete. Call it when nothing is written for a
 /// while, and before a clean stop. Call `prepare` when idle, to create new files ahead of time.
 ///
-/// **Errors.** `failed` ends the process. After `full` and `diskFull` nothing of the batch was
-/// done: it can be written again later, or emptied. All other errors say what to do. A gap in a
-/// log, or a release of absent entries, is a bug of the owner, and traps.
+/// **Errors.** After `failed` the process must exit. After `full` and `diskFull` no part of the
+/// batch was applied: it can be written again later, or emptied. All other errors say what to do. A
+/// gap in a log, or a release of absent entries, is a bug of the owner, and traps.
 ///
-/// **What holds**
-/// 1. Every later `open` finds what `write` returned for, or reports it: as lost entries with index
-///    and term, or as groups that aren't vouched for. Damaged records are never returned as good.
-/// 2. A batch that was being written in a crash is found whole or not at all. The next `open`
-///    decides which, for good.
-/// 3. After a power cut alone, every group is vouched for.
-/// 4. (group, index, term) names one payload for ever. The owner ensures that by never reusing the
-///    id of a removed group.
+/// **Invariants**
+/// 1. Every later `open` finds each batch that `write` acknowledged, or reports its loss: as lost
+///    entries with index and term, or as groups whose state isn't trusted. Damaged records are
+///    never returned as good.
+/// 2. A batch that a crash interrupted is recovered completely or not at all. The next `open`
+///    decides which, permanently.
+/// 3. After a power cut alone, every group's state is trusted.
+/// 4. (group, index, term) identifies one payload forever. The owner ensures that by never reusing
+///    the id of a removed group.
 ///
 /// **On disk.** Segments have a fixed size. A new segment is filled with zeros first, because
 /// overwriting blocks needs no change of metadata and is twice as fast. Segments are reused under a
@@ -35,7 +36,7 @@ internal import World
 ///
 /// The checkpoint lists every group with hard state, terms and range. So each segment can be the
 /// first one, and damage in an older segment costs payloads only. The last block of a segment is
-/// kept for a seal. `Replay` tells torn from damaged.
+/// kept for a seal. `Replay` distinguishes torn writes from corruption.
 package final class Journal {
     let files: any FileSystem
     let folder: String
@@ -43,18 +44,18 @@ package final class Journal {
     let settings: Settings
     private let clock: any Clock
 
-    /// In order of their numbers; the last one is written to.
+    /// The segments, sorted by number. New batches go to the last segment.
     var segments: [Segment] = []
     var spares: [Spare] = []
     var fileIDNext: UInt32 = 1
     var catalog = Catalog()
 
-    /// Where the next batch goes: a sector of the last segment.
+    /// The sector of the last segment at which the next batch is written.
     var tail = Sector.first
     /// The last segment has no checkpoint yet. The checkpoint must be written before any other
     /// batch.
     var needsCheckpoint = false
-    /// At the tail there may be parts of a batch that failed. They are overwritten with a higher
+    /// Whether the tail may hold parts of a failed batch. They are overwritten with a higher
     /// sequence before the segment is left.
     var isTailDirty = false
     private var isSealed = false
@@ -65,7 +66,7 @@ package final class Journal {
     /// An upper bound on the checkpoint's size, made exact when it gets near the limit.
     private var checkpointByteCount = 0
 
-    /// For seals and checkpoints.
+    /// The reusable batch for seals and checkpoints.
     private let control: Batch
     let copies: Batch
     let window = AlignedBuffer(capacity: 1 << 20)
@@ -169,7 +170,7 @@ package final class Journal {
         try put(control)
     }
 
-    /// Writes a batch at the tail, for which there is room, and applies it once it is durable.
+    /// Writes a batch at the tail, and applies it once it is durable. The batch must fit.
     func put(_ batch: Batch) throws(JournalError) {
         let segment = segments[segments.count - 1]
         let sectorCount = batch.finish()
@@ -208,8 +209,8 @@ package final class Journal {
     /// The sequence of the last durable batch. It never decreases, unless the disk is rolled back.
     package var sequenceLast: UInt64 { sequenceDurable }
 
-    /// Call this when a peer knows of a batch that this journal has lost. No group is vouched for
-    /// from now on, and later batches get higher sequences than the lost one.
+    /// Call this when a peer knows of a batch that this journal has lost. No group's state is
+    /// trusted from now on, and later batches get higher sequences than the lost one.
     package func disown(through sequence: UInt64) throws(JournalError) {
         try checkUsable()
         catalog.vouchForNone()
@@ -265,7 +266,7 @@ package final class Journal {
     }
 }
 
-/// For metrics.
+/// The journal's counters and gauges, for metrics.
 package struct Statistics: Sendable, Equatable {
     package fileprivate(set) var batchCount = 0
     package fileprivate(set) var byteCountWritten = 0
@@ -276,7 +277,7 @@ package struct Statistics: Sendable, Equatable {
     package fileprivate(set) var segmentCount = 0
     package fileprivate(set) var spareCount = 0
     package fileprivate(set) var segmentCountMax = 0
-    /// Entries that are still needed.
+    /// The number of live entries, which aren't released yet.
     package fileprivate(set) var entryCount = 0
     package fileprivate(set) var byteCountLive = 0
 }

@@ -8,11 +8,11 @@ package enum JournalError: Error, Equatable, Sendable, CustomStringConvertible {
     /// A write or sync failed. The contents of the disk are unknown until the process restarts and
     /// reads its files again. Every later call throws the same error.
     case failed(FileError)
-    /// All segments are in use. Releases, removals and hard states are still taken.
+    /// All segments are in use. Releases, removals and hard states are still accepted.
     case full(segmentCount: Int, byteCount: Int)
-    /// The disk has no room for another segment. File systems that never overwrite may have no room
-    /// for a batch either. If the process then dies before it writes or seals again, that batch may
-    /// be found whole.
+    /// The disk has no space for another segment. A copy-on-write file system may have no space for
+    /// a batch either. If the process then dies before it writes or seals again, that batch may be
+    /// recovered completely.
     case diskFull(FileError)
     case tooManyEntries(max: Int)
     /// The groups' logs have too many terms in total. Handle it like `full`.
@@ -34,8 +34,8 @@ package enum JournalError: Error, Equatable, Sendable, CustomStringConvertible {
     case unknownGroup(UInt64)
     case released(group: UInt64, index: UInt64, indexFirst: UInt64)
 
-    /// Whether the error is a lack of room. Nothing was done, and the call can be retried when
-    /// there is room.
+    /// Whether the error is a lack of space. Nothing was written, and the call can be retried once
+    /// there is space.
     package var isOfRoom: Bool {
         switch self {
         case .full, .diskFull, .tooManyEntries, .checkpointFull: true
@@ -47,8 +47,8 @@ package enum JournalError: Error, Equatable, Sendable, CustomStringConvertible {
         switch self {
         case .file(let error): "\(error)"
         case .failed(let error):
-            "the journal has stopped: \(error); end this process: what the disk holds is known "
-                + "only after a restart"
+            "the journal has stopped: \(error); restart this process: the disk's contents are "
+                + "unknown until then"
         case .full(let count, let byteCount):
             "the journal is full: \(count) segments, \(byteCount) bytes, are in use; wait for the "
                 + "slowest group's state to be flushed, remove a group, or allow more segments"
@@ -57,11 +57,11 @@ package enum JournalError: Error, Equatable, Sendable, CustomStringConvertible {
             "the journal is full: it holds \(max) entries; wait for state to be flushed, or allow "
                 + "more entries"
         case .checkpointFull(let byteCount, let max):
-            "the journal is full: to list its groups and their terms takes \(byteCount) bytes, and "
+            "the journal is full: its checkpoint of groups and terms needs \(byteCount) bytes, and "
                 + "\(max) are allowed; wait for state to be flushed, or move groups to other nodes"
         case .checkpointTooLarge(let byteCount, let max):
-            "too many groups for one journal: to list them takes \(byteCount) bytes, and "
-                + "\(max) are allowed; make the group on another node, or move some there"
+            "too many groups for one journal: its checkpoint needs \(byteCount) bytes, and "
+                + "\(max) are allowed; create the group on another node, or move some there"
         case .batchFull(let max):
             "the batch is full at \(max) bytes; write it first"
         case .entryTooLarge(let byteCount, let max):
@@ -71,20 +71,20 @@ package enum JournalError: Error, Equatable, Sendable, CustomStringConvertible {
             "a hard state may carry \(max) bytes, not \(byteCount)"
         case .absent(let folder):
             "there is no journal in \(folder); if this node had one, its disk is missing or was "
-                + "wiped: mount it, or let the node join anew"
+                + "wiped: mount it, or let the node rejoin"
         case .exists(let folder):
-            "there is a journal in \(folder) already; open it, or name another folder"
+            "a journal already exists in \(folder); open it, or choose another folder"
         case .unknownVersion(let file, let version, let known):
             "\(file) has format version \(version), and this program knows \(known) only; start "
                 + "the newer program that wrote it"
         case .foreign(let file, let store, let expected):
-            "\(file) belongs to store \(store), and this node's is \(expected); put the files back "
+            "\(file) belongs to store \(store), and this node's is \(expected); return the files "
                 + "to the node that they came from"
         case .misnamed(let file, let id):
-            "\(file) is file \(hexadecimal(id, digits: 8)) under another's name; give the files "
-                + "back the names they had: the last part is their number"
+            "\(file) is file \(hexadecimal(id, digits: 8)) under the wrong name; restore the "
+                + "original file names, whose last part is the file's number"
         case .duplicate(let file, let other):
-            "\(file) and \(other) claim to be the same; move the copy out of the folder"
+            "\(file) and \(other) have the same segment number; move the copy out of the folder"
         case .unsteady(let file):
             "\(file) was read twice, with different results; check the disk and memory of this "
                 + "machine before using it again"

@@ -13,7 +13,8 @@ struct Segment {
     /// A file whose header is damaged, or that is too short, is not used again.
     var isReusable = true
 
-    /// Excludes the last block, which is reserved so that a seal always fits.
+    /// The number of sectors available to batches. The last block is reserved, so that a seal
+    /// always fits.
     var sectorCountForBatches: Int { sectorCount - Sector.countInBlock }
 
     var name: String {

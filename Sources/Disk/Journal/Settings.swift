@@ -1,4 +1,4 @@
-/// How large a journal may grow, and in which steps.
+/// The size limits of a journal and its files.
 package struct Settings: Sendable, Equatable {
     /// The size of each file. Must be a multiple of 4096.
     package var segmentByteCount = 64 << 20
@@ -21,7 +21,7 @@ package struct Settings: Sendable, Equatable {
         min(segmentByteCount / 8, Sector.countInBatchMax * Sector.byteCount / 4)
     }
     /// The largest checkpoint that fits. Up to this size, existing groups may write records other
-    /// than entries. If a term, a vote or a release were refused, the node would have to stop, and
+    /// than entries. If a term, a vote or a release were rejected, the node would have to stop, and
     /// again after each restart.
     var checkpointByteCountHeld: Int {
         let sectorCount = min(
@@ -29,8 +29,8 @@ package struct Settings: Sendable, Equatable {
         return sectorCount / Sector.countInBlock * Sector.countInBlock / 2
             * Sector.payloadByteCount - Directory.fixedByteCount
     }
-    /// The checkpoint size up to which entries are accepted, since each may begin a term. Halfway
-    /// between the other two limits.
+    /// The checkpoint size up to which entries are accepted, since each may begin a term. It is
+    /// halfway between the other two limits.
     var checkpointByteCountWithEntries: Int {
         (checkpointByteCountMax + checkpointByteCountHeld) / 2
     }
@@ -39,9 +39,9 @@ package struct Settings: Sendable, Equatable {
 
     func check() {
         precondition(segmentByteCount % 4096 == 0 && sectorCountInSegment <= Int(UInt32.max / 512))
-        precondition(segmentCountMax >= 3, "one to write, one to free, one kept back")
+        precondition(segmentCountMax >= 3, "one segment to write, one to free, one in reserve")
         precondition(
             batchByteCountMax >= 4096 && batchByteCountMax <= segmentByteCount / 2,
-            "a batch fits behind a checkpoint")
+            "a batch must fit after a checkpoint")
     }
 }

@@ -1,4 +1,4 @@
-/// RFC 4648, section 5, without padding.
+/// URL-safe Base64 without padding (RFC 4648, section 5).
 package enum Base64URL {
     private static let letters = Array(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
@@ -19,7 +19,7 @@ package enum Base64URL {
         return String(decoding: text, as: UTF8.self)
     }
 
-    /// Nil for other letters, and for bits that no encoder leaves behind.
+    /// Returns nil if the text has invalid characters or non-canonical trailing bits.
     package static func decode(_ text: some StringProtocol) -> [UInt8]? {
         var bytes: [UInt8] = []
         var (bits, bitCount) = (0, 0)
@@ -36,7 +36,7 @@ package enum Base64URL {
     }
 }
 
-/// RFC 4648, section 4, with or without padding.
+/// Standard Base64, with or without padding (RFC 4648, section 4).
 package enum Base64 {
     /// With padding.
     package static func encode(_ bytes: [UInt8]) -> String {

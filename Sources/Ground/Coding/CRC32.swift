@@ -1,12 +1,12 @@
 internal import CISAL
 
-/// CRC-32 as in zip and gzip. For everything of our own, `CRC32C` is used.
+/// CRC-32 as in zip and gzip. Cairn's own formats use `CRC32C`.
 package struct CRC32: Sendable {
     package private(set) var value: UInt32 = 0
 
     package init() {}
 
-    /// At most 2 GiB at a time.
+    /// Adds bytes to the checksum, at most 2 GiB per call.
     package mutating func update(_ bytes: RawSpan) {
         unsafe bytes.withUnsafeBytes { bytes in
             guard let start = bytes.baseAddress else { return }

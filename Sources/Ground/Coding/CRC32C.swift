@@ -1,9 +1,10 @@
 internal import CISAL
 
-/// CRC-32C (Castagnoli; RFC 3720 appendix B.4): finds torn and flipped bytes, by accident and not by
-/// intent. The value of bytes that come in pieces is that of the whole.
+/// CRC-32C (Castagnoli; RFC 3720 appendix B.4). It detects torn writes and flipped bits, but not
+/// deliberate tampering. The result doesn't depend on how the input is split into pieces.
 package struct CRC32C: Hashable, Sendable {
-    /// Of all bytes so far; 0 of none. To go on from a stored value, start with it.
+    /// The checksum of all bytes so far, or 0 for no bytes. To resume from a stored checksum, pass
+    /// it to `init`.
     package private(set) var value: UInt32
 
     package init(_ value: UInt32 = 0) {
@@ -13,8 +14,8 @@ package struct CRC32C: Hashable, Sendable {
     package mutating func update(_ bytes: RawSpan) {
         unsafe bytes.withUnsafeBytes { bytes in
             guard let start = bytes.baseAddress else { return }
-            // The library leaves the inversion before and after to its callers, counts in 32 bits,
-            // and has forgotten to promise that it only reads.
+            // ISA-L leaves the initial and final inversion to its callers, and takes a 32-bit
+            // length. Its pointer parameter isn't `const`, although it only reads.
             var register = ~value
             var position = 0
             while position < bytes.count {

@@ -1,11 +1,11 @@
 package enum CompressionError: Error, Equatable, Sendable, CustomStringConvertible {
     case unknownLevel(Int)
-    /// More than the caller allows. `claimed` is what the frame says of itself, where it does;
-    /// it is not to be believed either.
+    /// The content exceeds the caller's limit. `claimed` is the untrusted size from the frame
+    /// header, if the header has a size.
     case tooLarge(claimed: UInt64?, byteCountMax: Int)
-    /// Not a frame, a damaged one, or one cut short. `reason` is zstd's.
+    /// The input is not a zstd frame, or is corrupt or truncated. `reason` comes from zstd.
     case damaged(reason: String)
-    /// The frame is whole, and something follows it.
+    /// Extra bytes follow a complete frame.
     case trailingBytes(count: Int)
 
     package var description: String {
@@ -13,11 +13,11 @@ package enum CompressionError: Error, Equatable, Sendable, CustomStringConvertib
         case .unknownLevel(let level):
             "there is no compression level \(level); it must be within \(Compressor.levels)"
         case .tooLarge(let claimed?, let byteCountMax):
-            "decompresses to \(claimed) bytes by its own account, allowed are \(byteCountMax)"
+            "the frame declares \(claimed) bytes of content; the limit is \(byteCountMax)"
         case .tooLarge(nil, let byteCountMax):
-            "decompresses to more than the \(byteCountMax) bytes that are allowed"
+            "the content exceeds the limit of \(byteCountMax) bytes"
         case .damaged(let reason):
-            "not a whole zstd frame (\(reason)); take another copy"
+            "corrupt zstd frame (\(reason)); use another copy"
         case .trailingBytes(let count):
             "\(count) bytes follow the zstd frame"
         }

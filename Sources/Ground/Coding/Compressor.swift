@@ -1,13 +1,13 @@
 internal import CZstd
 
-/// Makes zstd frames, any number of them in one context, without allocating for one.
+/// Compresses data into zstd frames. The context is reused, so a frame needs no allocation.
 ///
-/// Frames say how long their content is and carry no checksum: what they are stored in has a
-/// better one (CRC-32C per record, SHA-256 per chunk).
+/// Frames record their content size but carry no checksum, because their container has a better
+/// checksum (CRC-32C per record, SHA-256 per chunk).
 ///
 /// `@unchecked Sendable` because the context has one owner and every use of it is `mutating`.
 @safe package struct Compressor: ~Copyable, @unchecked Sendable {
-    /// Beyond 19, zstd wants windows that `Decompressor` refuses.
+    /// Levels above 19 need larger windows than `Decompressor` accepts.
     package static let levels = 1...19
 
     private let context: OpaquePointer
@@ -20,18 +20,18 @@ internal import CZstd
         unsafe self.context = context
         let result = unsafe ZSTD_CCtx_setParameter(
             context, ZSTD_c_compressionLevel, Int32(level))
-        precondition(ZSTD_isError(result) == 0, "zstd refuses level \(level)")
+        precondition(ZSTD_isError(result) == 0, "zstd rejects level \(level)")
     }
 
     deinit { unsafe ZSTD_freeCCtx(context) }
 
-    /// How large a frame can get, for content that does not compress.
+    /// The worst-case size of a frame, for incompressible content.
     package static func frameByteCountMax(contentByteCount: Int) -> Int {
         ZSTD_compressBound(contentByteCount)
     }
 
-    /// Writes one frame and says how long it is; nil if `output` cannot hold it. A short `output`
-    /// is how to ask for compression only where it pays.
+    /// Writes one frame and returns its size, or nil if `output` is too small. Pass a short
+    /// `output` to compress only if that saves enough space.
     package mutating func compress(_ content: RawSpan, into output: inout MutableRawSpan) -> Int? {
         let result = unsafe content.withUnsafeBytes { content in
             unsafe output.withUnsafeMutableBytes { output in
@@ -57,16 +57,16 @@ internal import CZstd
     }
 }
 
-/// Reads zstd frames, any number of them in one context.
+/// Decompresses zstd frames, and reuses one context for all of them.
 ///
-/// 1. The caller says how much may come out. What the frame says of itself is checked against it and
-///    never believed: neither memory nor time goes beyond the bound.
+/// 1. The caller limits the output size, which bounds both memory and time. The size in the frame
+///    header is checked against that limit, and never trusted.
 /// 2. Exactly one frame is read; anything after it is an error.
 ///
 /// `@unchecked Sendable` because the context has one owner and every use of it is `mutating`.
 @safe package struct Decompressor: ~Copyable, @unchecked Sendable {
-    /// log2 of bytes. The largest window of levels up to 19; what a frame that does not say its
-    /// length may make the context allocate.
+    /// The base-2 logarithm of the largest window of levels up to 19, in bytes. It limits the
+    /// context's allocation for a frame without a content size.
     private static let windowLogMax: Int32 = 23
 
     private let context: OpaquePointer
@@ -78,12 +78,12 @@ internal import CZstd
         unsafe self.context = context
         let result = unsafe ZSTD_DCtx_setParameter(
             context, ZSTD_d_windowLogMax, Decompressor.windowLogMax)
-        precondition(ZSTD_isError(result) == 0, "zstd refuses its window")
+        precondition(ZSTD_isError(result) == 0, "zstd rejects the window size")
     }
 
     deinit { unsafe ZSTD_freeDCtx(context) }
 
-    /// Writes the content and says how long it is. The size of `output` is the bound.
+    /// Writes the content and returns its size. The size of `output` is the limit.
     package mutating func decompress(
         _ frame: RawSpan, into output: inout MutableRawSpan
     ) throws(CompressionError) -> Int {
@@ -103,14 +103,14 @@ internal import CZstd
         return result
     }
 
-    /// For content of unknown length, from a sender who may be lying.
+    /// Decompresses untrusted content of unknown size.
     package mutating func decompress(
         _ frame: RawSpan, byteCountMax: Int
     ) throws(CompressionError) -> [UInt8] {
         guard let claimed = try Decompressor.check(frame, byteCountMax: byteCountMax) else {
             return try grow(frame, byteCountMax: byteCountMax)
         }
-        // Not more than `byteCountMax`, and memory that is not written costs nothing.
+        // The allocation is at most `byteCountMax`, and untouched pages cost nothing.
         var failure: CompressionError?
         let content = unsafe [UInt8](unsafeUninitializedCapacity: Int(claimed)) { buffer, count in
             var output = unsafe MutableRawSpan(_unsafeBytes: UnsafeMutableRawBufferPointer(buffer))
@@ -124,7 +124,8 @@ internal import CZstd
         return content
     }
 
-    /// What the frame says its content's length is, if it does: at most `byteCountMax`.
+    /// Validates the frame and returns its declared content size, if any. The size is at most
+    /// `byteCountMax`.
     private static func check(
         _ frame: RawSpan, byteCountMax: Int
     ) throws(CompressionError) -> UInt64? {
@@ -149,12 +150,12 @@ internal import CZstd
         return isUnknown ? nil : claimed
     }
 
-    /// Decompresses into an array that doubles, since there is nothing to go by but the bound.
+    /// Decompresses a frame without a declared size into an array that doubles up to the limit.
     private mutating func grow(
         _ frame: RawSpan, byteCountMax: Int
     ) throws(CompressionError) -> [UInt8] {
         unsafe ZSTD_DCtx_reset(context, ZSTD_reset_session_only)
-        // One byte more than allowed, to see the difference between enough and too much.
+        // One extra byte distinguishes content that just fits from content that is too large.
         let capacityMax = byteCountMax + 1
         var content = [UInt8](repeating: 0, count: min(1 << 16, capacityMax))
         var (frameUsed, contentUsed) = (0, 0)
@@ -179,7 +180,7 @@ internal import CZstd
                 let count = min(content.count, capacityMax - content.count)
                 content += [UInt8](repeating: 0, count: count)
             } else if frameUsed == frame.byteCount {
-                throw .damaged(reason: "cut short")
+                throw .damaged(reason: "truncated")
             }
         }
         content.removeLast(content.count - contentUsed)

@@ -1,6 +1,6 @@
 internal import CISAL
 
-/// Compresses what browsers are sent.
+/// Gzip compression for responses to browsers.
 package enum Gzip {
     package static func compressed(_ content: [UInt8]) -> [UInt8] {
         // Content that doesn't compress gets a few bytes longer.

@@ -1,5 +1,5 @@
-/// For a name in the path of an address, or a value in its query: all but letters, digits and `-._~` as `%`
-/// and two hex digits.
+/// Percent-encodes a URL path segment or query value. Every byte except letters, digits and `-._~`
+/// becomes `%` and two hex digits.
 package func percentEncoded(_ text: String) -> String {
     let digits = Array("0123456789ABCDEF")
     return text.utf8.reduce(into: "") { text, byte in

@@ -4,11 +4,11 @@ internal import COpenSSL
 package enum CryptoError: Error, Equatable, Sendable, CustomStringConvertible {
     /// External input is malformed. `what` names the expected kind of data.
     case malformed(what: String, reason: String)
-    /// The tag does not fit key, nonce, header and ciphertext. One of the four is wrong or was
-    /// changed; which one cannot be told, and the plaintext is not given out.
+    /// Authentication failed: the key, nonce, header, ciphertext or tag is wrong or was modified.
+    /// GCM can't tell which, and no plaintext is returned.
     case notAuthentic
     case wrongKeyByteCount(found: Int, expected: Int)
-    /// The certificate belongs to another key, or the certificate of an authority is not one.
+    /// The certificate doesn't match the key, or an authority's certificate isn't a CA certificate.
     case mismatch(String)
     /// An operation on good input failed inside the library.
     case failed(what: String, reason: String)
@@ -18,7 +18,7 @@ package enum CryptoError: Error, Equatable, Sendable, CustomStringConvertible {
         case .malformed(let what, let reason):
             "not a valid \(what): \(reason)"
         case .notAuthentic:
-            "not authentic: wrong key, or the bytes were changed; take another copy"
+            "decryption failed: wrong key, or the data was modified; use another copy"
         case .wrongKeyByteCount(let found, let expected):
             "a key of \(found) bytes was given; it must have \(expected)"
         case .mismatch(let reason):
@@ -37,7 +37,7 @@ enum ErrorQueue {
         ERR_clear_error()
     }
 
-    /// All errors of this thread, oldest (the cause) first.
+    /// Removes and returns this thread's errors, oldest (the root cause) first.
     static func drain() -> String {
         var reasons: [String] = []
         var data: UnsafePointer<CChar>?
@@ -45,7 +45,7 @@ enum ErrorQueue {
         while true {
             let code = unsafe ERR_get_error_all(nil, nil, nil, &data, &flags)
             guard code != 0 else { break }
-            // Errors of the operating system have a number and no text of OpenSSL's.
+            // Operating system errors have a number, but OpenSSL has no message for them.
             var reason = "error \(code & 0x7fff_ffff)"
             if let text = unsafe ERR_reason_error_string(code) {
                 reason = unsafe String(cString: text)

@@ -1,4 +1,4 @@
-/// Why a text is not JSON (RFC 8259), or more of it than the reader allows.
+/// The reason why a text is not valid JSON (RFC 8259), or exceeds the parser's limits.
 package struct JSONError: Error, Equatable, Sendable, CustomStringConvertible {
     package enum Reason: Equatable, Sendable {
         case tooLarge(byteCountMax: Int)
@@ -32,11 +32,11 @@ package struct JSONError: Error, Equatable, Sendable, CustomStringConvertible {
         case .ended(let expected): "the text ends where \(expected) should be"
         case .unexpected(let byte, let expected): "\(Self.name(byte)) where \(expected) should be"
         case .contentAfterEnd: "there is more text after the value"
-        case .malformedNumber: "not a number as JSON writes it, such as 0, -12 or 1.5e3"
+        case .malformedNumber: "not a valid JSON number, such as 0, -12 or 1.5e3"
         case .controlCharacter(let byte):
             "\(Self.name(byte)) in a string; write it as an escape, such as \\n or \\u0009"
         case .unknownEscape:
-            "an escape that JSON does not have; there are "
+            "unknown escape sequence; JSON allows "
                 + #"\" \\ \/ \b \f \n \r \t and \u with four hexadecimal digits"#
         case .loneSurrogate: "half of a surrogate pair; write both halves, as in \\ud83d\\ude00"
         case .duplicateName(let name): "\"\(name)\" is there twice; keep one"

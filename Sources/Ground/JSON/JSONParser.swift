@@ -1,6 +1,6 @@
 package struct JSONLimits: Sendable {
     package var byteCountMax: Int
-    /// Arrays and objects inside one another; also bounds the parser's recursion.
+    /// The limit on the nesting of arrays and objects. It also bounds the parser's recursion.
     package var depthMax: Int
 
     package init(byteCountMax: Int, depthMax: Int) {
@@ -10,8 +10,8 @@ package struct JSONLimits: Sendable {
 }
 
 extension JSONValue {
-    /// Reads exactly one value. Strict: what RFC 8259 does not have is refused, and so are two
-    /// members of one name, since readers disagree about which of them counts.
+    /// Parses exactly one value, strictly by RFC 8259. Duplicate member names are rejected too,
+    /// because parsers disagree about which member counts.
     package init(parsing bytes: [UInt8], limits: JSONLimits) throws(JSONError) {
         var parser = try JSONParser(bytes, limits: limits)
         self = try parser.document()
@@ -82,7 +82,7 @@ private struct JSONParser {
     private mutating func object() throws(JSONError) -> [JSONMember] {
         try enter()
         var members: [JSONMember] = []
-        // Compared by bytes: to Swift, two spellings of "é" would be one name.
+        // Names are compared as bytes, because Swift treats two encodings of "é" as equal.
         var names: Set<[UInt8]> = []
         if takeAfterSpace("}") { return leave(members) }
         repeat {
@@ -129,7 +129,7 @@ private struct JSONParser {
         let position = position
         let start = offset
         _ = take("-")
-        // A zero stands alone before the point: 0123 is octal to some readers.
+        // Leading zeros are invalid: some parsers read 0123 as octal.
         var isWellFormed = take("0") || skipDigits() > 0
         if isWellFormed, take(".") { isWellFormed = skipDigits() > 0 }
         if isWellFormed, take("e") || take("E") {
@@ -206,7 +206,7 @@ private struct JSONParser {
         TextPosition(line: line, column: offset - lineStart + 1)
     }
 
-    /// New lines are counted here alone: they cannot stand inside a token.
+    /// Skips whitespace. Only this function counts lines, because a token can't contain a newline.
     private mutating func skipSpace() {
         while let byte = peek {
             switch byte {

@@ -1,4 +1,4 @@
-// Short words for making values.
+// Shorthands for building JSON values.
 
 package func object(_ members: [(String, JSONValue.Content)]) -> JSONValue {
     JSONValue(.object(members.map { JSONMember($0.0, JSONValue($0.1)) }))

@@ -1,6 +1,6 @@
-// Short words for looking into values.
+// Shorthands for reading JSON values.
 extension JSONValue {
-    /// The member of an object.
+    /// The object's member with this name, or nil.
     package subscript(_ name: String) -> JSONValue? {
         guard case .object(let members) = content else { return nil }
         return members.first { $0.name == name }?.value
@@ -18,7 +18,7 @@ extension JSONValue {
         if case .boolean(let value) = content { value } else { nil }
     }
 
-    /// Empty unless this is an array.
+    /// The elements of an array. Empty for other values.
     package var items: [JSONValue] {
         if case .array(let items) = content { items } else { [] }
     }

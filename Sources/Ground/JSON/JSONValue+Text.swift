@@ -1,12 +1,13 @@
 extension JSONValue {
-    /// On one line, without spaces.
+    /// The value as compact JSON: one line, without spaces.
     package var text: String {
         var text = ""
         write(into: &text, indentation: nil)
         return text
     }
 
-    /// On lines of their own: the members of an object, down to those that hold only scalars.
+    /// The value as indented JSON. A nested array or object that holds only scalars stays on one
+    /// line.
     package var indentedText: String {
         var text = ""
         write(into: &text, indentation: 0)

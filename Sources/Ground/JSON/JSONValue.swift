@@ -1,8 +1,8 @@
-/// A place in a text, as editors and compilers count it.
+/// A line and column in a text, as editors and compilers count them.
 package struct TextPosition: Comparable, Hashable, Sendable {
-    /// From 1.
+    /// The line number, starting at 1.
     package let line: Int
-    /// From 1, in bytes of UTF-8.
+    /// The column in UTF-8 bytes, starting at 1.
     package let column: Int
 
     package static let start = TextPosition(line: 1, column: 1)
@@ -25,12 +25,12 @@ package struct JSONValue: Sendable {
         case number(JSONNumber)
         case string(String)
         case array([JSONValue])
-        /// In the order of the text; no name comes twice.
+        /// An object. Its members are in source order, and have unique names.
         case object([JSONMember])
     }
 
     package let content: Content
-    /// `.start` in a value that was not parsed.
+    /// The position in the source text, or `.start` if the value wasn't parsed.
     package let position: TextPosition
 
     package init(_ content: Content, at position: TextPosition = .start) {
@@ -42,7 +42,7 @@ package struct JSONValue: Sendable {
 package struct JSONMember: Sendable {
     package let name: String
     package let value: JSONValue
-    /// Where the name begins.
+    /// The position of the member's name in the source text.
     package let position: TextPosition
 
     package init(_ name: String, _ value: JSONValue, at position: TextPosition = .start) {
@@ -52,7 +52,7 @@ package struct JSONMember: Sendable {
     }
 }
 
-/// A number as it was written: nothing is rounded before the reader has decided what it wants.
+/// A number in its original text form, so that nothing is rounded before the caller picks a type.
 package struct JSONNumber: Sendable {
     package let text: String
 
@@ -60,7 +60,7 @@ package struct JSONNumber: Sendable {
         text = String(integer)
     }
 
-    /// So many thousandths.
+    /// Creates a decimal number from a count of thousandths.
     package init(milli: Int) {
         let digits = String(abs(milli) % 1000 + 1000).dropFirst()
         text = "\(milli < 0 ? "-" : "")\(abs(milli) / 1000).\(digits)"
@@ -70,6 +70,6 @@ package struct JSONNumber: Sendable {
         self.text = text
     }
 
-    /// Nil for a fraction, an exponent, or more than 64 bits.
+    /// The number as an integer. Nil if it has a fraction or an exponent, or exceeds 64 bits.
     package var integer: Int? { Int(text) }
 }

@@ -5,12 +5,12 @@
 ///
 /// This is a class, because copies are rarely wanted. `PendingWrites` adds value semantics.
 package final class ChangedRows {
-    /// One struct, so that a change needs one exclusivity check instead of five.
+    /// The state is one struct, so that a change needs one exclusivity check instead of five.
     private struct Rows {
         var keys = SortedKeys()
         /// Values by key number; nil for a removed row.
         var values: [[UInt8]?] = []
-        /// By key number: whether the key is absent from the underlying store.
+        /// For each key number, whether the key is absent from the underlying store.
         var areNew: [Bool] = []
         var byteCount = 0
 
@@ -49,7 +49,7 @@ package final class ChangedRows {
 
     package func remove(_ key: [UInt8]) { rows.change(key, nil) }
 
-    /// Forgets all changes. Frees the memory if there were more than `countKept` rows.
+    /// Discards all changes. Frees the memory if there were more than `countKept` rows.
     package func removeAll(countKept: Int = .max) {
         if count <= countKept { rows.removeAll() } else { rows = Rows() }
     }

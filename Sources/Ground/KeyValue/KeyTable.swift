@@ -1,6 +1,7 @@
 internal import Glibc
 
-/// Numbers keys from 0 in insertion order, so that callers can keep per-key data in arrays.
+/// A hash table that numbers its keys from 0 in insertion order, so that callers can keep per-key
+/// data in arrays.
 ///
 /// A lookup costs a hash and usually one comparison. All keys share one buffer, so adding a key
 /// needs no allocation of its own. The memory is kept when the table is emptied.
@@ -9,7 +10,7 @@ package struct KeyTable: Sendable {
     /// half; 0 means empty. The count is a power of two, and at most half are in use.
     private var slots: [UInt64] = []
     private var bytes: [UInt8] = []
-    /// Where each key ends in `bytes`; the next begins there.
+    /// The end offset of each key in `bytes`, which is also the start of the next key.
     private var ends: [Int] = []
 
     package init() {}
@@ -49,14 +50,14 @@ package struct KeyTable: Sendable {
 
     package func key(_ number: Int) -> [UInt8] { Array(bytes[range(of: number)]) }
 
-    /// Whether one key comes before another in the order of keys.
+    /// Whether the key numbered `left` sorts before the key numbered `right`.
     package func precedes(_ left: Int, _ right: Int) -> Bool {
         let all = unsafe bytes.span.bytes
         return KeyValue.precedes(
             all.extracting(range(of: left)), all.extracting(range(of: right)))
     }
 
-    /// Numbers in the order of their keys.
+    /// Sorts key numbers by their keys.
     package func sorted(_ numbers: some Collection<Int>) -> [Int] {
         guard let first = numbers.first, numbers.count > 1 else { return Array(numbers) }
         let all = unsafe bytes.span.bytes
@@ -89,7 +90,7 @@ package struct KeyTable: Sendable {
         return count
     }
 
-    /// Up to eight bytes, big-endian; zeros where there are fewer.
+    /// Reads up to eight bytes of the key as a big-endian number, padded with zeros.
     private static func number(_ key: RawSpan, at offset: Int) -> UInt64 {
         guard offset + 8 > key.byteCount else {
             return UInt64(
@@ -116,7 +117,7 @@ package struct KeyTable: Sendable {
         (number == 0 ? 0 : ends[number - 1])..<ends[number]
     }
 
-    /// Where the key is, or would be.
+    /// Returns the slot that holds the key, or the free slot where it would be inserted.
     private func find(_ key: RawSpan, _ hash: UInt64) -> (place: Int, number: Int?) {
         let mask = slots.count - 1
         let all = unsafe bytes.span.bytes
@@ -146,7 +147,8 @@ package struct KeyTable: Sendable {
         }
     }
 
-    /// The seed is random, so nobody can choose keys that collide. No result depends on the order.
+    /// The seed is random, so an attacker can't choose colliding keys. No result depends on the
+    /// order of the slots.
     private static func hash(_ key: RawSpan) -> UInt64 {
         var hasher = Hasher()
         unsafe key.withUnsafeBytes { unsafe hasher.combine(bytes: $0) }

@@ -7,7 +7,7 @@ struct StoredRow: Equatable, Sendable {
     var isDamaged = false
 }
 
-/// The disk of a `MemoryStore`. It outlives the store, and a power cut takes writes that were not
+/// The disk of a `MemoryStore`. It outlives the store, and a power cut loses writes that were not
 /// flushed.
 ///
 /// It keeps every state since the last flush, so a power cut can leave any of them. A real store
@@ -16,7 +16,7 @@ package final class MemoryDevice: Sendable {
     /// Hooks through which the simulator controls time and failures. All are optional.
     package struct Conditions: Sendable {
         package var time: @Sendable () -> UInt64 = { 0 }
-        /// A time before which no power cut can happen any more.
+        /// Returns the earliest time at which a power cut can still happen.
         package var pastTime: @Sendable () -> UInt64 = { 0 }
         /// Called before a flush, to let time pass or to fail the flush.
         package var flush: @Sendable () throws(StoreError) -> Void = { () throws(StoreError) in }
@@ -39,7 +39,7 @@ package final class MemoryDevice: Sendable {
     private struct State: Sendable {
         /// The first version is durable, and the last is visible to readers.
         var versions = [Version(writtenAt: 0, map: SortedMap())]
-        /// Flushes that have ended, unless the power failed before their end.
+        /// The completed flushes. A power cut before a flush's end time still undoes it.
         var flushes: [Flush] = []
         var checkpoints: [String: SortedMap<StoredRow>] = [:]
     }
@@ -63,11 +63,11 @@ package final class MemoryDevice: Sendable {
         }
     }
 
-    /// How a row goes bad.
+    /// The kinds of corruption that a row can suffer.
     package enum Rot: Sendable {
         /// Reading the row fails.
         case unreadable
-        /// A bit of the value flips where no checksum shows it, as in a machine's memory.
+        /// A bit of the value flips undetected by any checksum, as in faulty RAM.
         case silent
     }
 
@@ -102,7 +102,7 @@ package final class MemoryDevice: Sendable {
         }
     }
 
-    /// Loses everything, as a disk that was replaced.
+    /// Erases everything, as if the disk had been replaced.
     package func wipe() {
         state.withLock { $0 = State() }
     }
@@ -160,7 +160,7 @@ package final class MemoryDevice: Sendable {
             if isNew { state.checkpoints[folder] = Self.current(state) }
             return isNew
         }
-        guard isNew else { throw StoreError(.failed, "\(folder) is there already") }
+        guard isNew else { throw StoreError(.failed, "\(folder) already exists") }
     }
 
     private static func current(_ state: State) -> SortedMap<StoredRow> {
@@ -168,7 +168,7 @@ package final class MemoryDevice: Sendable {
         return last.map
     }
 
-    /// Makes the writes durable that are covered by flushes completed by `time`.
+    /// Marks writes as durable if a flush that completed by `time` covers them.
     private static func settle(_ state: inout State, at time: UInt64) {
         // Flushes of several lanes may overlap.
         let beganAt = state.flushes.filter { $0.endedAt <= time }.map(\.beganAt).max()

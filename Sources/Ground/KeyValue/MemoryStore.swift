@@ -1,7 +1,7 @@
 internal import Synchronization
 
-/// A store in memory, for the simulator and for tests. It forgets what was not flushed when its
-/// device loses power, as the store on disk does.
+/// A store in memory, for the simulator and for tests. It loses unflushed writes when its device
+/// loses power, as the store on disk does.
 package final class MemoryStore: Store {
     private let device: MemoryDevice
 
@@ -47,7 +47,7 @@ package final class MemoryStore: Store {
             return false
         }
         guard isFree else {
-            throw StoreError(.failed, "a load over pairs that are there; remove the range first")
+            throw StoreError(.failed, "a bulk load overlaps existing rows; remove the range first")
         }
         try device.write { map in
             for pair in pairs { map.put(pair.key, StoredRow(bytes: pair.value)) }
@@ -121,7 +121,7 @@ package final class MemoryStore: Store {
         mutating func add(_ key: RawSpan, _ value: RawSpan) throws(StoreError) {
             let pair = Pair(key: [UInt8](copying: key), value: [UInt8](copying: value))
             if let last = pairs.last, !precedes(last.key, pair.key) {
-                throw StoreError(.failed, "a load out of order: \(last.key), then \(pair.key)")
+                throw StoreError(.failed, "bulk load out of order: \(last.key), then \(pair.key)")
             }
             pairs.append(pair)
         }

@@ -10,7 +10,7 @@ package protocol OrderedState: StoreReader {
 
 extension PendingWrites: OrderedState {
     package mutating func insert(_ key: [UInt8], _ value: [UInt8]) throws(StoreError) {
-        assert(isAbsent(key), "\(key) is there already")
+        assert(isAbsent(key), "\(key) already exists")
         put(key, value)
     }
 }

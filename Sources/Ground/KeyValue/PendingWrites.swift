@@ -28,7 +28,7 @@ package struct PendingWrites: StoreReader {
         if !isKnownUniquelyReferenced(&changes) { changes = changes.copy() }
     }
 
-    /// Takes one step per existing pair, unlike `WriteBatch.removeAll(in:)`.
+    /// Removes the rows in the range one by one, unlike `WriteBatch.removeAll(in:)`.
     package mutating func removeAll(in range: KeyRange) throws(StoreError) {
         for pair in try pairs(in: range) { remove(pair.key) }
     }
@@ -37,7 +37,7 @@ package struct PendingWrites: StoreReader {
         changes.add(to: &batch)
     }
 
-    /// Writes the changes to the underlying store, and forgets them.
+    /// Writes the changes to the underlying store, and clears them here.
     package mutating func write(to store: any Store) throws(StoreError) {
         var batch = WriteBatch()
         add(to: &batch)
@@ -50,7 +50,7 @@ package struct PendingWrites: StoreReader {
         try changes.add(to: &state)
     }
 
-    /// Forgets the changes, once they are written.
+    /// Clears the changes. Call this after they have been written.
     package mutating func removeAll() {
         if isKnownUniquelyReferenced(&changes) {
             changes.removeAll()

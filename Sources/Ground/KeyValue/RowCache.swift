@@ -1,10 +1,10 @@
 internal import Glibc
 
-/// Recently read rows, in a fixed amount of memory.
+/// A cache of recently read rows, in a fixed amount of memory.
 ///
-/// Made for tens of millions of rows. Rows lie in blocks in the order of their arrival, and tables
-/// map the hash of a key to its place. So a look-up touches three cold cache lines, a row costs
-/// about twenty bytes besides its own, and no step gets slower with the number of rows.
+/// It is designed for tens of millions of rows. Rows are stored in blocks in insertion order, and
+/// tables map the hash of a key to its row's location. So a lookup touches three cold cache lines,
+/// a row has about twenty bytes of overhead, and no step gets slower with the number of rows.
 ///
 /// 1. A change of the store also changes or removes the row here.
 /// 2. When the memory is used up, a new row replaces the oldest ones.
@@ -15,21 +15,22 @@ internal import Glibc
     /// limit takes effect gradually, as rows are added.
     package var byteCountMax: Int
 
-    /// Split by the upper bits of the hash, so that each table grows separately, in a fraction of a
-    /// millisecond.
+    /// The hash tables, sharded by the upper bits of the hash. Each table grows separately, in a
+    /// fraction of a millisecond.
     private var tables = [PlaceTable](repeating: PlaceTable(), count: 1 << RowCache.tableBitCount)
-    /// Block `n` lies at `n` modulo their count, which is a power of two.
+    /// A ring of blocks: block `n` is at index `n` modulo the count, which is a power of two.
     private var blocks: [Block?] = [nil, nil]
     /// The numbers of the allocated blocks. Rows are written into the last one.
     private var numbers = 0..<0
     /// The write offset in the last block.
     private var end: Int
-    /// The offset in the first block up to which rows are evicted (2).
+    /// The offset in the first block up to which rows are evicted (invariant 2).
     private var forgotten = RowCache.firstOffset
 
     fileprivate static let tableBitCount = 10
-    /// A place is a block number, truncated to the remaining bits, and an offset in units of eight
-    /// bytes. So at most 32 GiB can be addressed. No place is 0.
+    /// The width of the offset in a row's 32-bit location. A location is a block number, truncated
+    /// to the remaining bits, and an offset in units of eight bytes. So at most 32 GiB can be
+    /// addressed. No location is 0.
     private let offsetBitCount: UInt32
     private static let firstOffset = 8
     private static let rowByteCountMax = 8 << 10
@@ -58,7 +59,7 @@ internal import Glibc
         return result
     }
 
-    /// Nil says that the key has no value.
+    /// Caches a row. A nil value records that the key is absent from the store.
     package mutating func put(_ key: RawSpan, _ value: RawSpan?) {
         let hash = Self.hash(key)
         if let place = find(key, hash) {
@@ -83,7 +84,7 @@ internal import Glibc
         self = RowCache(byteCountMax: byteCountMax)
     }
 
-    // MARK: Places
+    // MARK: Locations
 
     private static func hash(_ key: RawSpan) -> UInt32 {
         var hasher = Hasher()
@@ -100,7 +101,7 @@ internal import Glibc
     private func row(at place: UInt32) -> Row {
         let number = Int(place >> offsetBitCount) & (blocks.count - 1)
         let offset = Int(place & (1 << offsetBitCount - 1)) * 8
-        guard let block = blocks[number] else { preconditionFailure("a place in no block") }
+        guard let block = blocks[number] else { preconditionFailure("invalid row location") }
         return block.row(at: offset)
     }
 
@@ -123,7 +124,7 @@ internal import Glibc
         defer {
             end += byteCount
             if end < blockByteCount { block.row(at: end).writeEnd() }
-            if numbers.count >= blockCountMax { forget(upTo: end) }  // (2)
+            if numbers.count >= blockCountMax { forget(upTo: end) }  // Invariant 2: evict old rows.
         }
         return (block.row(at: end), place(number, end))
     }
@@ -163,7 +164,8 @@ internal import Glibc
         }
     }
 
-    /// Moves an old row to the front (3). Rows that are about to be evicted are left alone.
+    /// Moves an old row to the front (invariant 3). Rows that are about to be evicted are left
+    /// alone.
     private mutating func refresh(_ place: UInt32, _ hash: UInt32) {
         guard 4 * numbers.count > 3 * blockCountMax else { return }
         let number = Int(place >> offsetBitCount)
@@ -199,7 +201,7 @@ internal import Glibc
 
 /// A row in a block:
 ///
-///     hash (4) | bytes of the key (2) | bytes of the value (2) | key | value | up to seven bytes
+///     hash (4) | key size (2) | value size (2) | key | value | up to seven bytes of padding
 ///
 /// In a block that is not full, eight zero bytes follow the last row.
 @safe private struct Row {
@@ -218,7 +220,7 @@ internal import Glibc
     private var valueByteCount: Int { valueMark == Self.noValue ? 0 : Int(valueMark) }
     var byteCount: Int { Self.byteCount(keyByteCount, valueByteCount) }
 
-    /// Nil after the last row of a block.
+    /// The key's hash, or nil after the last row of a block.
     var hash: UInt32? { keyByteCount == 0 ? nil : unsafe start.load(as: UInt32.self) }
 
     func withValue<Result>(_ body: (RawSpan?) -> Result) -> Result {
@@ -275,9 +277,9 @@ internal import Glibc
     }
 }
 
-/// A hash table of places, with linear probing.
+/// A hash table of row locations, with linear probing.
 private struct PlaceTable {
-    /// Each slot has a hash in its upper half and a place in its lower half; 0 means empty. The
+    /// Each slot has a hash in its upper half and a location in its lower half; 0 means empty. The
     /// count is a power of two, and at most three quarters are in use.
     private var slots: [UInt64] = []
     private var count = 0
@@ -313,7 +315,7 @@ private struct PlaceTable {
         for slot in before where slot != 0 { set(slot) }
     }
 
-    /// Does nothing if the place is gone: a rewritten row has another one.
+    /// Removes a location. Does nothing if it is absent, as it is after the row was rewritten.
     mutating func remove(_ place: UInt32, _ hash: UInt32) {
         guard !slots.isEmpty else { return }
         let mask = slots.count - 1

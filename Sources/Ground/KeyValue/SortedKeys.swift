@@ -1,6 +1,6 @@
 /// The values of changed keys, by key number.
 package protocol ChangedValues {
-    /// Nil where the pair was removed.
+    /// Calls `body` with the changed value. Returns nil if the row was removed.
     func withValue<Result>(_ number: Int, _ body: (RawSpan) -> Result) -> Result?
 }
 
@@ -32,7 +32,7 @@ package struct SortedKeys: Sendable {
         keys.withKey(number, body)
     }
 
-    /// Keeps the memory.
+    /// Removes all keys, but keeps the allocated memory.
     package mutating func removeAll() {
         keys.removeAll()
         sorted.removeAll(keepingCapacity: true)
@@ -40,7 +40,7 @@ package struct SortedKeys: Sendable {
 
     /// All key numbers in key order. Call `sort` first.
     package var order: [Int] {
-        precondition(sorted.count == keys.count, "sorted before")
+        precondition(sorted.count == keys.count, "the keys must be sorted first")
         return sorted
     }
 
@@ -58,7 +58,7 @@ package struct SortedKeys: Sendable {
                 let middle = (low + high) / 2
                 if keys.precedes(sorted[middle], number) { low = middle + 1 } else { high = middle }
             }
-            // Shift the later keys up, to make room for this key and the remaining new ones.
+            // Shift the later keys up, to make space for this key and the remaining new ones.
             for old in stride(from: end - 1, through: low, by: -1) {
                 sorted[old + place + 1] = sorted[old]
             }
@@ -74,7 +74,7 @@ package struct SortedKeys: Sendable {
         _ range: KeyRange, descending: Bool, of values: some ChangedValues,
         over base: any StoreReader, _ body: (_ key: RawSpan, _ value: RawSpan) -> Bool
     ) throws(StoreError) {
-        precondition(sorted.count == keys.count, "sorted before")
+        precondition(sorted.count == keys.count, "the keys must be sorted first")
         let first = place(of: range.lower)
         let end = range.upper.map { place(of: $0) } ?? sorted.count
         guard first < end else { return try base.scan(range, descending: descending, body) }
@@ -104,7 +104,7 @@ package struct SortedKeys: Sendable {
         while goesOn, let number = next { goesOn = show(number) }
     }
 
-    /// The first place in the order whose key is not before `key`.
+    /// Returns the first index in sorted order whose key is not less than `key`.
     private func place(of key: [UInt8]) -> Int {
         var (low, high) = (0, sorted.count)
         while low < high {

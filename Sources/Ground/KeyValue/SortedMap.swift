@@ -79,7 +79,7 @@ struct SortedMap<Value: Sendable>: Sendable {
         }
     }
 
-    /// The first chunk that does not end before `key`.
+    /// Returns the index of the first chunk whose last key is not less than `key`.
     private func chunkIndex(of key: [UInt8]) -> Int {
         var (low, high) = (0, chunks.count)
         while low < high {
@@ -93,7 +93,7 @@ struct SortedMap<Value: Sendable>: Sendable {
         return low
     }
 
-    /// The first place in a chunk that is not before `key`.
+    /// Returns the first index in the chunk whose key is not less than `key`.
     private static func place(of key: [UInt8], in chunk: [Element]) -> Int {
         var (low, high) = (0, chunk.count)
         while low < high {

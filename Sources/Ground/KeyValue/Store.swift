@@ -4,8 +4,8 @@ internal import Glibc
 /// byte as unsigned numbers; a prefix comes before longer keys.
 ///
 /// Every store guarantees:
-/// 1. A batch is written as a whole or not at all, and batches in the order of the calls. After a
-///    crash the store holds the effects of all batches up to one of them, and of none after it.
+/// 1. Batches are written atomically, in the order of the calls. After a crash the store holds the
+///    effects of a prefix of the batches.
 /// 2. `flush` makes all earlier writes durable. No other call does, because the Raft log is the
 ///    only log. So each batch includes the index up to which the log is applied, and a restart
 ///    continues from there.
@@ -18,15 +18,15 @@ package protocol Store: StoreReader, AnyObject, Sendable {
     func flush() throws(StoreError)
     func snapshot() -> any StoreSnapshot
 
-    /// Loads pairs in strictly ascending order, bypassing the normal write path. On return, the
-    /// pairs and all earlier writes are visible and durable. No existing key may lie between the
-    /// first and the last pair.
+    /// Bulk-loads pairs in strictly ascending order, bypassing the normal write path. On return,
+    /// the pairs and all earlier writes are visible and durable. No existing key may lie between
+    /// the first and the last pair.
     func load(_ fill: (inout any StoreLoader) throws(StoreError) -> Void) throws(StoreError)
 
     /// An estimate of a range's size on disk. Unflushed writes may be left out.
     func approximateByteCount(of range: KeyRange) throws(StoreError) -> Int
 
-    /// Makes a durable copy of the current state in a new folder. The copy shares files with this
+    /// Creates a durable copy of the current state in a new folder. The copy shares files with this
     /// store where it can.
     func checkpoint(to folder: String) throws(StoreError)
 }
@@ -35,8 +35,8 @@ package protocol StoreReader {
     /// Calls `body` with the value of `key` and returns its result; nil if the key has no value.
     func read<Result>(_ key: RawSpan, _ body: (RawSpan) -> Result) throws(StoreError) -> Result?
 
-    /// Calls `body` with each pair of the range, in ascending order or in descending, until it
-    /// returns false.
+    /// Calls `body` with each pair of the range, in ascending or descending order, until it returns
+    /// false.
     func scan(
         _ range: KeyRange, descending: Bool, _ body: (_ key: RawSpan, _ value: RawSpan) -> Bool
     ) throws(StoreError)
@@ -44,7 +44,7 @@ package protocol StoreReader {
 
 package protocol StoreSnapshot: StoreReader, AnyObject, Sendable {}
 
-/// Takes the pairs of `Store.load`.
+/// Receives the key-value pairs of a bulk load (`Store.load`).
 package protocol StoreLoader {
     mutating func add(_ key: RawSpan, _ value: RawSpan) throws(StoreError)
 }
@@ -92,7 +92,7 @@ package struct Pair: Equatable, Sendable {
     }
 }
 
-/// Keys from `lower`, included, to `upper`, excluded; without an upper bound if that is nil.
+/// The keys from `lower` (inclusive) to `upper` (exclusive). A nil `upper` means unbounded.
 package struct KeyRange: Equatable, Sendable {
     package let lower: [UInt8]
     package let upper: [UInt8]?
@@ -107,8 +107,8 @@ package struct KeyRange: Equatable, Sendable {
     /// All keys that begin with `prefix`.
     package init(prefix: [UInt8]) {
         lower = prefix
-        // The least key above all keys with the prefix: trailing 0xff bytes are dropped, and the
-        // last byte is counted up.
+        // Compute the smallest key above all keys with the prefix: drop trailing 0xff bytes, then
+        // increment the last byte.
         var upper = prefix
         while upper.last == 0xff { upper.removeLast() }
         if let last = upper.popLast() { upper.append(last + 1) }
@@ -124,7 +124,7 @@ package struct KeyRange: Equatable, Sendable {
     }
 }
 
-/// The order of keys.
+/// Whether `left` sorts before `right` in the store's bytewise key order.
 func precedes(_ left: [UInt8], _ right: [UInt8]) -> Bool {
     unsafe precedes(left.span.bytes, right.span.bytes)
 }
@@ -133,7 +133,7 @@ package func precedes(_ left: RawSpan, _ right: RawSpan) -> Bool {
     order(left, right) < 0
 }
 
-/// Below 0 if `left` comes first, 0 if they are equal.
+/// Compares two keys. The result is negative if `left` comes first, and 0 if they are equal.
 func order(_ left: RawSpan, _ right: RawSpan) -> Int {
     let order = unsafe left.withUnsafeBytes { left in
         unsafe right.withUnsafeBytes { right -> Int32 in

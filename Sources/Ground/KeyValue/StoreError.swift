@@ -1,12 +1,12 @@
-/// What a store could not do, and why.
+/// The error of a store operation.
 package struct StoreError: Error, Equatable, Sendable, CustomStringConvertible {
     package enum Kind: Equatable, Sendable {
         /// The requested data is damaged in this store, and has to come from another replica.
         case corrupt
-        /// Rows can be read, and contradict each other. They are the same on every replica, unless
+        /// Rows are readable, but contradict each other. They are the same on every replica, unless
         /// the digests differ.
         case inconsistent
-        /// No room on the disk. Nothing was written; writes go on when there is room.
+        /// The disk is full. Nothing was written, and writes resume once there is space.
         case full
         /// The disk failed, or a rule of this protocol was broken. Don't write to the store until
         /// it has been reopened.

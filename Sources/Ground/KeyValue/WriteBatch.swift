@@ -39,10 +39,10 @@ package struct WriteBatch: Sendable {
         unsafe add(.remove, key.span.bytes, RawSpan())
     }
 
-    /// The cost doesn't depend on the number of pairs. The range must have an upper bound, because
-    /// no caller owns all keys above some key.
+    /// Removes a range of keys. The cost doesn't depend on the number of pairs. The range must have
+    /// an upper bound, because no caller owns all keys above some key.
     package mutating func removeAll(in range: KeyRange) {
-        guard let upper = range.upper else { preconditionFailure("a range without an end") }
+        guard let upper = range.upper else { preconditionFailure("the range has no upper bound") }
         guard !range.isEmpty else { return }
         unsafe add(.removeRange, range.lower.span.bytes, upper.span.bytes)
     }
@@ -52,7 +52,7 @@ package struct WriteBatch: Sendable {
         entries.removeAll(keepingCapacity: true)
     }
 
-    /// Calls `body` for each change, the earliest first.
+    /// Calls `body` for each change, in the order in which they were added.
     package func forEach(_ body: (Change, _ key: RawSpan, _ value: RawSpan) -> Void) {
         let all = unsafe bytes.span.bytes
         var offset = 0

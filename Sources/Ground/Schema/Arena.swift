@@ -1,24 +1,25 @@
 internal import CProtobufC
 
-/// Memory for one message at a time: taken piece by piece from one block, given back all at once.
-/// After the first few messages a block of the right size is there, and nothing is allocated.
+/// A bump allocator for one message at a time, whose allocations are all freed at once. After the
+/// first few messages its block is large enough, and the heap isn't used any more.
 ///
-/// 1. A piece stays where it is, and is nobody else's, until `reset`.
-/// 2. Never more than `byteCountMax` bytes at a time.
-/// 3. The eight bytes before a piece hold its size: protobuf-c keeps no length for a string, and
-///    with the size a NUL inside one is seen (a test holds that it allocates length + 1).
+/// 1. An allocation doesn't move and isn't reused until `reset`.
+/// 2. At most `byteCountMax` bytes are allocated at a time.
+/// 3. The eight bytes before an allocation hold its size. protobuf-c keeps no length for a string,
+///    so the size is needed to detect an embedded NUL. A test checks that protobuf-c allocates
+///    length + 1 bytes.
 @safe package final class Arena {
     private static let blockByteCountMin = 16 << 10
-    /// What is kept for the next message; a rare giant gives its memory back.
+    /// The most memory that is kept for the next message. The memory of a larger message is freed.
     private static let byteCountKept = 1 << 20
     private static let header = 8
 
-    /// The last one has room left; the ones before it are full.
+    /// The allocated blocks. Only the last block has free space.
     private var blocks: [UnsafeMutableRawBufferPointer] = unsafe []
     private var used = 0
     private var byteCountInFullBlocks = 0
     let byteCountMax: Int
-    /// Whether a piece has been refused since the last `reset`.
+    /// Whether an allocation has failed since the last `reset`.
     private(set) var isExhausted = false
 
     init(byteCountMax: Int) {
@@ -29,7 +30,7 @@ internal import CProtobufC
         freeBlocks()
     }
 
-    /// Every piece is gone after this.
+    /// Invalidates all allocations.
     func reset() {
         isExhausted = false
         let byteCount = unsafe byteCountInFullBlocks + (blocks.last?.count ?? 0)
@@ -41,7 +42,7 @@ internal import CProtobufC
         used = 0
     }
 
-    /// Nil where (2) forbids it.
+    /// Allocates memory. Returns nil if that would exceed `byteCountMax` (invariant 2).
     func take(_ byteCount: Int) -> UnsafeMutableRawPointer? {
         let free = byteCountMax - byteCountInFullBlocks - used - Self.header
         guard byteCount >= 0, byteCount <= free - 7 else {
@@ -76,15 +77,15 @@ internal import CProtobufC
 }
 
 extension Arena {
-    /// Reads a message out of `bytes` into this arena; nil if protobuf-c refuses.
+    /// Decodes a message from `bytes` into this arena. Returns nil if protobuf-c rejects it.
     func unpack(_ layout: Layout, from bytes: RawSpan) -> Native? {
         var allocator = unsafe ProtobufCAllocator(
             alloc: { arena, byteCount in
-                // The arena is held by the caller of `unpack` for as long as the call takes.
+                // The caller of `unpack` retains the arena for the duration of the call.
                 unsafe Unmanaged<Arena>.fromOpaque(arena.unsafelyUnwrapped)
                     ._withUnsafeGuaranteedRef { unsafe $0.take(byteCount) }
             },
-            free: { _, _ in },  // all at once, by `reset`
+            free: { _, _ in },  // `reset` frees everything at once
             allocator_data: Unmanaged.passUnretained(self).toOpaque())
         return unsafe bytes.withUnsafeBytes { bytes in
             let start = unsafe bytes.baseAddress?.assumingMemoryBound(to: UInt8.self)

@@ -1,13 +1,14 @@
 internal import CProtobufC
 
-/// Reads and writes messages. Its owner keeps it, because it reuses its memory for every message:
-/// encoding into a buffer with room allocates nothing.
+/// Encodes and decodes messages. Keep a coder around, because it reuses its memory: encoding into a
+/// buffer with enough capacity allocates nothing.
 package struct Coder: ~Copyable {
     package struct Limits: Sendable {
-        /// Of one encoded message. Eight MiB: an entry's payload and room around it.
+        /// The size limit of an encoded message. 8 MiB fits a log entry's payload and its framing.
         package var messageByteCountMax = 8 << 20
-        /// Of the memory that one decoded message takes. Tiny fields take some twenty times their
-        /// encoded size, and an attacker sends only those; honest messages take about twice.
+        /// The memory limit for decoding one message. Tiny fields take about twenty times their
+        /// encoded size, which an attacker could exploit. Normal messages take about twice their
+        /// size.
         package var memoryByteCountMax = 32 << 20
 
         package init() {}
@@ -21,7 +22,7 @@ package struct Coder: ~Copyable {
         arena = Arena(byteCountMax: limits.memoryByteCountMax)
     }
 
-    /// Allocates once for each array and long text in the message.
+    /// Decodes a message. Allocates once for each array and long string in it.
     package mutating func decode<M: Message>(
         _ type: M.Type = M.self, from bytes: RawSpan
     ) throws(SchemaError) -> M {
@@ -39,7 +40,7 @@ package struct Coder: ~Copyable {
         return try M(native)
     }
 
-    /// Appends the encoded message to `buffer`, or leaves it alone if this throws.
+    /// Appends the encoded message to `buffer`. If this throws, `buffer` is unchanged.
     package mutating func encode<M: Message>(
         _ message: M, into buffer: inout [UInt8]
     ) throws(SchemaError) {
@@ -57,6 +58,6 @@ package struct Coder: ~Copyable {
                 unsafe filled += protobuf_c_message_pack(native, first)
             }
         }
-        precondition(buffer.count == start + byteCount, "protobuf-c keeps to the size it named")
+        precondition(buffer.count == start + byteCount, "protobuf-c miscalculated the size")
     }
 }

@@ -1,14 +1,15 @@
 internal import Synchronization
 
-/// The bytes of a message whose limits our own code keeps. A message past them is a bug, and traps.
-/// Where somebody else has chosen the values, use `Message.encoded()`.
+/// Encodes a message that our own code keeps within its limits. Exceeding a limit is a bug, and
+/// traps. If the values come from a user or a peer, use `Message.encoded()`.
 package func encoded(_ message: some Message) -> [UInt8] {
     do throws(SchemaError) { return try message.encoded() } catch {
-        preconditionFailure("a limit that is checked earlier: \(error)")
+        preconditionFailure("a limit should have been checked earlier: \(error)")
     }
 }
 
-/// Nil if the bytes are damaged or of an unknown version. `Message.init(decoding:)` says why.
+/// Decodes a message, or returns nil if the bytes are corrupt or of an unknown version. Use
+/// `Message.init(decoding:)` to get the reason.
 package func decoded<M: Message>(_ type: M.Type, _ bytes: [UInt8]) -> M? {
     decoded(type, bytes[...])
 }
@@ -18,7 +19,7 @@ package func decoded<M: Message>(_ type: M.Type, _ bytes: ArraySlice<UInt8>) -> 
 }
 
 extension Message {
-    /// Throws if a field is past its limit.
+    /// Encodes the message. Throws if a field exceeds its limit.
     package func encoded() throws(SchemaError) -> [UInt8] {
         let spare = SpareCoder.take()
         defer { SpareCoder.giveBack(spare) }
@@ -38,10 +39,10 @@ extension Message {
     }
 }
 
-/// Coders for callers without one. A used coder has memory, which spares the next caller allocations.
+/// A pooled coder, for callers without their own. Reusing its memory saves allocations.
 /// `@unchecked Sendable`, because a coder has one user from `take` to `giveBack`.
 private final class SpareCoder: @unchecked Sendable {
-    /// More are in use at once only if many threads encode.
+    /// The size of the pool. More coders are needed only if many threads encode at once.
     private static let countMax = 16
     private static let spares = Mutex<[SpareCoder]>([])
 

@@ -1,71 +1,71 @@
-/// Why a request was refused, or has no answer. `Failure.code` carries the name, which never changes:
-/// programs of all releases decide by it.
+/// The reason why a request was rejected, or has no known result. `Failure.code` carries the raw
+/// value, which must never change: clients of all releases depend on it.
 ///
-/// Refusals of the state machines, such as a name that is taken, are not here: see `DriveErrorCode`
-/// and `ControlErrorCode`.
+/// State machine errors, such as a name that is taken, are in `DriveErrorCode` and
+/// `ControlErrorCode`.
 package enum FailureCode: String, CaseIterable, Sendable {
-    // MARK: The same node can do it in a moment
+    // MARK: Retry on the same node shortly
 
-    /// The group has no leader that the node knows. An election takes a fraction of a second.
+    /// The node knows no leader of the group. An election takes a fraction of a second.
     case noLeader = "no_leader"
-    /// Too many requests are under way.
+    /// Too many requests are in flight.
     case overloaded
-    /// The node can't admit others or sign certificates now, because a group that it needs has no
-    /// leader.
+    /// The node can't admit other nodes or sign certificates now, because a group that it needs has
+    /// no leader.
     case notNow = "not_now"
 
-    /// The leader's disk is full. Leadership moves to a node with room, if there is one.
+    /// The leader's disk is full. Leadership moves to a node with free space, if there is one.
     case diskFull = "disk_full"
     /// A drive is being moved to another shard.
     case moving
 
-    // MARK: Another node can do it
+    // MARK: Retry on another node
 
     /// The node has no replica of the group.
     case noGroup = "no_group"
-    /// The node votes in the group, and holds none of its data.
+    /// The node is a witness: it votes in the group, but holds none of its data.
     case witness
-    /// The node's copy of the group is damaged, and is being replaced.
+    /// The node's replica of the group is corrupt, and is being rebuilt.
     case rebuilding
     case stopping
-    /// The node takes no part in the control group, so it can't look up accounts.
+    /// The node is not a member of the control group, so it can't look up accounts.
     case drained
-    /// The node has no authority key.
+    /// The node doesn't have the certificate authority's key.
     case noSigner = "no_signer"
 
     // MARK: The outcome is unknown
 
-    /// Ask again in the same session, under the same number.
+    /// The command may have been applied. Retry it with the same session and sequence number.
     case unknown
-    /// The caller's time was over before anybody answered.
+    /// The caller's deadline passed before any node responded.
     case timedOut = "timed_out"
-    /// The group remembers the session no more, so the command won't be done from now on.
+    /// The session has expired, so the command can no longer be applied.
     case sessionExpired = "session_expired"
-    /// The group remembers the session, but not its answer to this command.
+    /// The group still has the session, but no longer its response to this command.
     case answerForgotten = "answer_forgotten"
 
-    // MARK: Trying again is of no use
+    // MARK: Not retryable
 
-    /// The caller has given up.
+    /// The caller cancelled the request.
     case cancelled
-    /// No node could be reached, and none ever was.
+    /// No attempt reached any node.
     case unreachable
     case tooLarge = "too_large"
-    /// The group has as many sessions as it may, and all of them are in use.
+    /// The group has reached its session limit, and all sessions are in use.
     case tooManySessions = "too_many_sessions"
-    /// Not a request of this version.
+    /// This version can't decode the request.
     case malformed
-    /// For the reason in the message.
+    /// The request was rejected; the failure's message gives the reason.
     case refused
     /// The client and the node have no protocol version in common.
     case version
-    /// The token is not, or no longer, an administrator's.
+    /// The token is not, or no longer, an administrator's token.
     case unauthorized
-    /// The link or the account may not ask for this.
+    /// The connection or the account isn't authorized for this request.
     case noAccess = "no_access"
-    /// The node knows nobody, because it has no copy of the control group.
+    /// The node can't authenticate anyone, because it has no replica of the control group.
     case noCopy = "no_copy"
-    /// Another node has the address of the one that wants to join.
+    /// Another node already has the joining node's address.
     case addressTaken = "address_taken"
     case notTransferred = "not_transferred"
     case notRecovered = "not_recovered"
@@ -74,11 +74,11 @@ package enum FailureCode: String, CaseIterable, Sendable {
     /// The request crashed the nodes, and an operator has turned it into this refusal.
     case skipped
 
-    /// What a caller can do about it.
+    /// How a caller can recover from a failure.
     package enum Remedy: Sendable {
         case wait
         case askAnotherNode
-        /// With the same session and number: it may be done already.
+        /// Retry with the same session and sequence number: the command may already be applied.
         case askAgain
         case none
     }
@@ -99,7 +99,7 @@ package enum FailureCode: String, CaseIterable, Sendable {
 }
 
 extension Failure: Error {
-    /// Nothing happened, and nothing will.
+    /// A failure whose request had no effect, and never will.
     package static func notDone(
         _ code: FailureCode, _ message: String, retryAfter: Duration? = nil
     ) -> Failure {
@@ -108,12 +108,12 @@ extension Failure: Error {
             retryAfter: retryAfter.map { UInt64($0 / .nanoseconds(1)) })
     }
 
-    /// The request may have been carried out, or may still be.
+    /// A failure whose request may have been applied, or may still be.
     package static func unknown(_ code: FailureCode, _ message: String) -> Failure {
         Failure(code: code.rawValue, message: message, outcome: .unknown)
     }
 
-    /// Nil for the code of a later release, or of a state machine.
+    /// The parsed code. Nil if the code comes from a later release or from a state machine.
     package var reason: FailureCode? { FailureCode(rawValue: code) }
 
     package var remedy: FailureCode.Remedy {

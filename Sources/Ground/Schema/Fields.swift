@@ -1,13 +1,14 @@
 internal import CProtobufC
 
-// What the generated code is made of: for each type of field one way to read it and one to write
-// it. Both refuse what breaks the rules at the head of this module.
+// The building blocks of the generated code: a reader and a writer for each field type. Both reject
+// values that break the rules documented at `Message`.
 
-/// Protobuf-c's table for one type of message: a constant, hence `@unchecked Sendable`.
+/// protobuf-c's descriptor of one message type. It is constant, hence `@unchecked Sendable`.
 @safe package struct Layout: @unchecked Sendable {
     let descriptor: UnsafePointer<ProtobufCMessageDescriptor>
 
-    /// Finds the table in an empty message: Swift has no address of a constant in C.
+    /// Reads the descriptor from an empty message, because Swift can't take the address of a C
+    /// constant.
     init<Struct>(_ initialise: (UnsafeMutablePointer<Struct>?) -> Void) {
         let empty = UnsafeMutablePointer<Struct>.allocate(capacity: 1)
         defer { unsafe empty.deallocate() }
@@ -21,8 +22,8 @@ internal import CProtobufC
 func readText(
     _ text: UnsafePointer<CChar>?, max: Int, _ field: String
 ) throws(SchemaError) -> String {
-    guard let text = unsafe text else { preconditionFailure("a text that is there has an address") }
-    // Without the NUL that protobuf-c puts behind it: (3) of Arena.
+    guard let text = unsafe text else { preconditionFailure("a present string has no address") }
+    // Leave out the NUL that protobuf-c appends (invariant 3 of `Arena`).
     let bytes = unsafe UnsafeRawBufferPointer(start: text, count: Arena.byteCount(of: text) - 1)
     guard bytes.count <= max else {
         throw .tooLong(field: field, byteCount: bytes.count, max: max)
@@ -78,7 +79,7 @@ private func checkCount(_ count: Int, max: Int, _ field: String) throws(SchemaEr
 // MARK: - Writing
 
 extension Arena {
-    /// An empty message.
+    /// Allocates and initializes an empty message.
     func make<Struct>(
         _ initialise: (UnsafeMutablePointer<Struct>?) -> Void, for message: String
     ) throws(SchemaError) -> UnsafeMutablePointer<Struct> {

@@ -1,4 +1,4 @@
-/// Bytes of a fixed count, held inline: ids, digests, tokens.
+/// A fixed number of bytes, stored inline. Used for IDs, digests and tokens.
 package struct FixedBytes<let byteCount: Int>: Hashable, Sendable {
     private var storage: [byteCount of UInt8]
 
@@ -6,7 +6,7 @@ package struct FixedBytes<let byteCount: Int>: Hashable, Sendable {
         storage = .init(byte)
     }
 
-    /// Nil unless there are exactly `byteCount` bytes.
+    /// Returns nil unless there are exactly `byteCount` bytes.
     package init?(_ bytes: RawSpan) {
         guard bytes.byteCount == Self.byteCount else { return nil }
         storage = .init { unsafe bytes.unsafeLoad(fromByteOffset: $0, as: UInt8.self) }
@@ -33,7 +33,7 @@ package struct FixedBytes<let byteCount: Int>: Hashable, Sendable {
 }
 
 extension FixedBytes: CustomStringConvertible {
-    /// In lower-case hexadecimal.
+    /// The bytes in lower-case hexadecimal.
     package var description: String {
         (0..<Self.byteCount).reduce(into: "") { text, index in
             if storage[index] < 16 { text += "0" }

@@ -1,47 +1,48 @@
-/// Protobuf messages, on the wire and in the store: `Proto/*.proto` is the contract, and what
-/// another version of this program, or a disk written years ago, may rely on.
+/// A Protobuf message, on the wire or in the store. `Proto/*.proto` is the contract with other
+/// versions of this program, and with data written years ago.
 ///
 /// From each message `make schema` generates protobuf-c's C struct (module CSchema) and a Swift
-/// struct with the same fields. A program of ours (schema-generator) writes the Swift part, because
-/// protoc-c has none and because our rules go beyond protobuf's:
+/// struct with the same fields. Our own schema-generator writes the Swift part, because protoc-c
+/// has none and because our rules go beyond protobuf's:
 ///
 /// 1. Every text, bytes and repeated field states its limit in its comment ("At most 64 bytes",
-///    "Exactly 16 bytes", "At most 16 items"). The comment is what is enforced, both when encoding
-///    and when decoding, with an error that names the field.
-/// 2. The same value always gives the same bytes: fields go out in the order of their numbers, and
-///    maps and floating point are refused by the generator.
-/// 3. A required field, and a oneof, is there or the message is refused. New fields are optional.
-///    No field is removed, renumbered or given another type.
-/// 4. An enum value that this version does not know is refused, never guessed: it could change the
-///    meaning of what it stands in.
+///    "Exactly 16 bytes", "At most 16 items"). That limit is enforced both when encoding and when
+///    decoding, with an error that names the field.
+/// 2. The same value always gives the same bytes: fields are written in the order of their numbers,
+///    and the generator rejects maps and floating point.
+/// 3. A message that lacks a required field or a oneof is rejected. New fields are optional. No
+///    field is removed, renumbered or given another type.
+/// 4. An enum value that this version does not know is rejected, never guessed: it could change the
+///    meaning of its message.
 /// 5. Unknown fields, which a newer version has written, are skipped and not kept. A node must not
 ///    rewrite a stored value whose newer fields it would drop: new fields are written only once
 ///    every node of the cluster knows them.
-/// 6. No message contains itself, however far down, so the nesting of a decoded message is bounded
+/// 6. No message contains itself, even indirectly, so the nesting of a decoded message is bounded
 ///    by the schema and needs no counter.
 /// 7. Text is UTF-8 without NUL.
 ///
-/// Encode and decode through a `Coder`, which owns the memory that both use again and again.
+/// Encode and decode through a `Coder`, which reuses its memory.
 package protocol Message: Equatable, Sendable {
     static var layout: Layout { get }
 
-    /// Refuses what breaks the rules above and protobuf-c lets through.
+    /// Converts protobuf-c's struct. Throws if it breaks a schema rule that protobuf-c doesn't
+    /// check.
     init(_ native: Native) throws(SchemaError)
     func fill(_ arena: Arena) throws(SchemaError) -> Native
 }
 
 extension Message {
-    /// As the `.proto` files name it.
+    /// The message's name in the `.proto` files.
     package static var name: String { String(describing: Self.self) }
 }
 
-/// A message as protobuf-c lays it out in memory, somewhere in an arena.
+/// A pointer to a message in protobuf-c's memory layout, inside an arena.
 @safe package struct Native {
     let address: UnsafeMutableRawPointer
 
     init(_ address: UnsafeMutableRawPointer?) {
         guard let address = unsafe address else {
-            preconditionFailure("a message that is there has an address")
+            preconditionFailure("a present message must have an address")
         }
         unsafe self.address = address
     }
@@ -51,12 +52,12 @@ extension Message {
     }
 }
 
-/// Why a message could not be read or written. Nothing of it was used.
+/// The reason why a message couldn't be encoded or decoded. No part of the message was used.
 package enum SchemaError: Error, Equatable {
     case tooLarge(message: String, byteCount: Int, max: Int)
-    /// Cut, garbage, another message's bytes, or without one of its required fields.
+    /// The bytes are truncated, corrupt, of another message type, or lack a required field.
     case malformed(message: String)
-    /// Decoding would take more memory than is allowed: many tiny fields in few bytes.
+    /// Decoding would exceed the memory limit, as with many tiny fields in a small message.
     case tooComplex(message: String, byteCountMax: Int)
     case missing(field: String)
     case unknownValue(field: String, value: UInt32)
@@ -72,8 +73,8 @@ extension SchemaError: CustomStringConvertible {
         case .tooLarge(let message, let byteCount, let max):
             "\(message) of \(byteCount) bytes, at most \(max) are allowed; split the request"
         case .malformed(let message):
-            "not a \(message): cut, damaged or without a required field; check that both sides "
-                + "run compatible versions"
+            "not a \(message): truncated, corrupt or missing a required field; check that "
+                + "both sides run compatible versions"
         case .tooComplex(let message, let byteCountMax):
             "\(message) needs more than \(byteCountMax) bytes to decode; send fewer items"
         case .missing(let field):

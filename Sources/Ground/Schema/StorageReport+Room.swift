@@ -1,4 +1,4 @@
 extension StorageReport {
-    /// Less than a tenth of the room for chunks is free.
+    /// Whether less than a tenth of the space for chunks is free.
     package var isNearlyFull: Bool { byteCountFree < (byteCount + byteCountFree) / 10 }
 }

@@ -4,13 +4,13 @@ internal import Synchronization
 /// capacity allows pooling. Buffers are reused, because touching fresh memory costs six times as
 /// much as touching used memory.
 ///
-/// `@unchecked Sendable`: a buffer has one user at a time, who may pass it on to another lane.
+/// `@unchecked Sendable`: a buffer has one user at a time, and may be handed over to another lane.
 @safe package final class AlignedBuffer: @unchecked Sendable {
     package static let alignment = 4096
 
     private let base: UnsafeMutableRawPointer
     package let capacity: Int
-    /// How many bytes are filled, from the start.
+    /// The number of filled bytes, counted from the start.
     package private(set) var byteCount = 0
     /// Bytes at the end that don't count as free: see `withRoom`.
     private var byteCountWithheld = 0
@@ -42,7 +42,8 @@ internal import Synchronization
 
     package var byteCountFree: Int { capacity - byteCount - byteCountWithheld }
 
-    /// Lets `body` add at most `room` bytes, for example to read only so many from a file.
+    /// Lets `body` add at most `room` bytes, for example to read a limited number of bytes from a
+    /// file.
     package func withRoom<Failure: Error>(
         _ room: Int, _ body: () throws(Failure) -> Void
     ) throws(Failure) {
@@ -57,8 +58,8 @@ internal import Synchronization
         try unsafe body(RawSpan(_unsafeStart: UnsafeRawPointer(base), byteCount: byteCount))
     }
 
-    /// The filled part, for system calls that gather from many buffers at once. Good for as long as
-    /// the buffer is held and nothing is added or removed.
+    /// The filled part, for system calls that gather from many buffers at once. The pointer is
+    /// valid while the buffer is retained and its length doesn't change.
     @unsafe package var storage: UnsafeRawBufferPointer {
         unsafe UnsafeRawBufferPointer(start: base, count: byteCount)
     }
@@ -71,7 +72,7 @@ internal import Synchronization
         return try body(&bytes)
     }
 
-    /// Takes as many of `bytes` as fit and says how many that were.
+    /// Appends as many of `bytes` as fit, and returns the number of bytes appended.
     package func append(_ bytes: RawSpan) -> Int {
         let taken = min(bytes.byteCount, byteCountFree)
         unsafe bytes.withUnsafeBytes { source in
@@ -107,7 +108,7 @@ internal import Synchronization
     }
 }
 
-/// Hands out buffers and keeps their memory for the next ones. Bounds the memory of all of them.
+/// A pool that reuses the memory of released buffers, and limits the total memory of its buffers.
 ///
 /// `@unchecked Sendable`: the lock guards all variables.
 @safe package final class BufferPool: @unchecked Sendable {
@@ -165,7 +166,8 @@ internal import Synchronization
         return unsafe AlignedBuffer(base, capacity: capacity, of: self)
     }
 
-    /// The next power of two plus one page, so that a chunk of such a size has room for its header.
+    /// Rounds up to the next power of two plus one page, so that a chunk of such a size fits
+    /// together with its header.
     private static func size(for capacity: Int) -> Int {
         var size = AlignedBuffer.alignment
         while size + AlignedBuffer.alignment < capacity { size *= 2 }

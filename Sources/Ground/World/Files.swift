@@ -1,10 +1,10 @@
-/// The files of one node. All calls block, so they are made on a blocking lane only: the owner of a
-/// file collects operations and answers in batches. Paths are relative to the folder that the file
-/// system was opened on, with `/` between; `.` is that folder itself.
+/// The files of one node. All calls block, so they must run on a blocking lane: the owner of a file
+/// collects operations and completes them in batches. Paths are relative to the folder that the
+/// file system was opened on, with `/` as the separator; `.` is that folder itself.
 ///
-/// Durability is that of a real disk. Written bytes are durable after `syncData` of their file; a
-/// made, renamed or removed name after `syncFolder` of its folder. Until then a crash may keep any
-/// part of it, in any order.
+/// Durability is that of a real disk. Written bytes are durable after `syncData` on their file. A
+/// creation, rename or removal is durable after `syncFolder` on its folder. Until then a crash may
+/// keep any subset of the changes, in any order.
 package protocol FileSystem: AnyObject, Sendable {
     func open(_ path: String, _ mode: OpenMode) throws(FileError) -> any File
     func makeFolder(_ path: String) throws(FileError)
@@ -39,7 +39,7 @@ package struct OpenMode: Sendable, Hashable {
     }
 }
 
-/// One open file; closed when released. Has one user at a time.
+/// An open file, which is closed when it is released. It must not be used concurrently.
 package protocol File: AnyObject, Sendable {
     /// Reserves space from the file's end up to `byteCount`, so that writes there can't fail for
     /// lack of space. The file's size becomes at least `byteCount`. Unwritten bytes read as zero.
@@ -50,12 +50,13 @@ package protocol File: AnyObject, Sendable {
     /// Fills the free part of `buffer`. Reads less only at the end of the file.
     func read(into buffer: AlignedBuffer, at offset: Int) throws(FileError)
     /// Returns when all writes and the file's size are durable. After an error the file's content
-    /// is unknown, and a retry proves nothing. The process has to end and read its files again.
+    /// is unknown, and a retry proves nothing. The process has to exit and read its files again at
+    /// the next start.
     func syncData() throws(FileError)
     func byteCount() throws(FileError) -> Int
     func truncate(byteCount: Int) throws(FileError)
     /// Frees the space of these bytes, if the file system supports that. They read as zero
-    /// afterwards. Whole pages only.
+    /// afterwards. The range must cover whole pages.
     func punchHole(_ range: Range<Int>) throws(FileError)
 }
 
@@ -81,11 +82,12 @@ package struct FileError: Error, Equatable, Sendable, CustomStringConvertible {
         case notFound
         case exists
         case notPermitted
-        /// No room on the device, or past a quota. Nothing is damaged; intake has to stop.
+        /// The device is full, or a quota is exceeded. Nothing is damaged, but the node has to stop
+        /// accepting new data.
         case full
         /// The device failed: the data may be gone.
         case inputOutput
-        /// The file system reports damaged data or structures of its own.
+        /// The file system reports corrupt data or metadata.
         case corrupt
         case tooManyOpenFiles
         case isFolder
@@ -116,11 +118,11 @@ package struct FileError: Error, Equatable, Sendable, CustomStringConvertible {
     private var advice: String {
         switch kind {
         case .full: "; free space on this disk, or move the data folder to a larger one"
-        case .notPermitted: "; let the user that runs cairn own the data folder"
+        case .notPermitted: "; the user that runs cairn must own the data folder"
         case .tooManyOpenFiles: "; raise the limit on open files (ulimit -n, LimitNOFILE=)"
         case .inputOutput: "; check the disk (dmesg, smartctl) before using it again"
         case .corrupt: "; check the file system (fsck) before using it again"
-        case .readOnly: "; mount the file system for writing"
+        case .readOnly: "; remount the file system read-write"
         case .notFound, .exists, .isFolder, .notFolder, .folderNotEmpty, .other: ""
         }
     }

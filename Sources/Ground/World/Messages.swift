@@ -1,9 +1,9 @@
 /// Connections that carry messages between nodes. A message arrives whole or not at all. Higher
 /// layers handle retries, delays and duplicates. The simulator loses, duplicates and reorders
-/// messages, although a real link does so only by ending.
+/// messages, although a real connection does so only by closing.
 ///
-/// As with streams, everything happens on the lane that was given, and no handler is called from
-/// within a call of a link.
+/// As with streams, everything happens on the given lane, and a connection's methods never call a
+/// handler synchronously.
 package protocol MessageNetwork: AnyObject, Sendable {
     func connect(
         to endpoint: Endpoint, expecting expected: PeerName?, settings: LinkSettings,
@@ -19,7 +19,8 @@ package protocol MessageNetwork: AnyObject, Sendable {
 
 package struct LinkSettings: Sendable {
     package var stream = StreamSettings()
-    /// A longer message is refused by the sender, and ends the link at the receiver.
+    /// The size limit of a message. The sender rejects a longer message, and the receiver closes
+    /// the connection.
     package var byteCountMessageMax = 4 << 20
 
     package init() {}
@@ -27,27 +28,27 @@ package struct LinkSettings: Sendable {
 
 package protocol MessageLink: AnyObject, Sendable {
     var peer: PeerName { get }
-    /// SHA-256 of the public key that the peer has shown to hold; empty where links have none.
+    /// The SHA-256 of the peer's authenticated public key. Empty if the transport has no keys.
     var peerKey: [UInt8] { get }
     var remote: Endpoint { get }
     var byteCountUnsent: Int { get }
     /// The round-trip time that the system measures. Nil if unknown.
     var roundTrip: Duration? { get }
 
-    /// Copies and queues a message. It comes in two parts, so that the caller needn't copy to add a
-    /// header. A message longer than `byteCountMessageMax` is refused.
+    /// Copies and queues a message. The message is passed in two parts, so that the caller needn't
+    /// copy to add a header. A message longer than `byteCountMessageMax` is refused.
     func send(_ head: RawSpan, _ body: RawSpan) -> WriteOutcome
-    /// Sends what was accepted, then ends. `linkClosed` follows.
+    /// Sends the queued messages, then closes the connection. `linkClosed` follows.
     func close()
     func abort()
 }
 
 package protocol LinkHandler: AnyObject, Sendable {
-    /// The outgoing link is open. Not called for accepted links.
+    /// Called when an outgoing connection has opened. Not called for accepted connections.
     func linkOpened(_ link: any MessageLink)
     func link(_ link: any MessageLink, received message: RawSpan)
     func linkDrained(_ link: any MessageLink)
-    /// The last call for this link, and the only one for a connection that failed.
+    /// The last callback for a connection, and the only callback if connecting failed.
     func linkClosed(_ link: any MessageLink, reason: NetworkError)
 }
 

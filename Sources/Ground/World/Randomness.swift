@@ -1,9 +1,9 @@
-/// Where random bits come from: the system's generator, or the simulator's seed.
+/// A source of random bits: the system's generator, or the simulator's seeded generator.
 package protocol RandomSource: AnyObject, Sendable {
     func next() -> UInt64
 }
 
-/// Makes a source usable wherever the standard library wants a generator.
+/// Adapts a `RandomSource` to the standard library's `RandomNumberGenerator`.
 package struct RandomDraws: RandomNumberGenerator {
     private let source: any RandomSource
 

@@ -1,7 +1,7 @@
-/// A moment of a monotonic clock that belongs to one machine: it never goes back, says nothing
-/// about the date, and means nothing to another machine.
+/// A point in time on one machine's monotonic clock. It is unrelated to the date, and can't be
+/// compared with another machine's instants.
 package struct Instant: Comparable, Hashable, Sendable {
-    /// Since an origin that the clock chose.
+    /// The time since the clock's arbitrary origin.
     package var nanoseconds: UInt64
 
     package init(nanoseconds: UInt64) {
@@ -41,7 +41,7 @@ package protocol Clock: AnyObject, Sendable {
 }
 
 extension Duration {
-    /// Whole nanoseconds, towards zero; 292 years fit.
+    /// The duration in whole nanoseconds, rounded towards zero. Up to 292 years fit.
     package var nanoseconds: Int64 {
         components.seconds * 1_000_000_000 + components.attoseconds / 1_000_000_000
     }

@@ -1,4 +1,4 @@
-// Dates as RFC 3339 writes them, in UTC: 2026-12-21T20:15:00Z.
+// Formatting and parsing of RFC 3339 dates in UTC, such as 2026-12-21T20:15:00Z.
 extension WallTime {
     package var text: String {
         let seconds = max(0, nanosecondsSince1970) / 1_000_000_000

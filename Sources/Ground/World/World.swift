@@ -1,12 +1,13 @@
-/// Everything outside itself that a node's engine uses. Byte streams aren't included: only
-/// client-facing code and the platform's message links use them. Production builds the world from
-/// the operating system, the simulator from virtual time. The engine can't tell them apart.
+/// The external dependencies of a node's engine: clock, files, network, randomness and threads.
+/// Byte streams aren't included: only client-facing code and the platform's message connections use
+/// them. Production builds the world from the operating system, the simulator from virtual time.
+/// The engine can't tell them apart.
 package struct World: Sendable {
     package let clock: any Clock
     package let files: any FileSystem
     package let messages: any MessageNetwork
     package let random: any RandomSource
-    /// Makes a lane: a thread of its own, or a virtual one.
+    /// Creates a lane, which has its own real or virtual thread.
     package let makeLane: LaneMaker
 
     package typealias LaneMaker =

@@ -1,12 +1,13 @@
 internal import Crypto
 
-/// The codes of authenticator apps (RFC 6238): six digits, every 30 seconds others.
+/// The one-time codes of authenticator apps (TOTP, RFC 6238): six digits that change every 30
+/// seconds.
 package enum OneTimeCode {
     package static let secretByteCount = 20
     private static let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZ234567")
 
-    /// The time step that a code was made for: the one at `seconds` since 1970, or one beside it, since clocks
-    /// differ.
+    /// Returns the time step that a code is valid for. The step at `seconds` since 1970 and its two
+    /// neighbours are accepted, since clocks differ.
     package static func step(of code: String, secret: [UInt8], at seconds: UInt64) -> UInt64? {
         let now = seconds / 30
         return [now, now - 1, now + 1].first { self.code(at: $0, secret: secret) == code }
@@ -21,7 +22,7 @@ package enum OneTimeCode {
         return String(repeating: "0", count: 6 - digits.count) + digits
     }
 
-    /// In base 32, as people type it into an app.
+    /// Encodes a secret in base 32, the form that users type into an authenticator app.
     package static func text(of secret: [UInt8]) -> String {
         var text = ""
         var (bits, bitCount) = (0, 0)
@@ -36,7 +37,7 @@ package enum OneTimeCode {
         return text
     }
 
-    /// Nil unless it is the text of a secret.
+    /// Decodes a secret from base 32. Returns nil if the text isn't a valid secret.
     package static func secret(_ text: String) -> [UInt8]? {
         var secret: [UInt8] = []
         var (bits, bitCount) = (0, 0)

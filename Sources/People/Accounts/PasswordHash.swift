@@ -5,19 +5,20 @@ package import Schema
 /// Hashes passwords with Argon2id, which makes guessing expensive.
 package enum PasswordHash {
     package static let algorithm = "argon2id"
-    /// What OWASP recommends at least: 19 MiB, two passes, one thread. Takes some 20 ms.
+    /// The minimum cost that OWASP recommends: 19 MiB, two passes, one thread. A hash takes about
+    /// 20 ms.
     private static let passCount: UInt32 = 2
     private static let kibibyteCount: UInt32 = 19 << 10
     private static let saltByteCount = 16
     private static let hashByteCount = 32
-    /// Of passwords that are drawn: none looks like another.
+    /// The alphabet of generated passwords, without characters that look alike.
     static let letters = Array("abcdefghijkmnpqrstuvwxyz23456789")
 
     package struct HashingFailed: Error, CustomStringConvertible {
         package let description: String
     }
 
-    /// `isTemporary` if its owner has to change the password at the first log-in.
+    /// Hashes a password. With `isTemporary`, the user has to change it at the first login.
     package static func make(
         _ password: String, isTemporary: Bool = false
     ) throws -> PasswordVerifier {
@@ -56,7 +57,8 @@ package enum PasswordHash {
         }
     }
 
-    /// A password that is easy to read out: groups of four characters, with 20 random bits each.
+    /// Generates a password that is easy to read out: groups of four characters, with 20 random
+    /// bits each.
     package static func draw(groupCount: Int) throws -> String {
         let text = try Random.bytes(count: 4 * groupCount).map { letters[Int($0) % letters.count] }
         return stride(from: 0, to: text.count, by: 4).map { String(text[$0..<($0 + 4)]) }

@@ -2,8 +2,8 @@ internal import Coding
 internal import Crypto
 package import Schema
 
-/// The secret of a session or a program, as a word to copy: `cairn_` and 43 characters. The cluster
-/// stores only its SHA-256.
+/// The secret of a session or an API token: `cairn_` followed by 43 characters. The cluster stores
+/// only its SHA-256.
 package struct PersonalToken: Sendable {
     package static let prefix = "cairn_"
     package let text: String
@@ -14,7 +14,7 @@ package struct PersonalToken: Sendable {
         return PersonalToken(text: prefix + Base64URL.encode(secret))
     }
 
-    /// Any text may be shown as a token; a wrong one finds no account.
+    /// Accepts any text. An invalid token simply matches no account.
     package init(text: String) {
         self.text = text
         let digest = unsafe SHA256.digest(of: Array(text.utf8).span.bytes)

@@ -11,14 +11,14 @@ package enum Secrets {
         try draw(byteCount: 8).reduce(0) { $0 << 8 | UInt64($1) }
     }
 
-    /// The cluster stores only this hash. A secret of 256 random bits needs no slow one.
+    /// The cluster stores only this hash. A secret of 256 random bits needs no slow hash function.
     package static func hash(_ secret: [UInt8]) -> [UInt8] {
         let digest = unsafe SHA256.digest(of: secret.span.bytes)
         return (0..<Digest.byteCount).map { digest.bytes[$0] }
     }
 
-    /// Lets the owner of a node's folder in at that node, as the cluster itself. Keys are in PEM. The
-    /// authority's key alone, copied from another node, isn't enough.
+    /// Derives the secret that gives the owner of a node's data directory full rights on that node.
+    /// The keys are in PEM. The CA key alone, copied from another node, isn't enough.
     package static func ofOwner(authorityKey: String, nodeKey: String) -> [UInt8] {
         hash(Array("cairn: the owner of a node\n\(authorityKey)\n\(nodeKey)".utf8))
     }
@@ -30,7 +30,7 @@ package enum Secrets {
 }
 
 extension ControlCommandBody {
-    /// Creates a token from a random secret. `name` tells people what created it.
+    /// Creates a token from a random secret. `name` records what created the token.
     package static func administratorToken(
         _ secret: [UInt8], of account: UInt64, _ name: String
     ) -> ControlCommandBody {

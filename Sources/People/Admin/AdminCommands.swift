@@ -9,13 +9,13 @@ struct AdminCommands {
     static let dryRun = Key(
         flag: "dry-run", short: "n", help: "Show what would be done, and change nothing.")
     static let how = Section("Options", [dryRun])
-    static let node = Key(required: "node", .string, help: "Its number or its name.")
+    static let node = Key(required: "node", .string, help: "The node's ID or name.")
 
     static let command = JobCommand(
-        group: "admin", summary: "Look at the cluster, and change who belongs to it.",
-        discussion: "Each command takes --json, for programs. What changes something takes "
-            + "--dry-run, and is refused, with the reason, where it would cost a majority. Exit "
-            + "codes: 0 done, 1 failed or refused, 64 wrong usage.",
+        group: "admin", summary: "Inspect and manage the cluster.",
+        discussion: "Every command accepts --json. Commands that make changes accept --dry-run, "
+            + "and refuse a change that would lose a quorum. Exit codes: 0 success, 1 failed or "
+            + "refused, 64 usage error.",
         commands: StatusCommands.commands + [
             NodeCommands.command, GroupCommands.command, ShardCommands.command,
             UserCommands.command, SettingsCommands.command, AuditCommand.command,
@@ -36,7 +36,7 @@ struct AdminCommands {
         self.cluster = cluster
     }
 
-    /// Why a command was not carried out, and what to do.
+    /// An error that says why a command was refused, and what to do.
     struct Refused: Error, CustomStringConvertible {
         let description: String
     }
@@ -64,14 +64,14 @@ extension Settings {
     /// Prints the steps of a dry run, one per line.
     func plan(_ steps: [String]) {
         say(
-            steps.joined(separator: "\n") + "\nNothing was done: --dry-run.",
+            steps.joined(separator: "\n") + "\nDry run: nothing was changed.",
             object([
                 ("steps", array(steps.map { JSONValue(.string($0)) })), ("done", .boolean(false)),
             ]))
     }
 }
 
-/// Formats a cluster timestamp for people and programs.
+/// Formats a cluster timestamp for text and JSON output.
 func date(_ nanoseconds: UInt64) -> String {
     WallTime(nanosecondsSince1970: Int64(clamping: nanoseconds)).text
 }

@@ -12,7 +12,7 @@ enum ClusterKeys {
     static let address = Key(
         "address", .list(of: .endpoint), default: [Endpoint(host: "127.0.0.1", port: 7402)],
         help:
-            "Nodes to ask, where their --native-listen is; one after the other until one answers.",
+            "The --native-listen addresses of nodes, tried in order until one responds.",
         reach: .outsideFile)
     static let token = Key(
         optional: "admin-token", .string, help: "An admin token, as printed by `cairn init`.",
@@ -23,12 +23,12 @@ enum ClusterKeys {
             + "node, on this machine.", reach: .outsideFile)
     static let timeout = Key(
         "timeout", .duration(.milliseconds(100) ... .seconds(3600)), default: .seconds(10),
-        help: "How long to go on asking.", reach: .flag)
+        help: "How long to keep retrying.", reach: .flag)
 
     static let traceparent = Key(
         optional: "traceparent", .string,
-        help: "A trace to follow changes in, as W3C's Trace Context writes it: each node with an "
-            + "--otlp-endpoint tells its part in it.", reach: .outsideFile)
+        help: "A W3C Trace Context header. Nodes with an --otlp-endpoint report their spans for "
+            + "this trace.", reach: .outsideFile)
 
     static let section = Section(
         "Cluster", [data, address, token, timeout, Terminal.json, traceparent])
@@ -77,8 +77,8 @@ enum ClusterKeys {
         guard token.kind == .admin else {
             throw WrongUsage(
                 description:
-                    "--admin-token: this one is for nodes that join; commands take the one "
-                    + "that `cairn init` printed")
+                    "--admin-token: this is a join token; use the admin token that `cairn init` "
+                    + "printed")
         }
         return token
     }
@@ -89,8 +89,8 @@ private struct Route: Hashable {
     let isAlone: Bool
 }
 
-/// Open clients between two requests. Commands that poll would otherwise cost each node a TLS
-/// handshake every time, which delays people's requests.
+/// A pool of idle clients. Without it, commands that poll would cost each node a TLS handshake
+/// every time, which delays user requests.
 private final class IdleClients: Sendable {
     let clients = Mutex<[Route: ClusterClient]>([:])
 }
@@ -103,7 +103,7 @@ final class ClusterConnection: ControlAsking {
     private let token: AccessToken
     private let trace: RequestTrace?
     private let timeout: Duration
-    /// Each node answers from its own data, because there may be no majority.
+    /// Whether each node answers from its local data, because there may be no quorum.
     private let isAlone: Bool
     private let connections = Mutex<[Endpoint: ClusterClient]>([:])
     private let idle: IdleClients
@@ -123,7 +123,7 @@ final class ClusterConnection: ControlAsking {
         client = try ClusterClient(addresses, token: token, timeout: timeout, on: loop)
     }
 
-    /// Asks one node, as the owner of its data folder.
+    /// Connects to one node, as the owner of its data folder.
     init(_ settings: Settings, as owner: (node: PeerName, token: AccessToken)) throws {
         token = owner.token
         trace = nil
@@ -180,8 +180,8 @@ final class ClusterConnection: ControlAsking {
             do { _ = try await alone.control(.cluster(ClusterQuery())) } catch _ { throw error }
             return (
                 alone,
-                "The control group has no leader: nothing can be changed, and what is said of "
-                    + "the cluster is as single nodes remember it."
+                "The control group has no leader: nothing can be changed, and this status comes "
+                    + "from each node's local data."
             )
         } catch ClientError.timedOut where timeout > .seconds(3) {
             return (self, nil)  // only slow: the next request gets the full timeout
@@ -259,7 +259,7 @@ final class ClusterConnection: ControlAsking {
         return try result.get()
     }
 
-    /// Asks any node.
+    /// Sends the request to any node.
     func ask(_ body: ClientRequestBody) async throws -> ClientAnswerBody {
         try await client.ask(body)
     }
@@ -324,7 +324,7 @@ final class ClusterConnection: ControlAsking {
         return count
     }
 
-    /// The latest first.
+    /// Returns audit log entries, newest first.
     func audit(countMax: UInt32, before: UInt64?) async throws -> [AuditItem] {
         let query = AuditQuery(before: before, countMax: countMax)
         guard case .audit(let page) = try await control(.audit(query)) else { return [] }
@@ -345,13 +345,13 @@ final class ClusterConnection: ControlAsking {
 package func explained(_ error: any Error) -> String {
     guard let error = error as? ClientError else { return "\(error)" }
     if error.isLeaderless {
-        return "\(error); a majority of the nodes has to run and to reach each other: "
-            + "`cairn admin status` says which are missing"
+        return "\(error); a majority of the nodes must be running and connected: `cairn admin "
+            + "status` shows which are down"
     }
     switch error {
     case .refused(let failure) where failure.reason == .unauthorized:
-        return "\(error) (`cairn admin user token NAME` makes another one; where none is left, "
-            + "`cairn admin user recover NAME` on the machine of a node)"
+        return "\(error) (`cairn admin user token NAME` creates a new token; if all are lost, run "
+            + "`cairn admin user recover NAME` on a node's machine)"
     default: return "\(error)"
     }
 }

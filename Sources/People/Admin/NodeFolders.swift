@@ -24,7 +24,7 @@ package protocol NodeFolders: Sendable {
         to folder: String, naming node: String
     ) async throws -> RestoredCluster
 
-    /// Writes the files of a backup as plain files: those of one account, or of all.
+    /// Writes the files of a backup as plain files: for one account or for all.
     func export(
         _ archive: BackupArchive, _ manifest: BackupManifest, at time: UInt64, to folder: String,
         account: String?, path: String
@@ -48,7 +48,7 @@ package struct ExportedFiles: Sendable {
 }
 
 package struct RestoredCluster: Sendable {
-    /// 32 hexadecimal digits.
+    /// The cluster's ID, as 32 hexadecimal digits.
     let cluster: String
     let node: UInt64
     let administrator: String
@@ -67,7 +67,7 @@ package struct RestoredCluster: Sendable {
     }
 }
 
-/// Keys of the commands that make a cluster: `cairn init` and `cairn admin backup restore`.
+/// Keys of the commands that create a cluster: `cairn init` and `cairn admin backup restore`.
 package enum InitKeys {
     package static let data = Key(
         required: "data", .path, help: "The first node's data folder.")

@@ -12,29 +12,30 @@ private typealias FlagKind<Value: Sendable> = Kind<Value>
 /// Commands for the settings that operators may change while the cluster runs.
 struct SettingsCommands {
     private static let name = Key(
-        required: "name", .string, help: "As `cairn admin settings get` lists it.")
-    private static let oneName = Key(optional: "name", .string, help: "All of them, if absent.")
+        required: "name", .string, help: "The setting's name, from `cairn admin settings get`.")
+    private static let oneName = Key(
+        optional: "name", .string, help: "The setting's name. Defaults to all.")
     private static let value = Key(
         required: "value", .string, help: "Such as 15GiB, 30m, 3, true, or a text.")
     private static let revision = Key(
         optional: "if-revision", .integer(0...Int.max),
-        help: "Only if nobody has changed it since: the revision that `get --json` shows, 0 for "
-            + "the default.", reach: .flag)
+        help: "Fail unless the setting has this revision, as shown by `get --json`; 0 means the "
+            + "default.", reach: .flag)
 
     static let command = JobCommand(
-        group: "settings", summary: "Settings of the whole cluster.",
+        group: "settings", summary: "Manage cluster-wide settings.",
         commands: [
             Command(
                 "get", summary: "Show one setting, or all.", arguments: [oneName],
                 sections: [ClusterKeys.section], action: .settingsGet),
             Command(
-                "set", summary: "Change a setting, at once and everywhere.",
+                "set", summary: "Change a setting on all nodes, with immediate effect.",
                 arguments: [name, value],
                 sections: [
                     Section("Options", [revision, AdminCommands.dryRun]), ClusterKeys.section,
                 ], action: .settingsSet),
             Command(
-                "reset", summary: "Give a setting its default back.", arguments: [name],
+                "reset", summary: "Reset a setting to its default.", arguments: [name],
                 sections: [
                     Section("Options", [revision, AdminCommands.dryRun]), ClusterKeys.section,
                 ], action: .settingsReset),
@@ -80,7 +81,7 @@ struct SettingsCommands {
             return admin.say(
                 "\(setting.text(item.value))", Self.json(item, setting))
         }
-        var table = Table(["setting", "value", "default", "what it does"])
+        var table = Table(["setting", "value", "default", "description"])
         var items: [JSONValue] = []
         for item in try await all() {
             guard let setting = Setting.named(item.name) else { continue }
@@ -137,7 +138,7 @@ struct SettingsCommands {
 }
 
 extension Setting {
-    /// Formats a value for people. `value` parses the result.
+    /// Formats a value for display. `value` parses the result.
     fileprivate func text(_ value: SettingValue) -> String {
         switch kind {
         case .count: "\(value.number ?? 0)"
@@ -169,7 +170,7 @@ extension Setting {
             case .flag: return SettingValue(flag: try FlagKind<Bool>.boolean.read(.text(text)))
             case .text(let byteCountMax, _):
                 guard text.utf8.count <= byteCountMax else {
-                    throw Refusal("must be \(byteCountMax) bytes at most")
+                    throw Refusal("must be \(byteCountMax) bytes or shorter")
                 }
                 return SettingValue(text: text)
             }

@@ -8,37 +8,40 @@ internal import CommandLine
 internal import Schema
 internal import World
 
-/// Accounts of people.
+/// Manage user accounts.
 struct UserCommands {
-    static let user = Key(required: "user", .string, help: "The account's number or name.")
+    static let user = Key(required: "user", .string, help: "The account's ID or name.")
     private static let name = Key(
-        required: "name", .string, help: "Lower case letters, digits, dots and hyphens.")
+        required: "name", .string, help: "Lowercase letters, digits, dots and hyphens.")
     private static let displayName = Key(
-        optional: "display-name", .string, help: "What others see; the name, if absent.",
+        optional: "display-name", .string,
+        help: "The name that other users see. Defaults to the account name.",
         reach: .flag)
     private static let email = Key(
-        optional: "email", .string, help: "An address for mail.", reach: .flag)
+        optional: "email", .string, help: "The user's email address.", reach: .flag)
     private static let administrator = Key(
-        optional: "administrator", .boolean, help: "Whether the account may do everything.",
+        optional: "administrator", .boolean, help: "Whether the account is an administrator.",
         reach: .flag)
     private static let withoutSecondFactor = Key(
-        "without-second-factor", .boolean, default: false,
-        help: "Log-ins ask for no code any more: for who has lost the app and the recovery codes.",
+        "disable-two-factor", .boolean, default: false,
+        help: "Turn off two-factor authentication, for a user who has lost the authenticator app "
+            + "and the recovery codes.",
         reach: .flag)
     private static let quota = Key(
         optional: "quota", .byteCount(0...1 << 60),
-        help: "What the drive may hold; as the settings say, if absent.", reach: .flag)
+        help: "The storage quota. Defaults to the setting `account.quota`.", reach: .flag)
 
     private static let page = Key(
-        optional: "page", .string,
-        help: "Where people open the web page, such as https://cairn.example.org; the first "
-            + "gateway, if absent.", reach: .flag)
+        optional: "web-url", .string,
+        help: "The URL of the web page, such as https://cairn.example.org. Defaults to the first "
+            + "gateway.", reach: .flag)
 
     private static let data = Key(
-        required: "data", .path, help: "The folder of the node that is asked.", reach: .flag)
+        required: "data", .path, help: "The data folder of a running node on this machine.",
+        reach: .flag)
     private static let tokenNumber = Key(
         optional: "token-number", .integer(1...Int.max),
-        help: "One of those that `cairn admin user tokens` lists.", reach: .flag)
+        help: "The token's ID, from `cairn admin user tokens`.", reach: .flag)
 
     static let command: JobCommand = {
         let about = Section(
@@ -49,26 +52,26 @@ struct UserCommands {
                 sections: [AdminCommands.how, ClusterKeys.section], action: job)
         }
         return Command(
-            group: "user", summary: "Accounts of people.",
+            group: "user", summary: "Manage user accounts.",
             commands: [
                 Command(
                     "list", summary: "List the accounts.", sections: [ClusterKeys.section],
                     action: .userList),
                 Command(
-                    "describe", summary: "All that is known of an account.", arguments: [user],
+                    "describe", summary: "Show an account's details.", arguments: [user],
                     sections: [ClusterKeys.section], action: .userDescribe),
                 Command(
-                    "add", summary: "Make an account, and a link for its first log-in.",
+                    "add", summary: "Create an account, and print a link for its first login.",
                     arguments: [name],
-                    sections: [about, Section("Log-in", [page]), ClusterKeys.section],
+                    sections: [about, Section("Login", [page]), ClusterKeys.section],
                     action: .userAdd),
                 Command(
-                    "set", summary: "Change what is named of an account.", arguments: [user],
+                    "set", summary: "Change an account.", arguments: [user],
                     sections: [
-                        about, Section("Log-in", [withoutSecondFactor]), ClusterKeys.section,
+                        about, Section("Login", [withoutSecondFactor]), ClusterKeys.section,
                     ], action: .userSet),
-                one("disable", "Let an account in no more, and end its sessions.", .userDisable),
-                one("enable", "Let it in again.", .userEnable),
+                one("disable", "Disable an account, and end its sessions.", .userDisable),
+                one("enable", "Enable a disabled account.", .userEnable),
                 Command(
                     "remove", summary: "Permanently delete an account and its files.",
                     arguments: [user],
@@ -77,33 +80,34 @@ struct UserCommands {
                         ClusterKeys.section,
                     ], action: .userRemove),
                 Command(
-                    "revoke", summary: "End the sessions and programs' tokens of an account.",
-                    discussion: "Administrator's tokens stay; `--token-number` revokes a single "
+                    "revoke", summary: "Revoke an account's sessions and API tokens.",
+                    discussion: "Admin tokens stay valid; `--token-number` revokes a single "
                         + "session or token, of any kind.",
                     arguments: [user],
                     sections: [
                         Section("Options", [tokenNumber, AdminCommands.dryRun]),
                         ClusterKeys.section,
                     ], action: .userRevoke),
-                one("token", "Make another token for an administrator.", .userToken),
+                one("token", "Create another admin token.", .userToken),
                 one("tokens", "List the sessions and tokens of an account.", .userTokens),
                 Command(
                     "password",
-                    summary: "Make a link with which somebody chooses a new password.",
-                    discussion: "The password and the sessions of the account end at once.",
+                    summary: "Create a password reset link.",
+                    discussion:
+                        "The account's current password and sessions are revoked immediately.",
                     arguments: [user],
                     sections: [
                         Section("Options", [page, AdminCommands.dryRun]), ClusterKeys.section,
                     ], action: .userPassword),
                 Command(
                     "recover",
-                    summary: "Make a new token for an administrator without having one.",
-                    discussion: "For when all tokens are lost: on the machine of a node with the "
-                        + "metadata role, while it runs, as the user that owns its folder.",
+                    summary: "Create an admin token when all are lost.",
+                    discussion: "Run this on the machine of a running node with the metadata role, "
+                        + "as the owner of its data folder.",
                     examples: [
                         Example(
                             "sudo cairn admin user recover admin --data /var/lib/cairn/data",
-                            "Where the Debian package runs the node.")
+                            "Recover access to a node of the Debian package.")
                     ], arguments: [user],
                     sections: [
                         AdminCommands.how,
@@ -135,8 +139,8 @@ struct UserCommands {
         case .userDescribe: try await describe()
         case .userAdd: try await add()
         case .userSet: try await set()
-        case .userDisable: try await set(.disabled, "is let in no more")
-        case .userEnable: try await set(.active, "is let in again")
+        case .userDisable: try await set(.disabled, "is disabled")
+        case .userEnable: try await set(.active, "is enabled")
         case .userRemove: try await set(.deleted, "is deleted")
         case .userRevoke: try await revoke()
         case .userToken: try await makeToken(for: named().account)
@@ -207,12 +211,12 @@ struct UserCommands {
             email: settings[Self.email], isAdministrator: settings[Self.administrator] ?? false,
             password: try PasswordHash.make(password, isTemporary: true),
             byteCountMax: settings[Self.quota].map { UInt64($0) })
-        guard let answer = try await admin.change(.createAccount(create), "account \(name) is made")
+        guard let answer = try await admin.change(.createAccount(create), "create account \(name)")
         else { return }
-        say(password, of: answer.number ?? 0, at: page, "(\(name)) is made")
+        say(password, of: answer.number ?? 0, at: page, "(\(name)) is created")
     }
 
-    /// Prints the password for the first log-in.
+    /// Prints the password for the first login.
     private func say(
         _ password: String, of account: UInt64, at page: String?, _ text: String
     ) {
@@ -254,7 +258,7 @@ struct UserCommands {
         let set = SetPassword(
             account: found.account, revision: found.row.revision,
             password: try PasswordHash.make(password, isTemporary: true))
-        let step = "\(found.row.name) gets a new password, and all its sessions end"
+        let step = "\(found.row.name) gets a new password, and all its sessions are revoked"
         guard try await admin.change(.setPassword(set), step) != nil else { return }
         say(password, of: found.account, at: page, "(\(found.row.name)) needs a new password")
     }
@@ -264,7 +268,7 @@ struct UserCommands {
         if settings[Self.withoutSecondFactor] {
             let remove = SetSecondFactor(account: found.account, revision: found.row.revision)
             return try await change(
-                found, by: .setSecondFactor(remove), "needs no second factor any more")
+                found, by: .setSecondFactor(remove), "no longer uses two-factor authentication")
         }
         let update = UpdateAccount(
             account: found.account, revision: found.row.revision,
@@ -289,10 +293,10 @@ struct UserCommands {
         if let number = settings[Self.tokenNumber] {
             let revoke = RevokeAccountToken(account: found.account, token: UInt64(number))
             return try await change(
-                found, by: .revokeAccountToken(revoke), "has no token \(number) any more")
+                found, by: .revokeAccountToken(revoke), "no longer has token \(number)")
         }
         let revoke = RevokeSessions(account: found.account)
-        try await change(found, by: .revokeSessions(revoke), "has no session any more")
+        try await change(found, by: .revokeSessions(revoke), "is logged out everywhere")
     }
 
     private func listTokens() async throws {
@@ -345,7 +349,7 @@ struct UserCommands {
         }
         guard let account = found.first(where: { $0.row.name == word }) else {
             throw AdminCommands.Refused(
-                description: "\(word) is no administrator who is let in; choose one of these: "
+                description: "\(word) is not an active administrator; choose one of: "
                     + found.map(\.row.name).joined(separator: ", "))
         }
         try await makeToken(for: account)
@@ -355,13 +359,14 @@ struct UserCommands {
         guard found.row.status == .active else {
             throw AdminCommands.Refused(
                 description:
-                    "account \(found.account) is \(found.row.status), and no token lets it "
-                    + "in; `cairn admin user list` shows who is active")
+                    "account \(found.account) is \(found.row.status), so it can't use a token; "
+                    + "`cairn admin user list` shows the active accounts")
         }
         guard found.row.isAdministrator else {
             throw AdminCommands.Refused(
-                description: "account \(found.account) is no administrator's; make it one with "
-                    + "`cairn admin user set \(found.row.name) --administrator`, or choose another")
+                description: "account \(found.account) is not an administrator; make it one with "
+                    + "`cairn admin user set \(found.row.name) --administrator`, or choose "
+                    + "another")
         }
         let secret = try Secrets.draw(byteCount: AccessToken.secretByteCount)
         let token = AccessToken(
@@ -369,7 +374,8 @@ struct UserCommands {
         ).text
         let create = ControlCommandBody.administratorToken(
             secret, of: found.account, "cairn admin user token")
-        guard try await admin.change(create, "\(found.row.name) gets another token") != nil else {
+        guard try await admin.change(create, "create an admin token for \(found.row.name)") != nil
+        else {
             return
         }
         admin.say(

@@ -4,10 +4,10 @@ internal import Control
 internal import JSON
 internal import Schema
 
-/// Groups of people and mail domains, which files can be shared with.
+/// Commands for user groups and email domains, which files can be shared with.
 struct UserGroupCommands {
     private static let group = Key(
-        required: "group", .string, help: "Lower case letters, digits, dots and hyphens.")
+        required: "group", .string, help: "Lowercase letters, digits, dots and hyphens.")
     private static let domain = Key(required: "domain", .string, help: "Such as example.org.")
     private static let user = UserCommands.user
 
@@ -15,13 +15,13 @@ struct UserGroupCommands {
         let changing = [AdminCommands.how, ClusterKeys.section]
         return [
             Command(
-                group: "group", summary: "Groups of people, to share with as group:NAME.",
+                group: "group", summary: "Manage user groups, for sharing with group:NAME.",
                 commands: [
                     Command(
                         "list", summary: "List the groups and their members.",
                         sections: [ClusterKeys.section], action: .userGroupList),
                     Command(
-                        "add", summary: "Make a group.", arguments: [group], sections: changing,
+                        "add", summary: "Create a group.", arguments: [group], sections: changing,
                         action: .userGroupAdd),
                     Command(
                         "remove",
@@ -36,7 +36,7 @@ struct UserGroupCommands {
                         sections: changing, action: .userGroupLeave),
                 ]),
             Command(
-                group: "domain", summary: "Mail domains, to share with as domain:NAME.",
+                group: "domain", summary: "Manage email domains, for sharing with domain:NAME.",
                 discussion: "An account belongs to the domain of its --email.",
                 commands: [
                     Command(
@@ -46,7 +46,8 @@ struct UserGroupCommands {
                         "add", summary: "Allow sharing with all accounts of a domain.",
                         arguments: [domain], sections: changing, action: .domainAdd),
                     Command(
-                        "remove", summary: "End that, also for existing shares.",
+                        "remove",
+                        summary: "Remove a domain. Its accounts lose what was shared with it.",
                         arguments: [domain],
                         sections: changing, action: .domainRemove),
                 ]),
@@ -72,7 +73,7 @@ struct UserGroupCommands {
         }
         let name = admin.settings[Self.group]
         if job == .userGroupAdd {
-            return (.createGroup(CreateGroup(name: name, notes: "")), "group \(name) is made")
+            return (.createGroup(CreateGroup(name: name, notes: "")), "group \(name) is created")
         }
         guard
             case .groups(let found) = try await admin.cluster.control(

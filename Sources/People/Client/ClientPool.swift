@@ -1,7 +1,7 @@
 internal import Platform
 internal import World
 
-/// Several connections for transfers at the same time, each on a thread of its own.
+/// A pool of connections for concurrent transfers, each on its own thread.
 package actor ClientPool {
     package nonisolated let progress = HTTPConnection.Progress()
     package nonisolated let connectionCount: Int

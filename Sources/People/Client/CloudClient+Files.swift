@@ -8,7 +8,7 @@ package struct RemoteItem: Sendable {
     package let name: String
     package let isFolder: Bool
     package let byteCount: Int
-    /// RFC 3339, to the second.
+    /// The modification time in RFC 3339 format, to the second.
     package let modified: String
     package let version: Int
     /// The POSIX permission bits, if a client has stored them.
@@ -44,7 +44,7 @@ package struct RemoteItem: Sendable {
     }
 }
 
-/// A time of the API without its fraction of a second.
+/// Removes the fraction of a second from an API timestamp.
 package func secondsText(_ time: String) -> String {
     guard let dot = time.firstIndex(of: ".") else { return time }
     return time[..<dot] + "Z"
@@ -88,7 +88,7 @@ extension CloudClient {
     }
 
     private static let notFound = Refused(
-        status: 404, code: "no_node", description: "no such file or folder")
+        status: 404, code: "no_item", description: "no such file or folder")
     static let uploadOnly = Refused(
         status: 403, code: "upload_only",
         description: "this link only accepts files, without subfolders; use `cairn put FILE LINK`")
@@ -128,7 +128,7 @@ extension CloudClient {
         return try ask("GET", "search?q=\(percentEncoded(words))&limit=\(limit)\(page)")
     }
 
-    /// Nil if there is none.
+    /// Returns nil if the item doesn't exist.
     package func itemIfThere(at path: String) throws -> RemoteItem? {
         do { return try item(at: path) } catch let error as Refused where error.status == 404 {
             return nil

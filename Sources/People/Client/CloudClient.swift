@@ -1,11 +1,10 @@
 internal import Glibc
 package import JSON
 
-/// The REST API of a cluster. Blocks its thread.
+/// A blocking client for a cluster's REST API.
 ///
-/// If a gateway can't be reached, the next one is asked. Requests that change something carry an
-/// id. A request with a known id is not done again, so the client can repeat it after a broken
-/// connection.
+/// If a gateway can't be reached, the client fails over to the next one. Requests that change
+/// something carry an idempotency key, so the client can retry them after a broken connection.
 ///
 /// `@unchecked Sendable`: each client has one user at a time.
 package final class CloudClient: @unchecked Sendable {
@@ -19,7 +18,7 @@ package final class CloudClient: @unchecked Sendable {
 
     var link: LinkAccess? { login.link }
 
-    /// How often a request is sent when gateways fail.
+    /// The maximum number of attempts for a request when gateways fail.
     private static let attemptCountMax = 8
 
     package init(
@@ -31,8 +30,7 @@ package final class CloudClient: @unchecked Sendable {
         connection = try HTTPConnection(authority: login.authority, progress: progress)
     }
 
-    /// Asks for the other gateways, which serve when this one dies. They may have changed since the last
-    /// time.
+    /// Fetches the current addresses of the other gateways, for failover.
     package func learnGateways() {
         if !folder.gateways(knownTo: login.gateway).isFresh { askForGateways() }
     }
@@ -48,7 +46,7 @@ package final class CloudClient: @unchecked Sendable {
         gateways += known.filter { !gateways.contains($0) }
     }
 
-    /// A refusal by the server.
+    /// An error response from the server.
     package struct Refused: Error, CustomStringConvertible {
         package let status: Int
         package let code: String
@@ -80,8 +78,8 @@ package final class CloudClient: @unchecked Sendable {
             parsing: response.body, limits: JSONLimits(byteCountMax: 64 << 20, depthMax: 32))
     }
 
-    /// `path` is behind `/api/v1/`. Throws `Refused` for any status but 2xx. With a `sink`, a broken
-    /// connection is the caller's affair: it knows how much has arrived.
+    /// `path` is relative to `/api/v1/`. Throws `Refused` for any status but 2xx. With a `sink`,
+    /// the caller handles a broken connection, since it knows how much has arrived.
     ///
     /// Each call has an `Idempotency-Key` of its own, which its retries keep. A caller that repeats
     /// a request itself passes the same `key` each time.
@@ -107,7 +105,7 @@ package final class CloudClient: @unchecked Sendable {
             switch result {
             // The gateway has no leader, or is about to stop.
             case .success(let response) where response.status != 503 || isLast:
-                // One gateway is gone, and perhaps for good: others may have come.
+                // A gateway is down, perhaps permanently, and new gateways may have been added.
                 if attempt > 1, !isLearning { askForGateways() }
                 return try Self.checked(response)
             case .success(let response): unavailable = response
@@ -125,7 +123,7 @@ package final class CloudClient: @unchecked Sendable {
         preconditionFailure("the last attempt ends the loop")
     }
 
-    /// Waits while the account is over its limit of requests. Any limit allows one request a minute.
+    /// Waits while the account is over its rate limit. Any limit allows one request a minute.
     private func sendWithinLimit(
         _ request: HTTPConnection.Request, to sink: (([UInt8]) -> Bool)?
     ) throws(HTTPConnection.Failure) -> HTTPConnection.Response {

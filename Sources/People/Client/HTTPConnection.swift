@@ -24,9 +24,9 @@ package import Synchronization
 
     package struct Response {
         package var status = 0
-        /// In lower case.
+        /// The header names are in lower case.
         package var headers: [String: String] = [:]
-        /// Empty where `sink` took it.
+        /// The body is empty if it was passed to `sink`.
         package var body: [UInt8] = []
     }
 
@@ -34,7 +34,7 @@ package import Synchronization
         package enum Kind: Sendable {
             /// Nothing was sent.
             case notConnected
-            /// The connection broke off; the request may have been done.
+            /// The connection broke; the server may have executed the request.
             case broken
             case untrusted
             case sink
@@ -44,7 +44,7 @@ package import Synchronization
         package let description: String
     }
 
-    /// Bytes that were sent and received, for whoever shows progress.
+    /// Counts the bytes sent and received, for progress display.
     package final class Progress: Sendable {
         package let sent = Atomic<Int>(0)
         package let received = Atomic<Int>(0)
@@ -64,7 +64,7 @@ package import Synchronization
         set(CURLOPT_NOSIGNAL, 1)
         set(CURLOPT_CONNECTTIMEOUT, 5)
         set(CURLOPT_TCP_KEEPALIVE, 1)
-        // A transfer that stands still for half a minute is given up.
+        // Abort a transfer that stalls for half a minute.
         set(CURLOPT_LOW_SPEED_LIMIT, 1)
         set(CURLOPT_LOW_SPEED_TIME, 30)
         set(CURLOPT_BUFFERSIZE, 512 << 10)
@@ -110,7 +110,7 @@ package import Synchronization
         return certificates
     }
 
-    /// What one request needs from its callbacks.
+    /// The state that a request shares with its libcurl callbacks.
     fileprivate final class Transfer {
         let body: Body
         var position = 0
@@ -140,7 +140,7 @@ package import Synchronization
         }
     }
 
-    /// Successful bodies go to `sink`, if there is one. It returns false to give up.
+    /// Successful bodies go to `sink`, if it is given. The sink returns false to abort.
     package func send(
         _ request: Request, to sink: (([UInt8]) -> Bool)? = nil
     ) throws(Failure) -> Response {

@@ -3,15 +3,15 @@ internal import JSON
 internal import Platform
 internal import World
 
-/// Where a person's files are, and the token that opens them. `cairn login` writes it to a file that only
-/// its owner can read.
+/// A user's server address and token. `cairn login` writes them to a file that only its owner can
+/// read.
 package struct Login: Sendable {
     /// A gateway, such as `https://cairn.example.org`.
     package var gateway: String
     package var token: String
-    /// Nil if the token came from the environment.
+    /// The user's name. Nil if the token came from the environment.
     package var name: String?
-    /// The file with the certificate of the cluster's authority; nil for a public one.
+    /// The file with the cluster's CA certificate. Nil if a public CA is used.
     package var authority: String?
     /// Set for a guest of a public link, who has no token.
     var link: LinkAccess?
@@ -52,7 +52,7 @@ package struct Login: Sendable {
     }
 }
 
-/// `~/.config/cairn`.
+/// The user's configuration directory, `~/.config/cairn`.
 package struct PersonalFolder: Sendable {
     private let root: String
 
@@ -99,7 +99,7 @@ package struct PersonalFolder: Sendable {
             + ".json"
     }
 
-    /// Those that `gateway` has named, for when it doesn't answer. New ones are worth asking for after a
+    /// Returns the cached failover gateways that `gateway` has listed. The list is stale after a
     /// minute.
     func gateways(knownTo gateway: String) -> (list: [String], isFresh: Bool) {
         let path = path(listName(of: gateway))

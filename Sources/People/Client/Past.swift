@@ -2,9 +2,9 @@ internal import Coding
 internal import JSON
 package import World
 
-/// A person's files as of an earlier time. Looks at the files that exist now and those in the
-/// trash, and takes the version of that time. What was moved since is where it is now. What was
-/// deleted for good, only a backup has.
+/// A user's files as of an earlier time. Considers the files that exist now and those in the trash,
+/// and picks the version of that time. Items that were moved since appear at their current
+/// location. Permanently deleted items exist only in backups.
 package struct Past: Sendable {
     private let time: WallTime
     /// The items in the trash, by the id of the folder that they were in.
@@ -49,7 +49,8 @@ package struct Past: Sendable {
         throw TransferError("its version of that time isn't kept any more; a backup may have it")
     }
 
-    /// Whether that time was over. To the second, as people write it.
+    /// Whether the named timestamp is at or before the point in time. Compares whole seconds, as
+    /// users write them.
     private func has(_ name: String, of json: JSONValue) -> Bool {
         guard let text = json[name]?.string, let moment = WallTime(text: secondsText(text)) else {
             return false

@@ -1,15 +1,15 @@
 internal import Coding
 
-/// A token, as one word to copy. It proves the cluster to its holder, by the fingerprint of the
-/// authority, and the holder to the cluster, by a random secret.
+/// A token, encoded as one word that is easy to copy. The CA's fingerprint in it authenticates the
+/// cluster to the holder, and a random secret authenticates the holder to the cluster.
 ///
-///     cairn-admin-BASE64URL     of an account
+///     cairn-admin-BASE64URL     for an administrator's account
 ///     cairn-join-BASE64URL      for nodes that join
 ///
-///     0   32   SHA-256 of the authority's certificate in DER
-///     32   8   account, big-endian; 0 in a token to join by
+///     0   32   SHA-256 of the CA's certificate in DER
+///     32   8   account, big-endian; 0 in a join token
 ///     40  32   secret
-///     72   4   CRC-32C of all before, big-endian: tells a typing error from a wrong token
+///     72   4   CRC-32C of the preceding bytes, big-endian: tells a typo from a wrong token
 package struct AccessToken: Equatable, Sendable {
     package enum Kind: String, Sendable {
         case admin
@@ -44,8 +44,8 @@ package struct AccessToken: Equatable, Sendable {
         guard parts.count == 3, parts[0] == "cairn", let kind = Kind(rawValue: String(parts[1]))
         else {
             throw Malformed(
-                description: "not a token: those begin with cairn-admin- (printed by `cairn init`) "
-                    + "or cairn-join- (by `cairn token create`)")
+                description: "not a token: tokens begin with cairn-admin- (from `cairn init`) "
+                    + "or cairn-join- (from `cairn token create`)")
         }
         guard let bytes = Base64URL.decode(parts[2]), bytes.count == Self.byteCount,
             Self.checksum(bytes.prefix(72)) == Array(bytes[72...])

@@ -1,11 +1,11 @@
 package import Schema
 package import World
 
-/// Why a client has no answer.
+/// The reason why a client's request failed.
 package enum ClientError: Error, CustomStringConvertible {
     /// The cluster refused the request. Retrying won't help.
     case refused(Failure)
-    /// None of the addresses leads to a node that lets the client in.
+    /// None of the addresses leads to a node that accepts the client.
     case unreachable([Attempt])
     /// The deadline passed. `last` is the latest reason why the cluster didn't answer.
     case timedOut(after: Duration, last: Failure)
@@ -15,7 +15,7 @@ package enum ClientError: Error, CustomStringConvertible {
     /// A failed attempt to connect to a node.
     package struct Attempt: Equatable, Sendable, CustomStringConvertible {
         package let endpoint: Endpoint
-        /// `unreachable`, unless the node itself reported the failure.
+        /// The failure. Its reason is `unreachable`, unless the node itself reported the failure.
         package let failure: Failure
 
         package init(at endpoint: Endpoint, _ failure: Failure) {
@@ -27,7 +27,7 @@ package enum ClientError: Error, CustomStringConvertible {
         package var description: String { "\(endpoint): \(failure.message)" }
     }
 
-    /// The request may have had an effect.
+    /// Whether the request may have had an effect.
     package var mayBeDone: Bool {
         switch self {
         case .refused(let failure), .timedOut(_, let failure): failure.outcome == .unknown
@@ -35,7 +35,7 @@ package enum ClientError: Error, CustomStringConvertible {
         }
     }
 
-    /// The group that was asked has no leader, as far as any node knows.
+    /// Whether the request's group has no leader, as far as any node knows.
     package var isLeaderless: Bool {
         switch self {
         case .refused(let failure), .timedOut(_, let failure): failure.reason == .noLeader
@@ -52,12 +52,12 @@ package enum ClientError: Error, CustomStringConvertible {
                 "no node can answer now: " + Self.list(attempts)
             } else {
                 "no node can be reached: " + Self.list(attempts)
-                    + "; check the address, which is what a node has for --native-listen, that it "
-                    + "runs, and that the token is of its cluster"
+                    + "; check that the address is a node's --native-listen address, that the node "
+                    + "is running, and that the token belongs to its cluster"
             }
         case .timedOut(let time, let last):
             "no answer within \(time): \(last.message)"
-                + (mayBeDone ? "; a change may have been made: look before you repeat it" : "")
+                + (mayBeDone ? "; a change may have been made: check before you retry" : "")
         case .malformed(let endpoint):
             "the node at \(endpoint) does not speak this protocol; check the address"
         }

@@ -3,8 +3,9 @@ internal import Requests
 package import Schema
 package import World
 
-/// Sends requests over a link to one of a cluster's nodes, and switches nodes if that link fails.
-/// `GroupClient` decides what is sent and when. This type manages the links.
+/// Sends requests over a connection to one of a cluster's nodes, and switches nodes if that
+/// connection fails. `GroupClient` decides what is sent and when. This type manages the
+/// connections.
 ///
 /// 1. If a node hasn't admitted the client after `attemptDelay`, the next node is tried in
 ///    parallel. The first to admit the client is used. So a machine without power costs only that
@@ -14,7 +15,7 @@ package import World
 /// 3. The client switches nodes if an answer is due and the node is silent for `silenceMax`.
 package actor ClusterClient {
     private struct Race {
-        /// How many of the addresses were tried, from `place` on.
+        /// How many of the addresses were tried, starting at `place`.
         var triedCount = 0
         var runners: [Connection] = []
         var lost: [ClientError.Attempt] = []
@@ -30,7 +31,8 @@ package actor ClusterClient {
     private let silenceMax: Duration
     /// The message size limit between a client and a node. An answer may contain a chunk.
     package static let byteCountMessageMax = 4 << 20 + 64 << 10
-    /// A quarter of a second, as RFC 8305 recommends between the addresses of one name.
+    /// The delay before the next node is tried in parallel: a quarter of a second, as RFC 8305
+    /// recommends between the addresses of one name.
     package static let attemptDelay = Duration.milliseconds(250)
 
     private var requests: GroupClient
@@ -46,7 +48,7 @@ package actor ClusterClient {
     /// The open connection, if any.
     private var connection: Connection?
     private var race: Race?
-    /// Why there is no link.
+    /// The reason why there is no connection.
     private var shutOut: ClientError?
     private var wasOpen = false
     private var silenceTimer: (any LaneTimer)?
@@ -59,9 +61,9 @@ package actor ClusterClient {
         unsafe loop.asUnownedSerialExecutor()
     }
 
-    /// Connects with the first request. `isRecovering` is for an operator of a cluster without a
-    /// quorum: a node then accepts the token by its own copy of the data, for recovery only. With
-    /// `expected`, only that node is shown the token.
+    /// Creates a client, which connects on its first request. `isRecovering` is for an operator of
+    /// a cluster without a quorum: a node then accepts the token by its own copy of the data, for
+    /// recovery only. With `expected`, only that node is sent the token.
     package init(
         _ addresses: [Endpoint], token: AccessToken, expecting expected: PeerName? = nil,
         timeout: Duration = .seconds(10), silenceMax: Duration = .seconds(2),
@@ -78,7 +80,7 @@ package actor ClusterClient {
         secret = token.accountSecret
         var settings = GroupClient.Settings()
         settings.needsLinks = true
-        // A program uses few groups, but may have any number of callers.
+        // A client uses few groups, but may have any number of callers.
         settings.requestCountMax = 1 << 17
         requests = GroupClient(
             settings, slots: SlotMap { _ in 1 }, seed: UInt64.random(in: 0 ... .max))
@@ -95,12 +97,12 @@ package actor ClusterClient {
 
     package var isConnected: Bool { connection != nil }
 
-    /// How often a request was sent again.
+    /// The number of retries so far.
     package var retryCount: Int { requests.retryCount }
 
-    // MARK: Asking
+    // MARK: Requests
 
-    /// Runs a command once, even if nodes or links fail meanwhile.
+    /// Runs a command once, even if nodes or connections fail meanwhile.
     package func command(
         _ group: UInt64, _ operation: [UInt8], trace: RequestTrace? = nil
     ) async throws -> [UInt8] {
@@ -117,7 +119,7 @@ package actor ClusterClient {
     package func read(
         _ group: UInt64, _ query: [UInt8], unlike known: [UInt8], waitingFor key: [UInt8]
     ) async throws -> [UInt8] {
-        // A waiting node is silent, and must not be mistaken for a dead node (3).
+        // A waiting node is silent, and must not be mistaken for a dead node (invariant 3).
         let patience = silenceMax / 4
         let wait = ClientWait(
             key: key, known: known, milliseconds: UInt32(patience / .milliseconds(1)))
@@ -166,7 +168,7 @@ package actor ClusterClient {
     private var now: Duration { loop.clock.now() - Instant(nanoseconds: 0) }
 
     private func step(_ input: GroupClient.Input) {
-        // Ending a link leads to another step.
+        // Ending a connection leads to another step.
         var effects = GroupClient.Effects()
         swap(&effects, &self.effects)
         requests.step(input, at: now, into: &effects)
@@ -211,7 +213,7 @@ package actor ClusterClient {
         tryNext()
     }
 
-    /// Tries the next address (1). When none is left, pending attempts may still succeed.
+    /// Tries the next address (invariant 1). When none is left, pending attempts may still succeed.
     private func tryNext() {
         guard let triedCount = race?.triedCount, triedCount < addresses.count, !isClosed else {
             return
@@ -257,7 +259,7 @@ package actor ClusterClient {
         tryNext()
         guard let race, race.runners.isEmpty else { return }
         place = (place + 1) % addresses.count
-        // (2).
+        // Invariant 2: requests fail at once if no node was ever reachable.
         fail(
             .unreachable(race.lost),
             isFinal: !wasOpen && !race.lost.contains(where: \.isAnswered))
@@ -286,7 +288,7 @@ package actor ClusterClient {
         step(.lost(node: 0, reason: reason))
     }
 
-    /// Leaves a node that has been silent for too long (3).
+    /// Disconnects from a node that has been silent for too long (invariant 3).
     private func lookForSilence() {
         let now = loop.clock.now()
         if let connection, let owed = requests.owedSince {

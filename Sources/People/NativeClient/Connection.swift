@@ -2,14 +2,15 @@ internal import Platform
 internal import Schema
 internal import World
 
-/// A link to one node. After the handshake it carries requests and answers, one batch per frame.
-/// Calls its owner back on the loop.
+/// A connection to one node. After the handshake it carries requests and answers, one batch per
+/// frame. Calls its owner back on the loop.
 ///
 /// `@unchecked Sendable`: used on the loop only.
 final class Connection: LinkHandler, @unchecked Sendable {
     static let version: UInt32 = 1
     private static let byteCountFrameMax = 1 << 20
-    /// About five lost packets in a row. Pending requests are then retried on another node.
+    /// How long sent data may stay unacknowledged: about five lost packets in a row. Pending
+    /// requests are then retried on another node.
     private static let unacknowledgedMax = Duration.milliseconds(1500)
 
     let endpoint: Endpoint
@@ -25,7 +26,7 @@ final class Connection: LinkHandler, @unchecked Sendable {
     private var isOpen = false
     /// When the node last sent data.
     private(set) var heard: Instant
-    /// Why the connection was abandoned.
+    /// The reason why the connection was aborted.
     private var failure: NetworkError?
     private var outgoing: [ClientRequest] = []
     private var byteCountOutgoing = 0
@@ -88,13 +89,13 @@ final class Connection: LinkHandler, @unchecked Sendable {
     private func send(message: some Message) {
         frame.removeAll(keepingCapacity: true)
         do throws(SchemaError) { try coder.encode(message, into: &frame) } catch {
-            preconditionFailure("limits are checked before: \(error)")
+            preconditionFailure("limits were checked earlier: \(error)")
         }
         // Give up on a node that has stopped reading for this long.
         if unsafe link?.send(frame.span.bytes, RawSpan()) == .refused { link?.abort() }
     }
 
-    // MARK: The link
+    // MARK: The connection
 
     func linkOpened(_ link: any MessageLink) {
         send(

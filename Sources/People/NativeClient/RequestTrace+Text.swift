@@ -4,7 +4,7 @@ extension RequestTrace {
     /// The error for a text that isn't a valid `traceparent`.
     package struct Malformed: Error, CustomStringConvertible {
         package let description =
-            "not a traceparent: those are 00-TRACE-SPAN-FLAGS, with 32, 16 and 2 hexadecimal digits"
+            "not a traceparent: expected 00-TRACE-SPAN-FLAGS, with 32, 16 and 2 hexadecimal digits"
     }
 
     /// Parses a W3C Trace Context header. Returns nil if the sender doesn't record the trace.
@@ -23,7 +23,7 @@ extension RequestTrace {
         return flags & 1 == 1 ? RequestTrace(high: high, low: low, span: span) : nil
     }
 
-    /// Lower case only, and no sign.
+    /// Parses a hexadecimal number. Only lower-case digits are allowed, and no sign.
     private static func number(_ text: Substring, digitCount: Int) -> UInt64? {
         let isHex = text.utf8.allSatisfy { 0x30...0x39 ~= $0 || 0x61...0x66 ~= $0 }
         return isHex && text.utf8.count == digitCount ? UInt64(text, radix: 16) : nil

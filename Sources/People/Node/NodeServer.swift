@@ -10,25 +10,26 @@ package import World
 /// A running node: its replicas, its maintenance tasks, and its listener for native clients.
 package final class NodeServer: Sendable {
     package struct Settings: Sendable {
-        /// Where other nodes connect.
+        /// The address on which the node accepts connections from other nodes.
         package var nodeListen: Endpoint
-        /// Where native clients connect.
+        /// The address on which the node accepts native clients.
         package var nativeListen: Endpoint
-        /// Where other nodes connect for chunks.
+        /// The address on which the node serves chunks to other nodes.
         package var storageListen: Endpoint
-        /// The host name that others use for this machine. If nil, the listening address is used.
+        /// The host name that other nodes and clients use for this machine. If nil, the listening
+        /// address is used.
         package var host: String?
         /// New addresses of other nodes, by their numbers, if they have moved.
         package var peers: [String: Endpoint] = [:]
-        /// Commands that take longer are logged.
+        /// Commands that take longer than this are logged.
         package var slowAfter: Duration = .seconds(1)
         /// The collector for spans. Nil turns tracing off.
         package var traces: SpanExporter.Settings?
         /// The lifetime of the certificates that this node signs.
         package var certificateLife = Authority.nodeLife
-        /// The format versions that the program announces.
+        /// The format versions that the node announces.
         package var versions = FormatVersions.program
-        /// The program and its version, for people.
+        /// The program's name and version, for display.
         package var software = "cairn"
         /// The size of the store's read cache.
         package var cacheByteCount = Replicas.cacheByteCount
@@ -42,7 +43,7 @@ package final class NodeServer: Sendable {
             self.host = host
         }
 
-        /// The address at which others reach the listener on `endpoint`.
+        /// The address at which other nodes and clients reach the listener on `endpoint`.
         package func advertised(_ endpoint: Endpoint) -> Endpoint {
             Endpoint(host: host ?? endpoint.host, port: endpoint.port)
         }
@@ -66,7 +67,7 @@ package final class NodeServer: Sendable {
     private let advertised: @Sendable (Endpoint) -> Endpoint
 
     /// `whenReady` is called each time that the node becomes ready; `whenFailed` when the process
-    /// has to end.
+    /// has to exit.
     package init(
         _ folder: DataFolder, _ settings: Settings, on loop: EventLoop, log: Log,
         registry: Registry,
@@ -105,15 +106,15 @@ package final class NodeServer: Sendable {
         if let former = try folder.goBack(record) {
             record = former
             logger.warning(
-                "the disk that was missing is here again; the node goes on with what it has",
+                "the missing disk is back; the node continues with the data on it",
                 ["node": .text("\(record.node)"), "folder": .text(folder.replicas)])
         }
         if try folder.hasLostReplicas(of: record) {
             record = try folder.beginAnew(record)
             logger.warning(
                 """
-                what the node had of its groups is gone; it gets them back from other nodes; if a \
-                disk is only not mounted, stop the node, mount it and start again
+                the node's replica data is gone; it is fetched from other nodes; if the \
+                disk is just not mounted, stop the node, mount it and start again
                 """,
                 ["node": .text("\(record.node)"), "folder": .text(folder.replicas)])
         }
@@ -138,7 +139,10 @@ package final class NodeServer: Sendable {
         let refusals = log.logger(for: "native")
         storage = try await NodeStorage.start(
             folder, record, replicas, tls: nodeTLS, at: settings.storageListen
-        ) { refusals.info("link refused", ["remote": .text("\($0)"), "reason": .text("\($1)")]) }
+        ) {
+            refusals.info(
+                "connection rejected", ["remote": .text("\($0)"), "reason": .text("\($1)")])
+        }
         let native = NativeService(
             record, replicas, metrics, software: settings.software, admission: admission,
             storage: storage, registry: registry,
@@ -149,7 +153,7 @@ package final class NodeServer: Sendable {
         self.native = native
         nativeEndpoint = try native.listen(at: settings.nativeListen, tls: nativeTLS, on: loop) {
             refusals.info(
-                "link refused", ["remote": .text("\($0)"), "reason": .text("\($1)")])
+                "connection rejected", ["remote": .text("\($0)"), "reason": .text("\($1)")])
         }
         let reconciler = log.logger(for: "reconciler")
         let (own, reload) = (record.node, Self.reload(folder, nodeTLS, nativeTLS))
@@ -173,8 +177,7 @@ package final class NodeServer: Sendable {
         advertised = settings.advertised
     }
 
-    /// Starts taking part in the cluster, and announces `endpoint` as the node's address for
-    /// people.
+    /// Starts taking part in the cluster, and announces `endpoint` as the node's HTTP address.
     package func begin(servingPeopleAt endpoint: Endpoint) async {
         await storage.disk.tellProblems { [weak self] in
             await self?.problems() ?? NodeProblems()
@@ -182,7 +185,7 @@ package final class NodeServer: Sendable {
         await maintenance.begin(addresses + [advertised(endpoint)])
     }
 
-    /// Where people reach each node of the cluster.
+    /// The HTTP address of each gateway in the cluster.
     package func gateways() async -> [String] {
         let nodes = await replicas.tasks.reconciler?.map?.nodes ?? []
         return nodes.filter { $0.row.state == .active && $0.row.roles.gateway }
@@ -247,7 +250,8 @@ extension Logger {
     fileprivate func note(_ notice: NodeNotice) {
         switch notice {
         case .linkRefused(let remote, let reason):
-            warning("link refused", ["remote": .text("\(remote)"), "reason": .text("\(reason)")])
+            warning(
+                "connection rejected", ["remote": .text("\(remote)"), "reason": .text("\(reason)")])
         default:
             if notice.isAlarming {
                 warning("notice", ["notice": .text("\(notice)")])

@@ -12,25 +12,25 @@ package final class Readiness: Sendable {
         var lookedAt: Instant
     }
 
-    /// Several check intervals. An older result is stale, because the process may have been paused
-    /// since.
+    /// The maximum age of a readiness check: several check intervals. An older result is stale,
+    /// because the process may have been paused since.
     package static let lookTimeMax: Duration = .seconds(2)
 
-    /// The obstacle that a drained node reports.
+    /// The not-ready reason that a drained node reports.
     package static let drained =
-        "the node is drained, and serves nothing; `cairn admin node undrain` takes it back"
+        "the node is drained, and serves nothing; `cairn admin node undrain` brings it back"
 
     private let clock: any Clock
     private let state: Mutex<State>
 
-    /// What is missing; nil when the node is ready.
+    /// The reason why the node isn't ready, or nil if it is.
     package var obstacle: String? {
         let now = clock.now()
         return state.withLock { state in
             guard state.obstacle == nil, now - state.lookedAt > Self.lookTimeMax else {
                 return state.obstacle
             }
-            return "the node has stood still, and looks how it is; wait a moment"
+            return "the node was paused, and is checking its status; wait a moment"
         }
     }
 
@@ -39,7 +39,7 @@ package final class Readiness: Sendable {
         state = Mutex(State(lookedAt: clock.now()))
     }
 
-    /// Returns whether the node changed between ready and not ready.
+    /// Records the result of a check. Returns whether the node changed between ready and not ready.
     package func set(_ obstacle: String?) -> Bool {
         let now = clock.now()
         return state.withLock { state in
@@ -48,13 +48,14 @@ package final class Readiness: Sendable {
         }
     }
 
-    /// `home` lists the groups that the node should have, and whether it votes in each. It is empty
-    /// until the node has read the cluster's tables.
+    /// The reason why the node's groups aren't ready, or nil if they are. `home` lists the groups
+    /// that the node should have, and whether it votes in each. It is empty until the node has read
+    /// the cluster's tables.
     package static func obstacle(
         _ statuses: [GroupStatus], in home: [UInt64: Bool], through committed: [UInt64: LogIndex]
     ) -> String? {
         guard !home.isEmpty else {
-            return "the node does not know yet which groups it is to have; wait a moment"
+            return "the node does not know its groups yet; wait a moment"
         }
         for group in home.keys.sorted() {
             let status = statuses.first { $0.group == group }
@@ -73,17 +74,17 @@ package final class Readiness: Sendable {
     ) -> String? {
         guard let status else { return "group \(group) is not here yet; wait a moment" }
         guard status.leader != nil else {
-            return "group \(group) has no leader that this node knows; look whether a majority of "
-                + "its nodes runs and is reached"
+            return "group \(group) has no known leader; check that a majority of "
+                + "its nodes is running and reachable"
         }
         guard status.isVoter || !votes else {
-            return "group \(group) is being copied to this node, or has been taken from it; "
+            return "group \(group) is being copied to this node, or has been removed from it; "
                 + "`cairn admin group describe \(group)` shows which"
         }
         // A halted group must not take the node's other groups out of service.
         guard status.haltedAt == nil else { return nil }
         guard status.applied > .zero, status.applied >= committed, !status.abstains else {
-            return "group \(group) is being caught up; wait a moment"
+            return "group \(group) is catching up; wait a moment"
         }
         return nil
     }

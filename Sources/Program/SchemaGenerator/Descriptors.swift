@@ -1,4 +1,4 @@
-/// What protoc's descriptor set says of the `.proto` files, as far as the generator needs it.
+/// The parts of a `.proto` file's descriptor that the generator needs.
 struct SchemaFile {
     var name = ""
     var messages: [MessageType] = []
@@ -20,9 +20,9 @@ struct Field {
     var comment = ""
     var number: UInt64 = 0
     var label = Label.optional
-    /// As descriptor.proto numbers them.
+    /// The field's type, by its number in descriptor.proto.
     var type: UInt64 = 0
-    /// Of a message or an enum, without the package.
+    /// The name of the field's message or enum type, without the package.
     var typeName = ""
     /// Index into the message's oneofs.
     var oneof: Int?
@@ -41,8 +41,8 @@ struct EnumType {
     var values: [Value] = []
 }
 
-/// One field of an encoded message. The descriptor set is a protobuf message itself; it is read by
-/// hand, as the reader for such messages is what is being made.
+/// One field of an encoded message. The descriptor set is a protobuf message itself; it is parsed
+/// by hand, because this program generates the regular decoder.
 private struct Part {
     var number: UInt64 = 0
     var value: UInt64 = 0

@@ -169,7 +169,7 @@ extension Property {
         return isOptional ? "nil" : nil
     }
 
-    /// Texts and messages are absent as null pointers; everything else has a flag.
+    /// Whether the field has a `has_` flag. Absent strings and messages are null pointers instead.
     fileprivate var hasFlag: Bool {
         switch kind {
         case .text, .message: false

@@ -1,5 +1,5 @@
-// Foundation, for reading and writing whole files: this program runs on developers' machines
-// only, as part of `make schema`.
+// Foundation is used to read and write whole files. That is fine, because this program runs only on
+// developers' machines, as part of `make schema`.
 internal import Foundation
 
 /// Writes the Swift layer of module Schema from protoc's descriptor set of `Proto/*.proto`.

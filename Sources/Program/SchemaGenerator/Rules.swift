@@ -1,4 +1,5 @@
-/// A rule of the schema that a `.proto` file breaks. The rules are at the head of module Schema.
+/// A violation of a schema rule in a `.proto` file. The rules are documented at `Message` in module
+/// Schema.
 struct Refused: Error, CustomStringConvertible {
     let description: String
 }
@@ -17,9 +18,9 @@ struct Property {
 
     let field: Field
     let kind: Kind
-    /// Of a repeated field.
+    /// The item limit of a repeated field. Nil for other fields.
     let countMax: Int?
-    /// Field and message, as errors name it.
+    /// The message and field name, as error messages show them.
     let path: String
 
     var isOptional: Bool { field.label == .optional }
@@ -132,7 +133,7 @@ struct Shape {
         }
     }
 
-    /// Rule 6.
+    /// Throws if a message contains itself, even indirectly (schema rule 6).
     static func refuseRecursion(_ shapes: [Shape]) throws(Refused) {
         let parts = Dictionary(uniqueKeysWithValues: shapes.map { ($0.message.name, $0.parts) })
         for start in parts.keys.sorted() {
@@ -158,7 +159,7 @@ func pascalCase(_ name: String) -> String {
     return name.prefix(1).uppercased() + name.dropFirst()
 }
 
-/// `RequestID` becomes `request_id`, as protoc-c does it.
+/// Converts a name as protoc-c does: `RequestID` becomes `request_id`.
 func snakeCase(_ name: String) -> String {
     var result = ""
     var wasUpper = true

@@ -1,25 +1,26 @@
 package import KeyValue
 package import Schema
 
-/// The state machine of group 0: who belongs to the cluster, and where everything is. Nodes with
-/// their tokens and zones, shards and their slots, the placement of chunks, accounts and their
-/// groups, settings, the format version, and an audit trail.
+/// The state machine of group 0, which holds the cluster's membership and metadata. It stores nodes
+/// with their tokens and zones, shards and their slots, and the placement of chunks. It also stores
+/// accounts and their groups, settings, the format version, and an audit trail.
 ///
-/// The caller hands it commands in the order of the log, each with the group's time, and the rows
-/// as they are. It changes rows and answers. It keeps nothing between commands, so a replica may
-/// stop and go on between any two of them. The first command of a cluster is `InitCluster`.
+/// The caller passes in commands in log order, each with the group's time and the current rows. The
+/// state machine changes the rows and returns an answer. It keeps no state between commands, so a
+/// replica may stop and resume between any two of them. The first command of a cluster is
+/// `InitCluster`.
 ///
 /// 1. The same rows, command and time give the same rows and the same answer, on every replica.
-/// 2. A command is done completely, or refused with a reason and without effect. Any bytes may
+/// 2. A command is applied completely, or refused with a reason and without effect. Any bytes may
 ///    arrive as a command.
 /// 3. If the store fails, the command ends with an error and has changed nothing.
 /// 4. The rows at that moment decide whether an actor may give a command.
 ///
 /// A command of a later format version is `malformed` until the cluster works at that version,
-/// because a replica with an older program can answer nothing else.
+/// because a replica with an older binary can answer nothing else.
 ///
-/// Each idea has a folder and an extension of `Transaction`. `ControlKeys` says where rows are,
-/// `ControlLimits` has the limits, and `Setting` what operators may set.
+/// Each feature has a folder and an extension of `Transaction`. `ControlKeys` defines the keys of
+/// rows, `ControlLimits` has the limits, and `Setting` lists the settings.
 package struct Control: Sendable {
     package let limits: ControlLimits
 

@@ -11,7 +11,7 @@ package struct ControlLimits: Sendable {
     package static let nameByteCountMax = 63
     /// Bytes of a domain, as DNS allows. `domainMalformed`.
     package static let domainByteCountMax = 253
-    /// Bytes of an e-mail address, as SMTP allows. `emailMalformed`.
+    /// Bytes of an email address, as SMTP allows. `emailMalformed`.
     package static let emailByteCountMax = 254
 
     // MARK: Nodes
@@ -33,7 +33,7 @@ package struct ControlLimits: Sendable {
     package static let tokenUseCountMax: UInt32 = 1_000
     /// Nanoseconds for which a token is valid. `tokenTime`.
     package var tokenTimeMax: UInt64 = 30 * 24 * ControlLimits.hour
-    /// `tooManyZones`.
+    /// Zones. `tooManyZones`.
     package var zoneCountMax: UInt32 = 1_000
 
     // MARK: Shards and placement
@@ -65,7 +65,7 @@ package struct ControlLimits: Sendable {
     package var memberCountOfGroupMax: UInt32 = 10_000
     /// Groups that an account is in. `tooManyMemberships`. A drive accepts this many for an actor.
     package var membershipCountMax = 256
-    /// `tooManyDomains`.
+    /// Registered domains. `tooManyDomains`.
     package var domainCountMax: UInt32 = 10_000
 
     // MARK: Commands and answers
@@ -78,7 +78,7 @@ package struct ControlLimits: Sendable {
     package var requestTime: UInt64 = 24 * ControlLimits.hour
     /// Items of one page. Larger requests are capped.
     package var pageCountMax = 1_000
-    /// What one sweep removes: tokens, and rows of the audit trail.
+    /// The number of tokens and of audit rows that one sweep removes.
     package var sweptTokenCount = 100
     package var sweptAuditCount: UInt64 = 500
 

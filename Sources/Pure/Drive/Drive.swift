@@ -4,19 +4,19 @@ package import Schema
 /// The state machine of a shard: drives, each a tree of files and folders with versions, rights,
 /// links, comments and so on.
 ///
-/// The caller hands it commands in the order of the log, each with the group's time, and the rows
-/// as they are. It changes rows and answers. It keeps nothing between commands, so a replica may
-/// stop and go on between any two of them.
+/// The caller passes in commands in log order, each with the group's time and the current rows. The
+/// state machine changes the rows and returns an answer. It keeps no state between commands, so a
+/// replica may stop and resume between any two of them.
 ///
 /// 1. The same rows, command and time give the same rows and the same answer, on every replica.
-/// 2. A command is done completely, or refused with a reason and without effect. Any bytes may
+/// 2. A command is applied completely, or refused with a reason and without effect. Any bytes may
 ///    arrive as a command.
 /// 3. If the store fails, the command ends with an error and has changed nothing.
 /// 4. No command or query traps, and each does a bounded amount of work. Users choose the stored
 ///    rows too, and a trap would end every replica at every start.
 ///
-/// Each idea has a folder and an extension of `Transaction`. `DriveKeys` says where rows are, and
-/// `Limits` has the limits.
+/// Each feature has a folder and an extension of `Transaction`. `DriveKeys` defines the keys of
+/// rows, and `Limits` has the limits.
 package struct Drive: Sendable {
     package let limits: Limits
 
@@ -206,7 +206,7 @@ package struct Drive: Sendable {
 
     private static let malformedQuery = encoded(ShardQueryAnswer(answer: .refused(.malformed)))
 
-    /// The actor's role on a node; nil if the actor has no access or the node doesn't exist.
+    /// The actor's role on an item; nil if the actor has no access or the item doesn't exist.
     package func role(
         of actor: Actor, on node: UInt64, in drive: UInt64, time: UInt64,
         from state: some StoreReader, _ ancestors: Ancestors? = nil
@@ -328,9 +328,9 @@ extension Transaction {
         return results
     }
 
-    /// Carries out operations that fail alone. Most refusals come before the first changed row.
-    /// After a later one, the transaction starts over without that operation. Discarded rows have a
-    /// budget too, and the operations after it is spent are refused without an attempt.
+    /// Applies operations that fail independently. Most refusals come before the first changed row.
+    /// After a later refusal, the transaction restarts without that operation. Discarded rows have
+    /// a budget too. Once it is spent, the remaining operations are refused without an attempt.
     fileprivate func carryOutEach(_ operations: [DriveOperation]) throws(Failure) -> [DriveResult] {
         var refusals: [Int: DriveError] = [:]
         var discardedRowCount = 0
@@ -457,7 +457,7 @@ extension Transaction {
         return DriveStatAnswer(drive: drive)
     }
 
-    /// The root, the trash and the folder of deleted nodes have entries like other nodes, but no
+    /// The root, the trash and the folder of deleted items have entries like other items, but no
     /// parent.
     fileprivate func makeWellKnown() throws(Failure) {
         for (number, name) in [

@@ -16,7 +16,7 @@ package struct Limits: Sendable {
 
     // MARK: The tree
 
-    /// Folders between the root and a node, the node included. `tooDeep`.
+    /// Folders between the root and an item, the item included. `tooDeep`.
     package var depthMax: UInt32 = 100
     /// Children of one folder. `folderFull`.
     package var childCountMax: UInt32 = 4_000_000
@@ -34,18 +34,18 @@ package struct Limits: Sendable {
 
     // MARK: Details
 
-    /// Properties of one node. `detailsTooLarge`.
+    /// Properties of one item. `detailsTooLarge`.
     package var propertyCountMax = 64
-    /// Bytes of one node's properties, names and values. `detailsTooLarge`.
+    /// Bytes of one item's properties, names and values. `detailsTooLarge`.
     package var propertiesByteCountMax = 16 << 10
-    /// Tags of one node. `detailsTooLarge`.
+    /// Tags of one item. `detailsTooLarge`.
     package var tagCountMax = 32
 
     // MARK: Access
 
-    /// Grants on one node. `tooManyGrants`.
+    /// Grants on one item. `tooManyGrants`.
     package var grantCountMax = 1_000
-    /// Links of one node. `tooManyLinks`.
+    /// Links of one item. `tooManyLinks`.
     package var linkCountMax = 100
 
     /// Grants that the moves and copies of one transaction examine. `transactionTooLarge`.
@@ -58,11 +58,11 @@ package struct Limits: Sendable {
     /// groups and domains. Further items are not listed.
     package var earlyCountMax = 1_000
 
-    // MARK: People and devices
+    // MARK: Users and devices
 
     /// Devices of one drive. `tooManyDevices`.
     package var deviceCountMax = 1_000
-    /// Comments on one node. `tooManyComments`.
+    /// Comments on one item. `tooManyComments`.
     package var commentCountMax: UInt32 = 10_000
     /// Comments of one page.
     package var commentPageCountMax = 200
@@ -97,29 +97,30 @@ package struct Limits: Sendable {
     package static let driveByteCountMax: UInt64 = 1 << 62
     /// Pages, of up to 1,024 chunks, that a manifest has. `uploadPage`.
     package var pageCountOfManifestMax: UInt32 = 65_536
-    /// Uploads under way in one drive. `tooManyUploads`.
+    /// Uploads in progress in one drive. `tooManyUploads`.
     package var uploadCountMax: UInt32 = 10_000
     /// Nanoseconds without new chunks after which an upload expires. It may expire up to a 24th
     /// earlier.
     package var uploadTime: UInt64 = 24 * Limits.hour
-    /// Versions of a file that stay however old they are, up to `versionAgeMax`.
+    /// The number of a file's latest versions that are kept beyond `versionAge`, up to
+    /// `versionAgeMax`.
     package var versionCount: UInt64 = 100
     /// Nanoseconds for which every version is kept.
     package var versionAge: UInt64 = 30 * 24 * Limits.hour
-    /// Nanoseconds after which a version is removed, unless it is current or kept for ever.
+    /// Nanoseconds after which a version is removed, unless it is current or kept forever.
     package var versionAgeMax: UInt64 = 365 * 24 * Limits.hour
     /// Old versions that one save removes.
     package var prunedVersionCount = 4
-    /// Versions of one file that are kept for ever. `tooManyKept`.
+    /// Versions of one file that are kept forever. `tooManyKept`.
     package var keptVersionCountMax = 50
 
     // MARK: Trash and sweeping
 
-    /// Nanoseconds after which trashed nodes are deleted.
+    /// Nanoseconds after which trashed items are deleted.
     package var trashTime: UInt64 = 30 * 24 * Limits.hour
-    /// Nodes that one command removes from the trash.
+    /// Items that one command removes from the trash.
     package var trashBatchCount = 200
-    /// The limits of one sweep: uploads, files with old versions, nodes and pages of manifests.
+    /// The limits of one sweep: uploads, files with old versions, items and pages of manifests.
     package var sweptUploadCount = 50
     package var sweptFileCount = 50
     package var sweptNodeCount = 500
@@ -138,7 +139,7 @@ package struct Limits: Sendable {
     package var noteCountMax: UInt64 = 100_000
     /// Due sweeps that one query skips because this shard doesn't serve their drives.
     package var passedSweepCount = 1_000
-    /// Rows of one piece of a copy.
+    /// Rows in one batch of a slot's copy.
     package var exportedRowCount = 2_000
     /// Changed rows after which a command stops clearing a slot that has moved.
     package var clearedRowCount = 1_000
@@ -168,7 +169,7 @@ package struct Limits: Sendable {
     /// are removed anyway.
     package var auditCountMax: UInt64 = 100_000
     package var auditTime: UInt64 = 365 * 24 * Limits.hour
-    /// Notices that a drive keeps, seen or not.
+    /// Notifications that a drive keeps, seen or not.
     package var noticeCountMax: UInt64 = 1_000
 
     package init() {}

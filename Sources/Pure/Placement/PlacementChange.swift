@@ -1,8 +1,8 @@
-/// The cost of going from one table to another, for people to see before a change.
+/// The cost of going from one table to another, for an operator to review before a change.
 package struct PlacementChange: Equatable, Sendable {
-    /// Copies of partitions that a node gets and did not have.
+    /// The number of partition replicas that are assigned to a new node.
     package let moveCount: Int
-    /// The lower bound on moves if any copy could go anywhere: the sum of the members' deficits.
+    /// The lower bound on moves if any replica could go anywhere: the sum of the members' deficits.
     package let moveCountLeast: Int
 
     package init(from old: PlacementTable, to new: PlacementTable) {
@@ -23,12 +23,13 @@ package struct PlacementChange: Equatable, Sendable {
 }
 
 extension PlacementTable {
-    /// By how much each member is over its share by weight: 0.01 is a hundredth.
+    /// The fraction by which each member exceeds its weighted share: 0.01 is 1 %.
     package var excesses: [Double] {
         zip(loads, Shares(of: members, holding: loads).ideal).map { Double($0) / $1 - 1 }
     }
 
-    /// How many partitions the other members take over when this one is lost, in their order.
+    /// How many partitions each other member takes over when this node is lost, in the order of
+    /// `members`.
     package func burden(ofLosing node: UInt64) -> [Int] {
         let after = PlacementTable(for: members.filter { $0.node != node }, after: self)
         let before = zip(members, loads).filter { $0.0.node != node }.map(\.1)

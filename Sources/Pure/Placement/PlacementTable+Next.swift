@@ -76,13 +76,13 @@ private struct Assignment {
         partition * Self.width..<partition * Self.width + copyCount
     }
 
-    /// The slot is empty, or its member holds more than its quota.
+    /// Whether the slot is empty, or its member holds more than its quota.
     private func hasToMove(_ slot: Int) -> Bool {
         let place = places[slot]
         return place == Self.nobody || loads[Int(place)] > shares.quotas[Int(place)]
     }
 
-    /// Separates copies that share a zone, because members may have changed zones or zones were
+    /// Separates replicas that share a zone, because members may have changed zones or zones were
     /// added.
     private mutating func separateZones() {
         for partition in 0..<PlacementTable.partitionCount {
@@ -96,7 +96,7 @@ private struct Assignment {
         }
     }
 
-    /// Copies of the slot's partition in a zone, without the slot's own.
+    /// Counts the replicas of the slot's partition in a zone, excluding the slot itself.
     private func count(inZone zone: Int, besides slot: Int) -> Int {
         var count = 0
         for other in slots(of: slot / Self.width) where other != slot {
@@ -175,7 +175,7 @@ private struct Assignment {
     }
 }
 
-/// SplitMix64.
+/// A SplitMix64 random generator with a fixed seed.
 private struct Draws: RandomNumberGenerator {
     private var state: UInt64 = 0
 

@@ -1,13 +1,14 @@
-/// How many partitions each member is to hold: rule (2) of `PlacementTable`.
+/// The number of partitions that each member should hold, by weight and zone (rule 2 of
+/// `PlacementTable`).
 struct Shares {
     /// The zone of each member, counted from 0.
     let zones: [Int]
     let zoneCount: Int
-    /// Copies of one partition that a zone may hold.
+    /// The number of replicas of one partition that a zone may hold.
     let copyCountPerZone: Int
     /// Each member's share before rounding.
     let ideal: [Double]
-    /// Each member's share in whole partitions. They add up to all copies of all partitions.
+    /// Each member's share in whole partitions. They add up to all replicas of all partitions.
     let quotas: [Int]
 
     /// `loads` are the members' current loads. Where rounding leaves a choice, it avoids moves.
@@ -75,7 +76,7 @@ struct Shares {
 
     /// Rounds each share down, and distributes the rest one by one. Members that already hold one
     /// more come first, then members that would exceed their share least. Members that would exceed
-    /// their share by a hundredth come last.
+    /// their share by more than 1 % come last.
     private static func round(
         _ ideal: [Double], to total: Int, inZone: [[Int]], zoneMax: [Int], holding loads: [Int]
     ) -> [Int] {
@@ -105,7 +106,7 @@ struct Shares {
                 room[candidate.zone] -= 1
                 rest -= 1
             }
-            precondition(rest < before, "the zones have room for all copies")
+            precondition(rest < before, "the zones have capacity for all replicas")
         }
         return quotas
     }

@@ -1,7 +1,7 @@
-/// A session with a group, and which of its numbers are under way.
+/// A session with a group, which tracks the sequence numbers of the commands in flight.
 package struct CommandSession: Equatable, Sendable {
-    /// A group remembers its answers to this many commands of a session. So the numbers under way
-    /// never span more.
+    /// A group remembers its answers to this many commands of a session. So the sequence numbers in
+    /// flight never span a wider range.
     package static let windowCount: UInt64 = 64
     /// A session without commands expires after an hour, or after five minutes in a group with very
     /// many sessions. Opening a new one costs one round trip.
@@ -9,10 +9,10 @@ package struct CommandSession: Equatable, Sendable {
 
     let name: UInt64
     private(set) var usedAt: Duration
-    /// The lowest number that may be under way.
+    /// The lowest sequence number that may be in flight.
     private var first: UInt64 = 1
     private var next: UInt64 = 1
-    /// Bit n is set when the command `first + n` has ended.
+    /// Bit n is set when the command `first + n` has finished.
     private var isOver: UInt64 = 0
 
     package init(name: UInt64, at now: Duration) {
@@ -20,7 +20,7 @@ package struct CommandSession: Equatable, Sendable {
         usedAt = now
     }
 
-    /// Nil while the window is full.
+    /// Allocates the next sequence number; nil while the window is full.
     package mutating func takeNumber(at now: Duration) -> UInt64? {
         guard next - first < Self.windowCount else { return nil }
         usedAt = now
@@ -28,7 +28,7 @@ package struct CommandSession: Equatable, Sendable {
         return next
     }
 
-    /// Ends a number. No request is sent under it again.
+    /// Marks a sequence number as finished. No request is sent with it again.
     package mutating func end(_ number: UInt64) {
         isOver |= 1 << (number - first)
         while isOver & 1 == 1 {

@@ -4,13 +4,13 @@ internal import Schema
 struct Pending: Sendable {
     let request: GroupClient.Request
     var group: UInt64
-    /// Zeros for a command without a number yet.
+    /// The command's session and sequence number; both are zero until they are assigned.
     var command = CommandName(session: 0, number: 0)
     var attemptCount: UInt64 = 0
-    /// Nil while the request isn't in flight.
+    /// When the current attempt was sent; nil while the request isn't in flight.
     var sentAt: Duration?
     var node = 0
-    /// An attempt may have had an effect. Never true of a read.
+    /// Whether an attempt may have had an effect. This is never true for a read.
     var mayBeDone = false
     var failure: Failure?
     /// How often this request was delayed individually.
@@ -24,7 +24,7 @@ struct Pending: Sendable {
         if case .read = request.question { true } else { false }
     }
 
-    /// It needs a number before it can be sent.
+    /// Whether this is a command that needs a sequence number before it can be sent.
     var isUnnumbered: Bool { isCommand && command.number == 0 }
 
     var byteCount: Int {
@@ -55,7 +55,7 @@ struct CommandName: Hashable, Sendable {
     var number: UInt64
 }
 
-/// A command with an id.
+/// The state of a command that has an idempotency ID.
 enum KnownCommand: Sendable {
     case underWay(caller: UInt64)
     case unsettled(group: UInt64, CommandName)
@@ -65,7 +65,7 @@ struct Group: Sendable {
     /// The reason why requests are held back, and the time of the next attempt.
     struct Trouble: Sendable {
         var failure: Failure
-        /// When the trouble began at the current node.
+        /// When the failures began at the current node.
         var since: Duration
         var until: Duration
         /// The number of requests to send at `until`.
@@ -88,7 +88,7 @@ struct Group: Sendable {
 
     var hasWaiting: Bool { ready.count + unnumbered.count > 0 }
 
-    /// Records that the group has answered a request. Returns whether that ends its trouble.
+    /// Records that the group has answered a request. Returns whether that ends its backoff.
     mutating func recover(at now: Duration) -> Bool {
         leftCount = 0
         guard let trouble else { return false }
@@ -118,7 +118,7 @@ struct Group: Sendable {
     }
 }
 
-/// First in, first out.
+/// A FIFO queue of caller numbers.
 struct CallerQueue: Sendable {
     private var callers: [UInt64] = []
     private var head = 0

@@ -96,7 +96,8 @@ extension GroupClient {
         delay(caller, failure)
     }
 
-    /// Nil if the shard serves the drive.
+    /// Extracts a refusal that says that the drive's slot is frozen or elsewhere; nil if the shard
+    /// serves the drive.
     private func slotRefusal(in answer: [UInt8], isCommand: Bool) -> DriveError? {
         // Such a refusal is short, so don't spend time on decoding long answers.
         guard answer.count <= 64 else { return nil }

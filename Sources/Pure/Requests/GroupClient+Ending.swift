@@ -11,7 +11,7 @@ extension GroupClient {
         sendWaiting(to: pending.group, into: &effects)
     }
 
-    /// Fails a request, with the outcome that (2) requires.
+    /// Fails a request. Rule 2: the outcome is `unknown` if an attempt may have had an effect.
     mutating func refuse(
         _ caller: UInt64, _ failure: Failure, into effects: inout Effects
     ) {
@@ -33,7 +33,7 @@ extension GroupClient {
         effects.answers.append(.init(answer, to: caller))
     }
 
-    /// Remembers a command whose outcome is unknown, so that it can be resumed (7).
+    /// Remembers a command whose outcome is unknown. Rule 7: it can be resubmitted under its id.
     private mutating func remember(
         _ id: UInt128, _ pending: Pending, _ answer: ClientAnswerBody
     ) {
@@ -73,7 +73,7 @@ extension GroupClient {
         }
     }
 
-    /// Refuses commands without a session, as far as the open sessions have no room for them.
+    /// Refuses the commands that wait for a session, unless the group has an open session.
     private mutating func refuseUnnumbered(
         in group: UInt64, _ failure: Failure, into effects: inout Effects
     ) {

@@ -1,7 +1,7 @@
 internal import Schema
 
 extension GroupClient {
-    // MARK: Taking requests
+    // MARK: Accepting requests
 
     mutating func ask(_ caller: UInt64, _ request: Request, into effects: inout Effects) {
         precondition(
@@ -29,7 +29,8 @@ extension GroupClient {
         }
     }
 
-    /// The failure for a request that exceeds its group's share of the room (5).
+    /// The failure for a request that exceeds its group's share of the client's capacity (rule 5);
+    /// otherwise nil.
     private func refusal(of pending: Pending) -> Failure? {
         let group = groups[pending.group]
         let (count, byteCount) = (group?.requestCount ?? 0, group?.byteCount ?? 0)
@@ -43,7 +44,7 @@ extension GroupClient {
                 + "little later", retryAfter: .milliseconds(100))
     }
 
-    /// Continues an earlier command that has the same id (7).
+    /// Resumes an earlier command that has the same id, so that it is applied once (rule 7).
     private mutating func resume(
         _ id: UInt128, _ pending: inout Pending, into effects: inout Effects
     ) {
@@ -95,7 +96,8 @@ extension GroupClient {
 
     // MARK: Sending
 
-    /// Sends all requests that wait for the group, or only one if the group is unavailable (3).
+    /// Sends all requests that wait for the group, or only one if the group is unavailable (rule
+    /// 3).
     mutating func sendWaiting(to group: UInt64, into effects: inout Effects) {
         guard ending == nil, groups[group]?.hasWaiting == true else { return }
         var countMax = Int.max
@@ -159,7 +161,8 @@ extension GroupClient {
 
     // MARK: The client's own requests
 
-    /// Nil if the sessions that are being opened have room for all commands that wait.
+    /// Queues a request to open a session. Returns nil if the sessions that are being opened
+    /// suffice for all waiting commands.
     private mutating func openSession(with group: UInt64) -> UInt64? {
         guard let state = groups[group],
             state.openingCount * Int(CommandSession.windowCount) < state.unnumbered.count
@@ -168,7 +171,7 @@ extension GroupClient {
         return addOwn(.other(.open(ClientOpen(group: group))), to: group)
     }
 
-    /// Requests the slot table from the control group (6).
+    /// Requests the slot table from the control group (rule 6).
     mutating func readSlots(into effects: inout Effects) {
         guard !isReadingSlots else { return }
         isReadingSlots = true

@@ -2,10 +2,11 @@ internal import Schema
 
 /// Unavailable groups, unresponsive nodes, and timers.
 extension GroupClient {
-    /// Longer than an election.
+    /// How long a node may report no leader before the client tries the next node. This is longer
+    /// than an election.
     static let leaderlessMax = Duration.milliseconds(1500)
 
-    /// Holds back a group's requests until the next attempt (3).
+    /// Holds back a group's requests until the next attempt (rule 3).
     mutating func hold(_ group: UInt64, _ failure: Failure) {
         let tryCount = groups[group]?.trouble.map { $0.tryCount + 1 } ?? 0
         if tryCount == 0 { troubled.append(group) }
@@ -14,7 +15,7 @@ extension GroupClient {
             failure: failure, since: now, until: now + delay, tryCount: tryCount)
     }
 
-    /// Switches the request's group to the next node (4).
+    /// Switches the request's group to the next node (rule 4).
     mutating func leave(
         _ pending: Pending, _ failure: Failure, into effects: inout Effects
     ) {
@@ -52,7 +53,7 @@ extension GroupClient {
         return .nanoseconds(Int64(nanoseconds / 2 + (nanoseconds * (seed >> 48)) >> 17))
     }
 
-    // MARK: Links
+    // MARK: Connections
 
     mutating func linked(_ node: Int, into effects: inout Effects) {
         unlinked.remove(node)
@@ -63,7 +64,8 @@ extension GroupClient {
         }
     }
 
-    /// Requests for the node keep waiting, unless the failure is permanent.
+    /// Handles a failed connection attempt. Requests for the node keep waiting, unless the failure
+    /// is permanent.
     mutating func notLinked(_ node: Int, _ failure: Failure, into effects: inout Effects) {
         for group in groups.keys.sorted() {
             guard let state = groups[group], state.node == node, state.hasWaiting else { continue }

@@ -8,17 +8,17 @@ package import Schema
 /// Give each request a number of your own, counting from 1, and never reuse one. After each `step`:
 /// 1. `sends`: send each request to its node. Nodes are numbered from 0 up to `Settings.nodeCount`;
 ///    you decide which machine has which number. Pass `answered` with the node's answer. Pass
-///    `lost` if the link has closed, so that no answer will come.
+///    `lost` if the connection has closed, so that no answer will come.
 /// 2. `answers`: pass each to its caller. A caller gets exactly one answer.
 /// 3. Pass `timePassed` at `dueAt`. Passing it earlier does no harm.
 ///
-/// If links to nodes are opened on demand, set `needsLinks`, and:
-/// 4. `nodesWanted`: open a link to each of these nodes, unless one is being opened. Pass `linked`,
-///    or `notLinked` with the reason. `lost` ends a link.
-/// 5. `nodesLeft`: these nodes could not serve a group. If you have only one link, close it and
-///    connect to another machine.
+/// If connections to nodes are opened on demand, set `needsLinks`, and:
+/// 4. `nodesWanted`: open a connection to each of these nodes, unless one is being opened. Pass
+///    `linked`, or `notLinked` with the reason. `lost` ends a connection.
+/// 5. `nodesLeft`: these nodes could not serve a group. If you have only one connection, close it
+///    and connect to another machine.
 ///
-/// Time is what a monotonic clock shows, counted from any origin.
+/// Times come from a monotonic clock with any origin.
 ///
 /// # Rules
 ///
@@ -29,10 +29,10 @@ package import Schema
 /// 3. An unavailable group gets one request at a time, with growing delays, until it answers. Its
 ///    other requests wait in the client. Requests to other groups are unaffected.
 /// 4. Requests to a group use one node for as long as that node serves the group. Then the next
-///    node is tried. A node that has known no leader for `leaderlessMax` may be cut off, so it is
-///    left too.
-/// 5. A group may have at most as many requests as there is room left for all other groups. So
-///    groups that don't answer never take all the room.
+///    node is tried. A node that has known no leader for `leaderlessMax` may be cut off, so the
+///    client switches away from it too.
+/// 5. A group may have at most as many requests as there is capacity left for all other groups. So
+///    groups that don't answer never take all the capacity.
 /// 6. A drive's requests go to the shard that has its slot. A shard that no longer has the slot
 ///    does nothing, and its refusal names the next shard. Otherwise the control group's table names
 ///    it.
@@ -41,7 +41,7 @@ package import Schema
 package struct GroupClient: Sendable {
     package struct Settings: Sendable {
         package var nodeCount = 1
-        /// Whether links are opened on demand, so that no node has a link at first.
+        /// Whether connections are opened on demand, so that no node has a connection at first.
         package var needsLinks = false
         package var requestCountMax = 16_384
         /// The limit on the total size of pending operations and queries.
@@ -72,7 +72,8 @@ package struct GroupClient: Sendable {
         package var question: Question
         /// The time at which the caller gets a failure instead of an answer.
         package var deadline: Duration
-        /// A random id that the original requester draws, for (7).
+        /// A random idempotency ID that the original requester generates. Rule 7: a command that is
+        /// resubmitted under its ID is applied once.
         package var id: UInt128?
 
         package init(
@@ -87,7 +88,7 @@ package struct GroupClient: Sendable {
 
     package enum Input: Sendable {
         case ask(UInt64, Request)
-        /// The caller is answered with what is known about the outcome.
+        /// Cancels a request. The caller's answer says what is known about the outcome.
         case cancel(UInt64)
         case answered(ticket: UInt64, ClientAnswerBody)
         /// The node won't answer the requests that it was sent so far.
@@ -99,7 +100,7 @@ package struct GroupClient: Sendable {
         case end(Failure)
     }
 
-    /// Filled by `step`. The shell empties and reuses it.
+    /// The work that `step` produces. The caller empties and reuses this value.
     package struct Effects: Equatable, Sendable {
         package struct Send: Equatable, Sendable {
             package let node: Int
@@ -143,7 +144,7 @@ package struct GroupClient: Sendable {
     var requests: [UInt64: Pending] = [:]
     var byteCount = 0
     var groups: [UInt64: Group] = [:]
-    /// Nodes without a link.
+    /// Nodes without a connection.
     var unlinked: Set<Int> = []
     var ownNext = Self.ownFirst
     var isReadingSlots = false
@@ -165,7 +166,7 @@ package struct GroupClient: Sendable {
     /// Requests that are delayed individually, not because their group is unavailable.
     var delayed: [(due: Duration, caller: UInt64)] = []
 
-    /// Requests that were sent again.
+    /// The number of retries so far.
     package internal(set) var retryCount = 0
     package var requestCount: Int { requests.count }
     /// The send time of the oldest unanswered request.

@@ -4,7 +4,7 @@ internal import KeyValue
 internal import Replication
 package import Schema
 
-// The contents of files. A backup needs every chunk that its states or its logs refer to. That
+// File contents in backups. A backup needs every chunk that its states or its logs refer to. That
 // covers all files at any moment between the backup's earliest time and its cut.
 extension BackupArchive {
     /// All chunks that a backup needs, whether or not they are in the store.

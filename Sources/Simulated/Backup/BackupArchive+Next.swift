@@ -1,7 +1,7 @@
 package import Schema
 
 extension BackupArchive {
-    /// Begins the next backup of these groups. It copies their states, or with `isLogOnly`
+    /// Starts the next backup of these groups. It copies their states, or with `isLogOnly`
     /// continues the last backup's logs.
     package func next(
         of cluster: FixedBytes<16>, _ groups: [UInt64], isLogOnly: Bool, made: UInt64

@@ -2,8 +2,8 @@ package import Replication
 package import Schema
 
 extension BackupArchive {
-    /// The first backup that can restore `time`: its cut isn't earlier, and its states aren't
-    /// later.
+    /// The first backup that can restore `time`: its point in time (its cut) isn't earlier than
+    /// `time`, and its states aren't later.
     package func backup(for time: UInt64) throws(BackupError) -> Entry {
         let backups = try list().backups
         let fit = backups.first { backup in
@@ -50,7 +50,8 @@ extension BackupArchive {
 }
 
 extension BackupManifest {
-    /// The earliest time that can be restored. So can any later time up to the cut.
+    /// The earliest time that can be restored. Any later time up to the backup's cut can be
+    /// restored too.
     package var earliest: UInt64 { groups.map(\.state.time).max() ?? time }
 
     /// The total size of the states, lists and logs that the manifest names.

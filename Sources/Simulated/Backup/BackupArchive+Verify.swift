@@ -3,7 +3,7 @@ internal import Schema
 
 /// A problem that was found while verifying a backup.
 package struct BackupFinding: Sendable, Hashable, CustomStringConvertible {
-    /// Nil if the problem is in the contents of files.
+    /// The affected group. Nil if the problem is in the contents of files.
     package let group: UInt64?
     package let reason: String
 
@@ -17,7 +17,7 @@ package struct BackupFinding: Sendable, Hashable, CustomStringConvertible {
     }
 }
 
-/// How much of a backup was read, and what is wrong with it.
+/// The result of verifying a backup: how much was read, and which problems were found.
 package struct BackupVerdict: Sendable {
     package var findings: [BackupFinding] = []
     package var blobCount = 0
@@ -83,7 +83,7 @@ extension BackupArchive {
             verdict.findings.append(
                 BackupFinding(
                     group: group.group,
-                    reason: "its state does not have the digest that was kept with it"))
+                    reason: "its state does not match its stored digest"))
         }
     }
 
@@ -112,7 +112,7 @@ extension BackupArchive {
             verdict.findings.append(
                 BackupFinding(
                     group: group.group,
-                    reason: "its log ends before entry \(next), and goes to \(group.through)"))
+                    reason: "its log ends before entry \(next), but should reach \(group.through)"))
         }
     }
 

@@ -9,13 +9,14 @@ package import World
 ///     backups/20261121T201503.000000000Z   SHA-256 of what follows (32) | BackupManifest
 ///     blobs/ab/ab…                         named by the SHA-256 of its bytes
 ///
-/// A backup is named by its cut. Blobs are blocks of states, lists of these, pieces of logs, and
-/// the chunks of files, which have the same names in the cluster. Backups share equal blobs.
+/// A backup is named by its point in time, its **cut**. Blobs are blocks of states, lists of these,
+/// pieces of logs, and the chunks of files, which have the same hashes in the cluster. Backups
+/// share identical blobs.
 ///
 /// 1. A manifest is written after all of its blobs and chunks are durable.
 /// 2. A blob is removed after all manifests that name it. Blobs without a manifest are left over
 ///    from an interrupted backup; the next one uses or removes them.
-/// 3. Every blob that is read is compared with its name. A damaged blob is renamed to
+/// 3. Every blob that is read is checked against its hash. A damaged blob is renamed to
 ///    `ab….damaged`, and kept until it is stored again or no manifest names it.
 package struct BackupArchive: Sendable {
     static let blobs = "blobs"
@@ -72,7 +73,7 @@ package struct BackupArchive: Sendable {
         return manifest
     }
 
-    /// Writes the manifest after its blobs are durable (1). Returns the backup's name.
+    /// Writes the manifest after its blobs are durable (invariant 1). Returns the backup's name.
     package func publish(_ manifest: BackupManifest) throws(BackupError) -> String {
         let content = encoded(manifest)
         let name = BackupTime.name(of: manifest.time)
@@ -126,8 +127,8 @@ package struct BackupArchive: Sendable {
         return names
     }
 
-    /// Removes the blobs that no backup names (2), and returns their count. Also returns unreadable
-    /// backups. These may name any blob, so nothing is removed if there are any.
+    /// Removes the blobs that no backup names (invariant 2), and returns their count. Also returns
+    /// unreadable backups. These may name any blob, so nothing is removed if there are any.
     package func sweep() throws(BackupError) -> (count: Int, damaged: [String]) {
         try stored { () throws(FileError) in try store.sweep() }
         var (backups, damaged) = try list()
@@ -164,7 +165,7 @@ package struct BackupArchive: Sendable {
 
     // MARK: Blobs
 
-    /// The names of all blobs in the store.
+    /// The hashes of all blobs in the store.
     package func sums() throws(BackupError) -> Set<[UInt8]> { try sums(aside: false) }
 
     private func sums(aside: Bool) throws(BackupError) -> Set<[UInt8]> {
@@ -179,14 +180,14 @@ package struct BackupArchive: Sendable {
             })
     }
 
-    /// Stores a blob, and returns its name.
+    /// Stores a blob, and returns its hash.
     package func put(_ bytes: [UInt8]) throws(BackupError) -> [UInt8] {
         let sum = Backup.sum(of: bytes)
         try stored { () throws(FileError) in try store.write(path(of: sum), bytes) }
         return sum
     }
 
-    /// Reads a blob, and checks it against its name (3).
+    /// Reads a blob, and checks it against its hash (invariant 3).
     package func blob(_ sum: [UInt8]) throws(BackupError) -> [UInt8] {
         var found: [UInt8]?
         let isThere = try read(path(of: sum)) { bytes in
@@ -195,7 +196,7 @@ package struct BackupArchive: Sendable {
             return true
         }
         guard isThere else { throw .damaged("blob \(hex(sum)) is missing") }
-        guard let found else { throw .damaged("blob \(hex(sum)) is not what it was") }
+        guard let found else { throw .damaged("blob \(hex(sum)) has a wrong checksum") }
         return found
     }
 
@@ -276,25 +277,25 @@ package enum BackupError: Error, CustomStringConvertible {
 
     package var description: String {
         switch self {
-        case .store(let error): "\(error); earlier backups are as they were"
+        case .store(let error): "\(error); earlier backups are not affected"
         case .noBackups:
-            "there is no backup in this folder; `cairn admin backup create --new` makes the first"
+            "there is no backup in this folder; create one with `cairn admin backup create --new`"
         case .newestDamaged(let name):
-            "the newest backup, \(name), is damaged; restore an earlier moment with `--at`, make a "
-                + "new one with `cairn admin backup create`, and take this one away with "
+            "the newest backup, \(name), is damaged; restore an earlier time with `--at`, create a "
+                + "new backup with `cairn admin backup create`, and remove this one with "
                 + "`cairn admin backup remove \(name)`"
         case .noBackup(let name):
-            "there is no backup \(name); `cairn admin backup list` shows those that there are"
+            "there is no backup \(name); `cairn admin backup list` shows the existing backups"
         case .damaged(let what):
-            "\(what): the backup is damaged; `cairn admin backup verify` says what else is, and then "
-                + "`cairn admin backup create` makes a whole one"
+            "\(what): the backup is damaged; `cairn admin backup verify` lists all damage, and "
+                + "`cairn admin backup create` creates a complete backup"
         case .version(let name, let version):
-            "backup \(name) is of format \(version), which this program does not know; use the "
-                + "program that made it"
+            "backup \(name) has format version \(version), which this release does not support; "
+                + "use the release that created it"
         case .otherCluster(let cluster):
             "this folder holds backups of cluster \(cluster); each cluster needs a folder of its own"
         case .notCovered(let time, let ranges):
-            "no backup goes back to \(time); there is "
+            "no backup goes back to \(time); covered times: "
                 + (ranges.isEmpty ? "none" : ranges.joined(separator: ", "))
         }
     }

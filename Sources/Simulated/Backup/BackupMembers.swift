@@ -1,13 +1,13 @@
 package import Schema
 
-/// The members of each group, in the order in which a backup asks them.
+/// The members of each group, in the order in which a backup tries them.
 ///
 /// Followers come first, because they have less to do. A group's first member holds its exported
 /// state. To spread that load, a follower is preferred if it is first for fewer other groups.
 package struct BackupMembers<Member: Hashable & Sendable>: Sendable {
     private var members: [UInt64: [Member]] = [:]
 
-    /// Each attempt, from 0, begins with another member of each group.
+    /// Each attempt, counted from 0, starts with a different member of each group.
     package init(_ candidates: [UInt64: [(leads: Bool, member: Member)]], attempt: Int) {
         var firstCounts: [Member: Int] = [:]
         for (group, candidates) in candidates.sorted(by: { $0.key < $1.key }) {

@@ -3,57 +3,59 @@ internal import Raft
 internal import Replication
 package import Schema
 
-/// Makes one backup of all groups of a working cluster. Pure: answers go in, questions and blobs
-/// come out.
+/// Creates one backup of all groups of a running cluster. It does no I/O: answers go in, requests
+/// and blobs come out.
 ///
-///     states held → marks → the cut → marks behind it → groups, once more
+///     open exports → first marks → the cut → second marks → list the groups again
 ///         → logs → states, page by page → manifest
 ///
-/// **The cut** is a time. Leaders stamp commands with the time of their group, which never goes
-/// back in its log. So the entries up to the cut are the beginning of each log. The backup has, for
-/// each group, a state from before the cut and the log from there to beyond it. The groups fit
-/// together for these reasons:
+/// **The cut** is the backup's point in time. Leaders stamp commands with the time of their group,
+/// which never goes back in its log. So the entries up to the cut are a prefix of each log. For
+/// each group, the backup has a state from before the cut, and the log from there to beyond the
+/// cut. These invariants make the groups consistent with each other:
 ///
-/// 1. The backup contains everything that was acknowledged before it began. A first mark goes
-///    through each log, and the cut is the latest time at which one of these marks was applied.
-/// 2. A second mark, later than the cut, settles where the cut lies in a group's log. Entries
-///    behind that mark aren't in the backup.
+/// 1. The backup contains everything that was acknowledged before it began. A first mark (an entry
+///    that only records the time) is appended to each log, and the cut is the latest time at which
+///    one of these marks was applied.
+/// 2. A second mark, later than the cut, settles where the cut lies in a group's log. Entries after
+///    that mark aren't in the backup.
 /// 3. No effect in one group is in the backup without its cause in another: a node stamps requests
-///    between groups later than every time that it has seen (`ReplicaHost.errand`). So if a
-///    delivery was done at its target, the source's part has it too. If it still waits there, it is
-///    delivered again under the same number, and the target knows it. If only the source has it,
-///    the restored cluster delivers it. Slots that move go on moving.
-/// 4. A client changes first one group and then another. The backup has both changes or only the
-///    first, if the client made them before the backup began or the leaders' clocks agree. Only
-///    numbers of drives and accounts lead from one group to another, and drives take these from the
+///    between groups later than every time that it has seen (`ReplicaHost.errand`). So if the
+///    target has a delivery, the backup of the source has it too. If the delivery is still in the
+///    source's outbox, it is sent again under the same number, and the target recognises it. If
+///    only the source has it, the restored cluster delivers it. Slot moves in progress continue.
+/// 4. Suppose a client changes first one group and then another. The backup has both changes or
+///    only the first, if the client made them before the backup began or the leaders' clocks agree.
+///    Only drive and account IDs refer from one group to another, and drives take these from the
 ///    caller.
 /// 5. The backup has all groups that existed at the cut. If the list of groups has changed since
 ///    the beginning, the backup starts again.
-/// 6. All pieces of a group are of one epoch, in which applied entries never change. A recovery
+/// 6. All pieces of a group belong to one epoch, in which applied entries never change. A recovery
 ///    begins another epoch and may shorten the log.
 ///
 /// The same holds for every earlier time that the log reaches, which is how a moment between two
-/// backups is restored. Both parts are **incremental**: blocks of states are named by their sums,
-/// and only missing ones are fetched; a backup that only continues the log fetches no state.
+/// backups is restored. Both parts are **incremental**: blocks of states are named by their
+/// checksums, and only missing ones are fetched; a backup that only continues the log fetches no
+/// state.
 ///
-/// The bytes of files are not asked for here. `BackupArchive.chunks` says which ones the manifest
-/// needs, and the caller copies those that the store lacks before it publishes the manifest.
+/// This type doesn't fetch file contents. `BackupArchive.chunks` lists the chunks that the manifest
+/// needs, and the caller copies the missing ones before it publishes the manifest.
 ///
-/// The caller stores the blobs of an effect before it asks the questions beside them. A question
-/// may be asked again, except for a page: if a page fails, the run is over, and the next run finds
-/// the stored blobs.
+/// The caller stores the blobs of an effect before it sends that effect's requests. A request may
+/// be retried, except for a page: if a page fails, the run ends, and the next run reuses the stored
+/// blobs.
 package struct BackupRun: Sendable {
     package enum Ask: Equatable, Sendable {
         /// Captures the group's state on a member that isn't far behind.
         case open(group: UInt64)
         case mark(group: UInt64, after: UInt64)
         case log(group: UInt64, first: UInt64, through: UInt64)
-        /// Goes to the member that holds the state.
+        /// Reads a page of the state from the member that holds the export.
         case page(group: UInt64, ExportPage)
         /// Asks for the current list of all groups. The answer must not be stale.
         case groups
 
-        /// Nil if the question concerns all groups.
+        /// The request's group. Nil if the request concerns all groups.
         package var group: UInt64? {
             switch self {
             case .groups: nil
@@ -74,7 +76,7 @@ package struct BackupRun: Sendable {
     package struct Effects: Sendable {
         package var blobs: [[UInt8]] = []
         package var asks: [Ask] = []
-        /// Set when the run is complete. Publish it once all blobs are durable.
+        /// The manifest, set when the run is complete. Publish it once all blobs are durable.
         package var manifest: BackupManifest?
         package var failure: Failure?
 
@@ -96,19 +98,19 @@ package struct BackupRun: Sendable {
         package var description: String {
             switch self {
             case .needsStates(let group):
-                "the last backup can't be carried on: the log of group \(group) no longer reaches "
-                    + "back to it, or it has lost a part of that group; take one with states "
-                    + "(`cairn admin backup create`), and then the log more often"
+                "the last backup can't be continued: the log of group \(group) no longer reaches "
+                    + "back to it, or it has lost a part of that group; create a full backup "
+                    + "(`cairn admin backup create`), and then back up the log more often"
             case .tooSlow(let group):
-                "the log of group \(group) was cut before it was copied, or its member did not go "
-                    + "on; try again, and see `cairn admin status`"
-            case .groupsChanged: "shards were added or removed meanwhile; try again"
+                "the log of group \(group) was truncated before it was copied, or its member "
+                    + "stalled; try again, and see `cairn admin status`"
+            case .groupsChanged: "shards were added or removed during the backup; try again"
             case .logChanged(let group):
-                "group \(group) was recovered from a lost quorum meanwhile; try again"
+                "group \(group) was recovered from a lost quorum during the backup; try again"
             case .damagedOnTheWay(let group):
-                "what came of group \(group) is not what its sum says; try again"
+                "the data received for group \(group) has a wrong checksum; try again"
             case .damagedState(let group):
-                "the state of group \(group) is damaged where it was read; try again, at another node"
+                "the state of group \(group) is damaged on the node that sent it; try another node"
             }
         }
     }
@@ -122,9 +124,9 @@ package struct BackupRun: Sendable {
         var record: BackupGroup?
         var blocks: [BackupBlock] = []
         var digest = StateDigest()
-        /// The record's last entry is known to be in the group's log.
+        /// Whether the record's last entry is known to be in the group's log.
         var isJoined = false
-        /// Consecutive answers without log entries.
+        /// The number of consecutive answers without log entries.
         var emptyCount = 0
         var isLogDone = false
         var isStateDone = false
@@ -135,7 +137,7 @@ package struct BackupRun: Sendable {
     private let cluster: FixedBytes<16>
     private let made: UInt64
     private let isLogOnly: Bool
-    /// Sums of the blobs that are in the store.
+    /// The hashes of the blobs that are in the store.
     private var stored: Set<[UInt8]>
     private var parts: [UInt64: Part] = [:]
     private var phase = Phase.opening
@@ -147,11 +149,12 @@ package struct BackupRun: Sendable {
     /// The wait before asking again after an empty answer, which means that the member hasn't
     /// applied the entries yet.
     package static let pause = Duration.milliseconds(50)
-    /// Ten seconds of pauses. A member that is cut off may never catch up.
+    /// The limit for consecutive empty answers: ten seconds of pauses. A member that is cut off may
+    /// never catch up.
     private static let emptyCountMax = 200
 
-    /// Begins a backup with states. `previous` has each group's blocks from the previous backup.
-    /// `made` is the caller's date.
+    /// Starts a full backup, with states. `previous` has each group's blocks from the previous
+    /// backup. `made` is the caller's date.
     package init(
         cluster: FixedBytes<16>, groups: [UInt64], previous: [UInt64: [BackupBlock]],
         stored: Set<[UInt8]>, made: UInt64
@@ -165,7 +168,7 @@ package struct BackupRun: Sendable {
         }
     }
 
-    /// Begins a backup that continues the logs of `previous`.
+    /// Starts a log-only backup that continues the logs of `previous`.
     package init(
         continuing previous: BackupManifest, groups: [UInt64], made: UInt64
     ) throws(Failure) {
@@ -224,18 +227,19 @@ package struct BackupRun: Sendable {
             parts[group]?.time = mark.time
             let times = parts.values.compactMap(\.time)
             guard times.count == parts.count, let latest = times.max() else { return }
-            cut = latest  // (1)
+            cut = latest  // Invariant 1: the cut is the latest time of all first marks.
             phase = .fencing
             effects.asks += groups.map { .mark(group: $0, after: cut + 1) }
         case .fencing:
             // Ignores a late answer to the first mark.
             guard mark.time > cut, parts[group]?.markIndex == nil else { return }
-            // (6). The log has lost entries that it had before the mark.
+            // Invariant 6: all pieces are from one epoch. Here the log has lost entries that it had
+            // before the mark.
             guard let through = parts[group]?.record?.through, mark.index > through else {
                 return end(
                     isLogOnly ? .needsStates(group: group) : .logChanged(group: group), &effects)
             }
-            parts[group]?.markIndex = mark.index  // (2)
+            parts[group]?.markIndex = mark.index  // Invariant 2: the second mark ends the log.
             guard parts.values.allSatisfy({ $0.markIndex != nil }) else { return }
             phase = .counting
             effects.asks.append(.groups)
@@ -243,7 +247,7 @@ package struct BackupRun: Sendable {
         }
     }
 
-    /// Checks that the list of groups hasn't changed (5).
+    /// Checks that the list of groups hasn't changed (invariant 5).
     private mutating func take(_ groups: [UInt64], into effects: inout Effects) {
         guard phase == .counting else { return }
         guard groups.sorted() == self.groups else { return end(.groupsChanged, &effects) }
@@ -292,7 +296,7 @@ package struct BackupRun: Sendable {
             part.isJoined = true
             entries.removeFirst()
         } else if Term(first.term).epoch != Term(record.throughTerm).epoch {
-            return end(.logChanged(group: group), &effects)  // (6)
+            return end(.logChanged(group: group), &effects)  // Invariant 6: a single epoch.
         }
         if let newest = entries.last {
             let blob = encoded(
@@ -341,7 +345,7 @@ package struct BackupRun: Sendable {
         of group: UInt64, after key: [UInt8], into effects: inout Effects
     ) {
         guard let part = parts[group], let state = part.state else {
-            preconditionFailure("a state is held before it is read")
+            preconditionFailure("an export is opened before it is read")
         }
         let next = part.blocksKnown.partitioningIndex {
             key.lexicographicallyPrecedes($0.keyLast)
@@ -393,7 +397,7 @@ package struct BackupRun: Sendable {
         askForPage(of: group, after: keyLast, into: &effects)
     }
 
-    // MARK: The end
+    // MARK: Finishing
 
     private mutating func finishIfDone(into effects: inout Effects) {
         guard parts.values.allSatisfy({ $0.isLogDone && $0.isStateDone }) else { return }

@@ -1,6 +1,7 @@
 /// Converts between group times, in nanoseconds since 1970, and readable text.
 package enum BackupTime {
-    /// `20261121T201503.123456789Z`. Names sort in the order of their times.
+    /// A backup's name, such as `20261121T201503.123456789Z`. Names sort in the order of their
+    /// times.
     package static func name(of time: UInt64) -> String {
         let (date, clock) = parts(time)
         return digits(date.year, 4) + digits(date.month, 2) + digits(date.day, 2) + "T"
@@ -8,7 +9,7 @@ package enum BackupTime {
             + digits(Int(time % 1_000_000_000), 9) + "Z"
     }
 
-    /// `2026-11-21T20:15:03Z`, to the second.
+    /// The time in whole seconds, such as `2026-11-21T20:15:03Z`.
     package static func text(of time: UInt64) -> String {
         let (date, clock) = parts(time)
         return digits(date.year, 4) + "-" + digits(date.month, 2) + "-" + digits(date.day, 2) + "T"

@@ -1,9 +1,10 @@
 package import Crypto
 package import Schema
 
-/// A cluster, as a backup gets the bytes of files from it.
+/// The cluster from which a backup reads file contents.
 package protocol ChunkSource: Sendable {
-    /// The first of the chunks, as many as fit into an answer. Each `turn` begins with another node.
+    /// Reads as many of the requested chunks as fit into one answer. Each `turn` starts with a
+    /// different node.
     func contents(of read: ClientReadChunks, turn: Int) async throws -> ChunkContents
     /// Whether a finished file refers to the chunk now. True if that isn't known.
     func isInFile(_ chunk: Digest) async throws -> Bool
@@ -11,11 +12,12 @@ package protocol ChunkSource: Sendable {
     func pause() async throws
 }
 
-/// Copies the bytes of files into an archive: the chunks that a backup needs and the archive lacks.
+/// Copies file contents into an archive: the chunks that a backup needs and the archive lacks.
 ///
 /// A chunk is absent if its owners say that they don't have it, and no file refers to it. It then
-/// belongs to an upload whose bytes haven't arrived, or to a deleted file whose bytes were purged. Only
-/// a restore can tell which, and names such a file as lost. Every other gap is a loss at once.
+/// belongs to an upload whose bytes haven't arrived, or to a deleted file whose bytes were purged.
+/// Only a restore can tell the two apart, and it reports such a file as lost. Any other missing
+/// chunk is reported as lost at once.
 package struct ChunkBackup: Sendable {
     package struct Copied: Sendable {
         package fileprivate(set) var count = 0
@@ -26,7 +28,7 @@ package struct ChunkBackup: Sendable {
         package fileprivate(set) var absent: [Digest] = []
     }
 
-    /// What has come of one attempt at some chunks.
+    /// The result of one attempt to copy a batch of chunks.
     private struct Attempt {
         var byteCounts: [Int] = []
         var absent: [Digest] = []
@@ -35,7 +37,7 @@ package struct ChunkBackup: Sendable {
 
     private let source: any ChunkSource
     private let archive: BackupArchive
-    /// Whether what was written is read back.
+    /// Whether each chunk is read back after it is written.
     private let isVerified: Bool
 
     private static let batchCount = 64
@@ -48,7 +50,7 @@ package struct ChunkBackup: Sendable {
         self.isVerified = isVerified
     }
 
-    /// Also notes in the manifest which chunks were left out.
+    /// Copies the missing chunks, and records the absent ones in the manifest.
     package func copy(
         for manifest: inout BackupManifest,
         progress: (_ copiedCount: Int, _ count: Int) -> Void = { _, _ in }
@@ -68,7 +70,7 @@ package struct ChunkBackup: Sendable {
                 progress(copied.count, count)
             }
             for chunk in absent {
-                // Its upload may have finished since the chunk was asked for.
+                // The chunk's upload may have finished since the chunk was requested.
                 if try await source.isInFile(chunk) {
                     unread.append(chunk)
                 } else {
@@ -106,11 +108,11 @@ package struct ChunkBackup: Sendable {
             let read = ClientReadChunks(chunks: rest.flatMap(\.array), offset: UInt32(begun.count))
             let contents = try await source.contents(of: read, turn: turn)
             guard !contents.chunks.isEmpty else {
-                throw BackupError.damaged("a node sends nothing of chunk \(first)")
+                throw BackupError.damaged("a node returned no data for chunk \(first)")
             }
             for (id, content) in zip(rest, contents.chunks) {
                 begun += content.data
-                // The next answer goes on with it.
+                // The next answer has the rest of this chunk.
                 if !content.data.isEmpty, begun.count < content.byteCount { break }
                 if content.byteCount == 0 {
                     attempt.absent.append(id)
@@ -126,7 +128,7 @@ package struct ChunkBackup: Sendable {
         return attempt
     }
 
-    /// False if the bytes aren't those of the chunk.
+    /// Stores a chunk. Returns false if the bytes don't match the chunk's hash.
     private func save(_ bytes: [UInt8], as id: Digest) throws -> Bool {
         guard unsafe SHA256.digest(of: bytes.span.bytes) == id else { return false }
         _ = try archive.put(bytes)

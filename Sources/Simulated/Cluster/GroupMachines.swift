@@ -7,9 +7,10 @@ package import Replication
 /// the drives of its slots. One more group, numbered above all shards, has the engine's own map.
 package struct GroupMachines: StateMachine {
     package static let control: UInt64 = 0
-    /// The shard that a cluster begins with.
+    /// The only shard of a new cluster.
     package static let firstShard: UInt64 = 1
-    /// For operators' smoke tests and for measurements. Shards are numbered from 1 on.
+    /// The group with the ordered map, for operators' smoke tests and for benchmarks. Shards are
+    /// numbered from 1.
     package static let map: UInt64 = 1 << 32
 
     /// Whether the group is a shard.

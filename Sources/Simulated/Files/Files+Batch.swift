@@ -11,7 +11,7 @@ package struct BatchFile: Sendable {
     }
 }
 
-// Batches.
+// Batch uploads.
 //
 // 1. Each file succeeds or fails alone, and files are saved in their order.
 // 2. Neighbouring small files of one drive share a command. Every other file has its own.
@@ -19,7 +19,7 @@ package struct BatchFile: Sendable {
 //    from the batch's id. So a repeated batch sends the same commands, and none is applied twice.
 // 4. A batch ends at a command whose id belongs to another request.
 extension Files {
-    /// Of one command, and what its entry in the log may take.
+    /// Limits on one command: its number of files, and the size of its log entry.
     private static let fileCountOfCommand = 128
     private static let byteCountOfCommand = 256 << 10
 
@@ -31,7 +31,7 @@ extension Files {
         var commandCount = 0
         while results.count < files.count {
             if results.suffix(Self.fileCountOfCommand).contains(where: \.isKeyReused) {
-                // (4).
+                // Invariant 4: the batch ends at a command whose id belongs to another request.
                 let refusal: Result<DriveResult, any Error> = .failure(
                     DriveError(code: .requestReused))
                 return results + Array(repeating: refusal, count: files.count - results.count)
@@ -55,7 +55,7 @@ extension Files {
         return results
     }
 
-    /// The first files, as far as they can share a command (2).
+    /// Returns the leading files that can share a command (invariant 2).
     private func smallFiles(from files: ArraySlice<BatchFile>) -> [BatchFile] {
         var group: [BatchFile] = []
         var byteCount = 0

@@ -8,31 +8,31 @@ package struct FileContent: Sendable {
     package let drive: UInt64
     package let node: UInt64
     package let version: UInt64
-    /// When the version was saved.
+    /// The time at which the version was saved.
     let saved: UInt64
     package let byteCount: UInt64
     /// SHA-256 of the bytes, if it is known.
     package let checksum: FixedBytes<32>?
-    /// The file, as it was when this was asked for.
+    /// The file's metadata at the time of the query.
     package let item: Item
-    /// Of a small file.
+    /// The content of a small file, which is stored inline.
     package let data: [UInt8]?
-    /// Pages of chunks that are known, by their number.
+    /// The manifest pages that were already fetched, by page number.
     fileprivate var pages: [UInt32: ManifestAnswer]
 
     package var tag: FileTag { FileTag(node: node, version: version, saved: saved) }
 }
 
 extension Files {
-    /// `version` is the current one if nil.
+    /// Opens a version of a file for reading, or the current version if `version` is nil.
     package func content(
         of node: UInt64, version: UInt64?, in drive: UInt64, _ person: Person
     ) async throws -> FileContent {
         let first = try await page(0, of: node, version, in: drive, person)
         guard let item = first.item else { throw DriveError(code: .malformed) }
         var pages = [0 as UInt32: first]
-        // People who may only look lose sight of this version with the next save. So they get all
-        // pages now, up to a size.
+        // Viewers lose access to this version with the next save. So all manifest pages are fetched
+        // now, up to a limit.
         for number in 1..<max(1, min(first.pageCount, 16)) {
             pages[number] = try await page(number, of: node, first.version, in: drive, person)
         }
@@ -53,7 +53,8 @@ extension Files {
         return answer
     }
 
-    /// Shows the bytes of `range` in order. The next chunk is read while one is shown.
+    /// Passes the bytes of `range` to the callback, in order. The next chunk is prefetched
+    /// meanwhile.
     package func read(
         _ content: FileContent, _ range: Range<UInt64>, _ person: Person,
         _ show: nonisolated(nonsending) (ChunkBytes) async throws -> Void
@@ -87,7 +88,8 @@ extension Files {
         return try await read(first, checking: following)
     }
 
-    /// Throws if the first chunk of these files can't be read, or one of the next ones is lost.
+    /// Throws if the first chunk of these files can't be read, or one of the following chunks is
+    /// lost.
     package func checkReadable(_ contents: [FileContent]) async throws {
         let ids = contents.flatMap { ChunkList.decoded($0.pages[0]?.chunks ?? []) }.map(\.id)
         guard let first = ids.first else { return }
@@ -95,7 +97,7 @@ extension Files {
         _ = try await read(Pieces.Piece(id: first, range: 0..<1), checking: following)
     }
 
-    /// A storage node is asked about this many chunks in one message.
+    /// The maximum number of chunks in one query to a storage node.
     private static let checkedCountMax = 1_024
 
     private func read(_ piece: Pieces.Piece, checking others: [Digest]) async throws -> ChunkBytes {
@@ -105,7 +107,8 @@ extension Files {
         return try await reading.value
     }
 
-    /// Nil at the end of the range. A manifest that ends earlier is an error, not a shorter file.
+    /// Returns nil at the end of the range. A manifest that ends earlier is an error, not a shorter
+    /// file.
     private func next(
         of pieces: inout Pieces, _ content: FileContent, _ person: Person
     ) async throws -> Pieces.Piece? {
@@ -134,7 +137,7 @@ private struct Pieces {
     var page: ManifestAnswer? {
         didSet { beginPage() }
     }
-    /// What is left of the page, and where that begins in the file.
+    /// The remaining chunks of the manifest page, and their offset in the file.
     private var chunks: ArraySlice<(id: Digest, byteCount: Int)> = []
     private var start: UInt64 = 0
 
@@ -153,7 +156,7 @@ private struct Pieces {
 
     var isAtEnd: Bool { position >= end }
 
-    /// After the last chunk of a page, unless the range ends there.
+    /// Whether the page is exhausted before the end of the range.
     var needsPage: Bool {
         mutating get {
             guard position < end, let page else { return false }

@@ -5,14 +5,16 @@ package import Schema
 internal import Storage
 internal import World
 
-/// An upload whose chunks were named first, so that only the missing ones have to be sent.
+/// An upload whose chunk hashes were declared first, so that only the missing chunks have to be
+/// sent.
 package struct NamedUpload: Sendable {
     package let number: UInt64
-    /// In the order of the file.
+    /// The chunks that the client has to send, in file order.
     package let missing: [Digest]
 }
 
-/// What a client states when it completes an upload. It adds to what was stated at the beginning.
+/// The values that a client states when it completes an upload. They add to the values stated at
+/// its start.
 package struct UploadCompletion: Sendable {
     /// The order of the chunks, as the client knows it.
     package var chunks: [Digest]?
@@ -23,15 +25,17 @@ package struct UploadCompletion: Sendable {
     package init(chunks: [Digest]?) { self.chunks = chunks }
 }
 
-// 1. A chunk is missing unless a saved file of the same drive has it, or it has come for this
+// Resumable uploads, which declare their chunks first.
+//
+// 1. A chunk is missing unless a saved file of the same drive has it, or it was received for this
 //    upload. Knowing the hash of a chunk is therefore not enough to read its bytes.
-// 2. The same order and chunks find the same upload again. So a client that crashed goes on by asking
-//    once more, and has to remember nothing.
+// 2. The same order and chunks find the same upload again. So a client that crashed resumes by
+//    repeating its request, and has to remember nothing.
 // 3. Of equal chunks in a file, only the first is missing.
 // 4. A chunk that all nodes have lost is missing too, so saving a file again brings it back.
-// 5. The gateway never sees the whole file. It can verify a stated checksum only for files of up to
-//    one chunk. Any other is stored only if the drive's owner states it. With a false checksum, an
-//    editor could replace a file and have the owner's client report it as unchanged.
+// 5. Only the drive's owner is trusted to state the checksum of several chunks. With a false
+//    checksum, an editor could replace a file and have the owner's client report it as unchanged.
+//    So the gateway reads other users' uploads back, and stores no checksum if they are too large.
 extension Files {
     package func begin(
         _ order: UploadOrder, _ chunks: [(id: Digest, byteCount: Int)], _ person: Person
@@ -75,7 +79,8 @@ extension Files {
         return NamedUpload(number: number, missing: missing)
     }
 
-    /// (4). None if storage nodes don't answer: then completing the upload checks it.
+    /// Returns the chunks that all nodes have lost (invariant 4). If storage nodes don't answer,
+    /// the result is empty, and completing the upload checks again.
     private func lost(among chunks: [Digest]) async -> Set<Digest> {
         guard !chunks.isEmpty,
             let byteCounts = try? await storage.storedByteCounts(of: chunks, until: deadline)
@@ -83,7 +88,7 @@ extension Files {
         return Set(zip(chunks, byteCounts).filter { $1 == nil }.map(\.0))
     }
 
-    /// (5).
+    /// Invariant 5: returns the checksum that may be stored with the file.
     private func checksum(
         of chunks: [(id: Digest, byteCount: Int)], stated: Digest?
     ) throws -> Digest? {
@@ -93,7 +98,24 @@ extension Files {
         return checksum
     }
 
-    /// (2).
+    /// Reading back a file of this size delays the completion of its upload by a few seconds.
+    private static let readBackByteCountMax = 1 << 30
+
+    /// Reads stored chunks and returns their checksum. Nil if they are too many or too large.
+    private func readChecksum(of chunks: [(id: Digest, byteCount: Int)]) async throws -> Digest? {
+        guard chunks.count <= 4_096,
+            chunks.reduce(0, { $0 + $1.byteCount }) <= Self.readBackByteCountMax
+        else { return nil }
+        let whole = WholeDigest()
+        for (turn, chunk) in chunks.enumerated() {
+            let reading = await storage.reading(
+                chunk.id, 0..<chunk.byteCount, until: clock.now() + settings.chunkTime)
+            await hashing.add(try await reading.value, turn, to: whole)
+        }
+        return whole.finish()
+    }
+
+    /// Invariant 2: the label by which the same request finds its upload again.
     private func label(
         of draft: FileDraft, at node: UInt64, _ chunks: [(id: Digest, byteCount: Int)]
     ) throws -> String {
@@ -102,7 +124,7 @@ extension Files {
         return unsafe SHA256.digest(of: bytes.span.bytes).hex
     }
 
-    /// Its number, and how many of its pages are named already.
+    /// Returns the upload's number, and how many of its manifest pages are already declared.
     private func upload(
         _ draft: FileDraft, _ order: UploadOrder, _ chunks: [(id: Digest, byteCount: Int)],
         _ person: Person
@@ -137,14 +159,14 @@ extension Files {
         return answer
     }
 
-    /// Stores a chunk of an upload. One that has come already may come again.
+    /// Stores a chunk of an upload. A chunk may be sent more than once.
     package func receive(
         _ id: Digest, for upload: UInt64, from source: some ByteSource, in drive: UInt64,
         _ person: Person
     ) async throws {
         if person.isReadOnly { throw FilesError.readOnly }
         let (page, place, byteCount) = try await find(id, in: upload, drive, person)
-        // One byte more, to notice a longer body.
+        // One extra byte detects a body that is too long.
         let capacity = ChunkBuffer.capacity(for: byteCount + 1)
         let pool = storage.pool
         guard let buffer = pool.buffer(capacity: capacity, sparing: pool.byteCountMax / 4) else {
@@ -156,7 +178,7 @@ extension Files {
         guard chunk.byteCount == byteCount else {
             throw FilesError(
                 .otherContent,
-                "the chunk was announced with \(byteCount) bytes; send these, and no others")
+                "the chunk was declared with \(byteCount) bytes; send exactly that many")
         }
         try check(chunk.id, id)
         try await storage.store(chunk, until: clock.now() + settings.chunkTime)
@@ -182,7 +204,7 @@ extension Files {
         }
     }
 
-    /// The file is there when this returns.
+    /// Completes an upload. The file exists when this returns.
     package func complete(
         _ upload: UInt64, _ completion: UploadCompletion, in drive: UInt64, _ person: Person,
         request: IdempotencyKey?
@@ -199,23 +221,29 @@ extension Files {
         }
         guard completion.chunks == nil || completion.chunks == chunks.map(\.id) else {
             throw FilesError(
-                .otherContent, "the chunks have another order than when the upload began")
+                .otherContent, "the chunk order differs from the one declared at the start")
         }
         let draft = mark.draft ?? FileDraft()
         let stated = draft.checksum.map { bytes in Digest(bytes: .init { bytes[$0] }) }
         if let stated { try check(stated, completion.checksum) }
-        let checksum = try self.checksum(of: chunks, stated: stated ?? completion.checksum)
-        let isTrusted = chunks.count <= 1 || drive == person.drive  // (5)
-        let content = Content(
-            checksum: isTrusted ? checksum?.fixed : nil,
-            source: .upload(UploadReference(number: upload)))
+        var checksum = try self.checksum(of: chunks, stated: stated ?? completion.checksum)
         do throws(any Error) { try await checkStored(chunks) } catch let error as StorageError
             where error.kind == .refused(.missing)
         {
-            // No node has the chunk, so the client has to begin anew and send it.
+            // No node has the chunk, so the client has to start again and send it.
             await cancel(upload, in: drive, person)
             throw error
         }
+        if checksum != nil, chunks.count > 1, drive != person.drive {
+            let found = try await readChecksum(of: chunks)  // Invariant 5: not the owner.
+            if let found, found != checksum {
+                await cancel(upload, in: drive, person)
+                try check(found, checksum)
+            }
+            checksum = found
+        }
+        let content = Content(
+            checksum: checksum?.fixed, source: .upload(UploadReference(number: upload)))
         var order = UploadOrder(
             drive: drive, target: draft.name.map { .name($0, in: mark.node) } ?? .file(mark.node))
         order.modified = draft.modified
@@ -233,7 +261,7 @@ extension Files {
         }
     }
 
-    /// All chunks of an upload. Throws if some are still to come.
+    /// Returns all chunks of an upload. Throws if any chunk hasn't been received yet.
     private func receivedChunks(
         of upload: UInt64, in drive: UInt64, _ person: Person
     ) async throws -> (UploadMark, [(id: Digest, byteCount: Int)]) {

@@ -6,7 +6,7 @@ package import Schema
 package struct IdempotencyKey: Sendable {
     /// The group keeps the first answer under this id.
     package private(set) var id: FixedBytes<16>
-    /// Identifies what was asked. The group refuses the same id with another digest.
+    /// Identifies the request's content. The group refuses the same id with another digest.
     package private(set) var digest: FixedBytes<32>
     /// The group keeps these bytes with the first answer, and returns them to each retry.
     package var memo: [UInt8]?
@@ -78,8 +78,8 @@ extension Files {
 }
 
 extension DriveResult {
-    /// The node right after the operation. Nil unless the operation asked for its outcome, and the
-    /// actor may see the node.
+    /// The item right after the operation. Nil unless the operation requested its outcome and the
+    /// actor may see the item.
     package var stat: StatAnswer? {
         guard case .stat(let stat) = decodedOutcome else { return nil }
         return stat
@@ -97,7 +97,7 @@ extension DriveResult {
 }
 
 extension DriveOperationAction {
-    /// Whether people get the changed node as their answer.
+    /// Whether the response to this operation describes the changed item.
     var showsNode: Bool {
         switch self {
         case .create, .copy, .restore, .restoreVersion: true

@@ -1,6 +1,6 @@
 package import Schema
 
-// Folders and what is in them.
+// Queries for folders and their contents.
 extension Files {
     package func stat(
         _ node: UInt64, in drive: UInt64, _ person: Person
@@ -8,7 +8,7 @@ extension Files {
         try await stat(StatQuery(node: node), in: drive, person)
     }
 
-    /// `path` begins at `node`, and at the root without one.
+    /// `path` is relative to `node`, or to the root if no item is given.
     package func stat(
         _ query: StatQuery, in drive: UInt64, _ person: Person
     ) async throws -> StatAnswer {

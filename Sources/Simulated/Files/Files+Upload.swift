@@ -6,15 +6,15 @@ package import Schema
 internal import Storage
 package import World
 
-/// Where the bytes of an upload come from.
+/// A stream of the bytes of an upload.
 package protocol ByteSource {
-    /// Fills the free part of the buffer. Less only at the end.
+    /// Fills the free part of the buffer. Reads fewer bytes only at the end of the stream.
     nonisolated(nonsending) func read(into buffer: AlignedBuffer) async throws
 }
 
-/// Bytes that are all here.
+/// A source whose bytes are all in memory.
 ///
-/// `@unchecked Sendable`: one upload reads them.
+/// `@unchecked Sendable`: only one upload reads it.
 package final class MemorySource: ByteSource, @unchecked Sendable {
     private let bytes: [UInt8]
     private var position = 0
@@ -28,30 +28,31 @@ package final class MemorySource: ByteSource, @unchecked Sendable {
     }
 }
 
-// Uploads.
+// Streamed uploads.
 //
-// 1. Small files are part of the command that saves them.
-// 2. Other bytes are cut into chunks. Each is stored in enough copies before the command names it.
-// 3. Up to eight chunks are named by the command. More are named page by page in an upload of the
-//    shard, which protects them from collection and reserves room.
-// 4. Memory comes from the storage client's pool. While little is left, chunks are cut earlier, so that
-//    slow senders with half-filled buffers don't keep others waiting.
+// 1. Small files are stored inline, in the command that saves them.
+// 2. Larger files are split into chunks. Each chunk has enough replicas before a command refers to
+//    it.
+// 3. The command lists up to eight chunks itself. More chunks are declared page by page in an
+//    upload on the shard, which protects them from garbage collection and reserves space.
+// 4. Buffers come from the storage client's pool. When the pool is low, chunks are smaller, so that
+//    slow senders with half-filled buffers don't block other uploads.
 // 5. One command saves the file, and nothing is read before it. So the shard recognises a repeated
 //    request before it checks any condition.
 extension Files {
-    /// Chunks that a command may name itself.
+    /// The maximum number of chunks that a command lists itself.
     fileprivate static let shortCount = 8
     static let pageCount = 1_024
     private static let pieceByteCountMin = 64 << 10
 
-    /// `amend` runs after the last byte, for protocols that name the target behind the content.
+    /// `amend` runs after the last byte, for protocols that name the target after the content.
     package func upload(
         _ order: UploadOrder, from source: some ByteSource, _ person: Person,
         amend: (inout UploadOrder) async throws -> Void = { _ in }
     ) async throws -> DriveResult {
         if person.isReadOnly { throw FilesError.readOnly }
         var order = order
-        // Not this machine's own date, which may be wrong.
+        // Use the cluster time, since this machine's clock may be wrong.
         let begun = await groups.timeAgreed()
         let first = try await buffer(for: order.byteCount ?? 0)
         try await first.fill { try await source.read(into: $0) }
@@ -95,13 +96,14 @@ extension Files {
         if let announced, found != announced {
             throw FilesError(
                 .otherContent,
-                "the content has SHA-256 \(found), not \(announced) as announced; send it again")
+                "the content has SHA-256 \(found), not \(announced) as declared; send it again")
         }
     }
 
     // MARK: Memory
 
-    /// (4). `byteCount` is what is still to come, if that is known.
+    /// Takes a buffer from the pool (invariant 4). `byteCount` is the number of remaining bytes, if
+    /// it is known.
     fileprivate func buffer(for byteCount: Int) async throws -> ChunkBuffer {
         let end = deadline
         while true {
@@ -118,7 +120,7 @@ extension Files {
         }
     }
 
-    /// The same bytes with more room behind them; nil if there is no memory for that.
+    /// Returns a larger buffer with the same bytes, or nil if no memory is available.
     fileprivate func larger(_ chunk: ChunkBuffer) -> ChunkBuffer? {
         let byteCount = min(4 * chunk.byteCount, settings.chunkByteCount)
         let pool = storage.pool
@@ -168,7 +170,7 @@ private struct ChunkedUpload {
     private let files: Files
     private var order: UploadOrder
     private let person: Person
-    /// Stored or under way, in the order of the file.
+    /// The chunks that are stored or in flight, in file order.
     private var chunks: [(id: Digest, byteCount: Int)] = []
     private var tasks: [Task<Void, any Error>] = []
     private let whole = WholeDigest()
@@ -176,8 +178,8 @@ private struct ChunkedUpload {
     private(set) var upload: UInt64?
     private var pageNext: UInt32 = 0
     private var namedCount = 0
-    /// The shard has refused a page of what may be a retry. The remaining bytes are only hashed,
-    /// because the checksum tells a retry from another request.
+    /// The error with which the shard refused a manifest page. The request may be a retry, so the
+    /// remaining bytes are still hashed: the checksum distinguishes a retry from another request.
     private var refusal: DriveError?
 
     init(_ files: Files, _ order: UploadOrder, _ person: Person) {
@@ -191,7 +193,7 @@ private struct ChunkedUpload {
         var chunk = first
         var byteCount = 0
         while true {
-            // The buffer is full, or this is the end.
+            // The buffer is full, or the stream has ended.
             while chunk.byteCountFree == 0, let larger = files.larger(chunk) {
                 chunk = larger
                 try await chunk.fill { try await source.read(into: $0) }
@@ -206,7 +208,8 @@ private struct ChunkedUpload {
     }
 
     private mutating func send(_ chunk: ChunkBuffer, isLast: Bool) async throws {
-        // The id of an only chunk is the file's checksum, so its bytes are hashed once.
+        // If the file has a single chunk, that chunk's id is the file's checksum, so the bytes are
+        // hashed only once.
         await files.hashing.giveName(
             chunk, chunks.count, of: isLast && chunks.isEmpty ? nil : whole)
         guard refusal == nil else { return }
@@ -229,7 +232,8 @@ private struct ChunkedUpload {
     mutating func finish(as amended: UploadOrder, _ checksum: Digest) async throws -> Content {
         if let refusal { throw refusal }
         try files.check(checksum, amended.checksum)
-        // An upload belongs to one drive. In another one, all chunks are named again.
+        // An upload belongs to one drive. If the target drive changed, all chunks are declared
+        // again.
         if amended.drive != order.drive { await cancel() }
         order = amended
         // The shard refuses a command whose chunks were stored long ago.
@@ -252,7 +256,7 @@ private struct ChunkedUpload {
         await files.cancel(number, in: order.drive, person)
     }
 
-    /// From now on these chunks are not collected.
+    /// Declares a page of chunks to the shard, which protects them from garbage collection.
     private mutating func namePage() async throws {
         let page = chunks[namedCount...].prefix(Files.pageCount)
         if upload == nil {
@@ -276,7 +280,7 @@ extension Files {
                 try await storage.keepStored(Array(page), within: settings.chunkTime)
             } catch {
                 guard error.kind == .refused(.malformed) else { throw error }
-                throw FilesError(.otherContent, "a chunk has another length than the upload says")
+                throw FilesError(.otherContent, "a chunk's length differs from the declared length")
             }
         }
     }

@@ -3,24 +3,24 @@ package import Schema
 package import Storage
 package import World
 
-/// What people do with their files, whatever protocol they speak: each case once, for the REST API,
-/// WebDAV and all others.
+/// File operations, independent of the protocol: the REST API, WebDAV and others share this
+/// implementation.
 ///
-/// The drive's shard decides about rights. All methods run on the lane of their caller. They throw a
-/// `DriveError` or `ControlError` for a refusal, a `Failure` if a group didn't answer, a `StorageError`
-/// for chunks, and a `FilesError` for the rest.
+/// The drive's shard checks permissions. All methods run on the lane of their caller. They throw a
+/// `DriveError` or `ControlError` for a refusal, a `Failure` if a group didn't answer, a
+/// `StorageError` for chunks, and a `FilesError` for the rest.
 package struct Files: Sendable {
     package struct Settings: Sendable {
-        /// A file up to this size is part of the command that saves it. Larger ones are cut into chunks.
-        /// Files of 16 kB are saved a tenth faster this way. For 60 kB the gain is gone, and the slowest hundredth
-        /// takes four times as long.
+        /// A file up to this size is stored inline, in the command that saves it. Larger files are
+        /// split into chunks. Inlining saves 16 kB files 10% faster. At 60 kB the gain is gone, and
+        /// the 99th percentile latency is four times as high.
         package var smallByteCountMax = 16 << 10
         package var chunkByteCount = 4 << 20
-        /// Chunks of one upload that are on their way to storage nodes at a time.
+        /// The number of chunks that one upload sends to storage nodes concurrently.
         package var chunkCountAtOnce = 4
-        /// For a request to a group.
+        /// The timeout for a request to a group.
         package var answerTime = Duration.seconds(10)
-        /// For a chunk to get to storage nodes, or from one.
+        /// The timeout for storing or reading a chunk.
         package var chunkTime = Duration.seconds(60)
 
         package init() {}
@@ -65,8 +65,8 @@ package struct Files: Sendable {
         return answer
     }
 
-    /// All operations or none, unless they are independent. The same `request` is done once, through
-    /// whatever gateways it comes.
+    /// Applies the operations atomically, unless they are independent. The same `request` is
+    /// applied only once, even if it is retried through another gateway.
     package func change(
         _ operations: [DriveOperation], in drive: UInt64, _ person: Person,
         request: IdempotencyKey? = nil, checked: UInt64? = nil, isIndependent: Bool = false
@@ -89,7 +89,7 @@ package struct Files: Sendable {
         return answer
     }
 
-    /// One operation, and what it has made or changed.
+    /// Applies one operation and returns its result.
     package func change(
         _ action: DriveOperationAction, expecting expectations: [Expectation] = [],
         in drive: UInt64, _ person: Person, request: IdempotencyKey? = nil, checked: UInt64? = nil
@@ -114,15 +114,15 @@ package struct Files: Sendable {
     }
 }
 
-/// Who asks, after the gateway has checked it.
+/// The authenticated caller of an operation.
 package struct Person: Sendable {
     package let account: UInt64
     package let name: String
-    /// The account's own drive, and how many bytes it may hold.
+    /// The account's own drive, and its quota.
     package let drive: UInt64
     package let byteCountMax: UInt64
     package let isAdministrator: Bool
-    /// Acts with a token that may only read.
+    /// Whether the caller uses a read-only token.
     package let isReadOnly: Bool
     package var actor: Schema.Actor
 
@@ -137,7 +137,7 @@ package struct Person: Sendable {
         actor = Schema.Actor(user: account)
     }
 
-    /// Somebody without an account, who has come with a link.
+    /// A guest, who has a link instead of an account.
     package init(visitorFrom address: String) {
         self.init(account: 0, name: "", drive: 0, byteCountMax: 0)
         actor.address = address
@@ -158,11 +158,11 @@ package struct Person: Sendable {
     }
 }
 
-/// What is wrong with a request that no group or storage node has refused.
+/// An error in a request that the gateway itself detects, rather than a group or a storage node.
 package struct FilesError: Error, Equatable, Sendable, CustomStringConvertible {
     package enum Kind: Sendable {
         case readOnly
-        /// The bytes aren't those that the client has announced.
+        /// The content differs from what the client declared.
         case otherContent
         case noMemory
         case noChunk
@@ -177,7 +177,7 @@ package struct FilesError: Error, Equatable, Sendable, CustomStringConvertible {
     }
 
     static let noMemory = FilesError(
-        .noMemory, "too many uploads are under way on this gateway; try again soon")
+        .noMemory, "too many uploads are in progress on this gateway; try again soon")
     package static let readOnly = FilesError(
-        .readOnly, "this token may only read; use another one to change files")
+        .readOnly, "this token is read-only; use another one to change files")
 }

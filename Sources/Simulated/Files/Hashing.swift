@@ -1,8 +1,9 @@
 internal import Chunks
 internal import Crypto
+internal import Storage
 package import World
 
-/// Names chunks after their content, on threads of its own: a large one would hold up an event lane.
+/// Hashes chunks on dedicated threads, because a large chunk would block an event lane.
 package struct Hashing: Sendable {
     private let workers: [Worker]
 
@@ -11,9 +12,14 @@ package struct Hashing: Sendable {
         workers = lanes.map { Worker(on: $0) }
     }
 
-    /// Adds the chunk to the digest of the whole file as well, if there is one.
+    /// Computes the chunk's hash. Also adds the chunk to the digest of the whole file, if a digest
+    /// is given.
     func giveName(_ chunk: ChunkBuffer, _ turn: Int, of whole: WholeDigest?) async {
         await workers[turn % workers.count].giveName(chunk, whole)
+    }
+
+    func add(_ bytes: ChunkBytes, _ turn: Int, to whole: WholeDigest) async {
+        await workers[turn % workers.count].add(bytes, to: whole)
     }
 
     private actor Worker {
@@ -29,6 +35,8 @@ package struct Hashing: Sendable {
             chunk.giveName()
             whole?.add(chunk)
         }
+
+        func add(_ bytes: ChunkBytes, to whole: WholeDigest) { whole.add(bytes) }
     }
 }
 
@@ -39,6 +47,10 @@ final class WholeDigest: @unchecked Sendable {
     private var digest = SHA256()
 
     func add(_ chunk: ChunkBuffer) { chunk.withBytes { digest.update($0) } }
+
+    func add(_ bytes: ChunkBytes) {
+        bytes.buffer.withBytes { digest.update($0.extracting(bytes.range)) }
+    }
 
     func finish() -> Digest { digest.finish() }
 }

@@ -1,6 +1,6 @@
-/// What is in a file, by the end of its name, for clients that don't say it.
+/// Guesses a file's media type from its extension, for clients that don't state a type.
 enum MediaType {
-    /// `announced`, unless it says nothing.
+    /// Returns `announced`, or nil if it is a generic type.
     static func specific(_ announced: String?) -> String? {
         vague.contains(announced ?? "") ? nil : announced
     }
@@ -10,7 +10,7 @@ enum MediaType {
         return types[name[name.index(after: dot)...].lowercased()]
     }
 
-    /// What clients send when they don't know better.
+    /// The generic types that clients send when they don't know a file's type.
     private static let vague: Set<String> = [
         "", "application/octet-stream", "application/x-www-form-urlencoded",
     ]

@@ -1,7 +1,7 @@
 package import Crypto
 package import Schema
 
-/// What to do with the bytes of an upload.
+/// The target, metadata and conditions of an upload.
 package struct UploadOrder: Sendable {
     package enum Target: Sendable {
         /// A name in a folder. If a file has that name, it gets a new version.
@@ -9,7 +9,7 @@ package struct UploadOrder: Sendable {
         /// A new version of this file.
         case file(UInt64)
 
-        /// The folder of a name, or the file itself.
+        /// The target folder, or the target file itself.
         var node: UInt64 {
             switch self {
             case .name(_, let folder): folder
@@ -24,7 +24,7 @@ package struct UploadOrder: Sendable {
 
     package var drive: UInt64
     package var target: Target
-    /// Nil if the client doesn't know.
+    /// The file's size, or nil if the client doesn't know it.
     package var byteCount: Int?
     package var modified: UInt64?
     package var type: String?
@@ -32,7 +32,7 @@ package struct UploadOrder: Sendable {
     package var mode: UInt32?
     package var description: String?
     package var tags: [String] = []
-    /// SHA-256 of the whole, as the client has announced it.
+    /// The SHA-256 of the whole file, as the client declared it.
     package var checksum: Digest?
     /// The shard checks these in the transaction that saves the file.
     package var conditions: [FileCondition] = []
@@ -45,8 +45,8 @@ package struct UploadOrder: Sendable {
         self.target = target
     }
 
-    /// Adds to the request's digest what only its streamed body tells: the content, and a form's
-    /// fields.
+    /// Adds the content's checksum and a form's fields to the request's digest. They are known only
+    /// after the body has been streamed.
     mutating func completeRequest(with checksum: FixedBytes<32>?) {
         guard let key = request else { return }
         let content = Content(checksum: checksum, source: .small(SmallContent(data: [])))

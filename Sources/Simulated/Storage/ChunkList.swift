@@ -1,8 +1,8 @@
 package import Crypto
 internal import KeyValue
 
-/// Chunks with their lengths, as commands and messages carry them: 36 bytes for each, its id and,
-/// little-endian, its length.
+/// Encodes lists of chunks for commands and messages: 36 bytes for each, its hash and its
+/// little-endian length.
 package enum ChunkList {
     private static let itemByteCount = 36
 

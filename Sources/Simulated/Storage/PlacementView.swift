@@ -2,9 +2,9 @@ package import Crypto
 package import Placement
 package import World
 
-/// What a node knows of the placement: the table that counts, and during a change also the next one.
+/// A node's view of the placement: the current table, and during a change also the next one.
 package struct PlacementView: Sendable {
-    /// Of the latest table.
+    /// The epoch of the latest table.
     package var epoch: UInt64
     package var current: PlacementTable
     package var next: PlacementTable?
@@ -26,12 +26,12 @@ package struct PlacementView: Sendable {
         Set(owners(of: chunk.partition).joined()).sorted()
     }
 
-    /// The owners of a partition in each table. A new chunk needs two copies in each of them.
+    /// The owners of a partition in each table. A new chunk needs two replicas in each of them.
     func owners(of partition: Int) -> [[UInt64]] {
         [current, next].compactMap { $0?.owners(of: partition) }
     }
 
-    /// A change keeps its epoch when it finishes, so the epoch alone doesn't tell.
+    /// A change keeps its epoch when it finishes, so the epoch alone doesn't identify the tables.
     func hasSameTables(as other: PlacementView) -> Bool {
         epoch == other.epoch && (next == nil) == (other.next == nil)
     }
@@ -58,6 +58,6 @@ package struct PlacementView: Sendable {
         return owners.first(where: (next ?? current).owners(of: partition).contains) ?? owners.first
     }
 
-    /// How many of these owners need a copy before it counts.
+    /// The write quorum: how many of these owners must store a chunk.
     static func copyCountNeeded(of owners: [UInt64]) -> Int { min(2, owners.count) }
 }

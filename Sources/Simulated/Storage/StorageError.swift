@@ -1,11 +1,11 @@
 package import Schema
 
-/// Why a chunk could not be stored or read.
+/// An error from storing or reading a chunk.
 package struct StorageError: Error, Equatable, Sendable, CustomStringConvertible {
     package enum Kind: Equatable, Sendable {
-        /// A storage node's own answer.
+        /// A storage node refused the request.
         case refused(StorageFailureCode)
-        /// The node didn't answer, so it may have the chunk or not.
+        /// The node didn't answer, so the outcome is unknown.
         case noAnswer
         /// No placement is known yet.
         case noPlacement
@@ -25,7 +25,7 @@ package struct StorageError: Error, Equatable, Sendable, CustomStringConvertible
         self.init(.refused(failure.code), failure.message)
     }
 
-    /// Whether every node that was asked has answered that it has no good copy.
+    /// Whether every node that was asked has answered that it has no good replica.
     var isLoss: Bool { kind == .refused(.missing) || kind == .refused(.damaged) }
 
     var failure: StorageFailure {

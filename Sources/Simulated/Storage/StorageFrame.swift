@@ -1,9 +1,9 @@
 internal import Schema
 internal import World
 
-/// A message on a link for chunks (`storage.proto`): a head and raw bytes.
+/// Encodes and decodes the messages of `storage.proto`: a head, followed by raw bytes.
 struct StorageFrame: ~Copyable {
-    /// Raw bytes of one message.
+    /// The maximum number of raw bytes in one message.
     static let pieceByteCount = 1 << 20
     private static let lengthByteCount = 2
     private var coder = Coder()

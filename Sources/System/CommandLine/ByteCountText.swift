@@ -1,4 +1,4 @@
-/// Formats a size for people: `14.2 MB`.
+/// Formats a size in human-readable form: `14.2 MB`.
 package func shortByteCount(_ byteCount: some BinaryInteger) -> String {
     var (value, unit) = (Double(byteCount), "bytes")
     for next in ["kB", "MB", "GB", "TB", "PB"] where value >= 1_000 {

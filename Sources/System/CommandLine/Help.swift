@@ -102,7 +102,7 @@ struct Help<Action: Sendable> {
         [key.help, notes(key)].filter { !$0.isEmpty }.joined(separator: " ")
     }
 
-    /// `(1KiB to 1MiB; default: 64KiB; env: CAIRN_NAME)`
+    /// Returns a key's notes, such as `(1KiB to 1MiB; default: 64KiB; env: CAIRN_NAME)`.
     private func notes(_ key: Declaration) -> String {
         var notes = key.isSwitch || key.allowed.isEmpty ? [] : [key.allowed]
         switch key.fallback {
@@ -124,8 +124,8 @@ struct Help<Action: Sendable> {
         command.arguments.contains { $0.name == key.name }
     }
 
-    /// A title, and under it names with paragraphs beside them. A long name stands on a line of
-    /// its own.
+    /// Formats a title, followed by names with their descriptions beside them. A long name gets its
+    /// own line.
     private func block(_ title: String, _ rows: [Row]) -> String {
         let nameWidth = min(rows.map { $0.name.count }.max() ?? 0, 24)
         var lines = [title.uppercased() + ":"]

@@ -55,11 +55,11 @@ package protocol Declared: Sendable {
 /// A key's description, independent of the type of its values.
 package struct Declaration: Declared {
     package enum Reach: Sendable {
-        /// Flags, variables and the file. For configuration.
+        /// The key can be set by a flag, a variable or the file. This suits configuration.
         case everywhere
-        /// Flags and variables. For keys that locate the file.
+        /// The key can be set by a flag or a variable. This suits keys that locate the file.
         case outsideFile
-        /// Flags only. For keys that request an action.
+        /// The key can be set only by a flag. This suits keys that request an action.
         case flag
     }
 
@@ -89,7 +89,7 @@ package struct Declaration: Declared {
     package let fallback: Fallback
     package let help: String
     package let reach: Reach
-    /// Its value is never shown: not in messages, not in the effective configuration.
+    /// A secret's value is never shown, neither in messages nor in the effective configuration.
     package let isSecret: Bool
     /// The letters of a switch's short forms, such as the `l` of `-l`.
     let short: String

@@ -1,7 +1,7 @@
 internal import JSON
 
 extension Kind {
-    /// Items between commas; in JSON an array.
+    /// A comma-separated list, or an array in JSON.
     package static func list<Item: Hashable & Sendable>(
         of item: Kind<Item>, count: ClosedRange<Int> = 1...64, allowsDuplicates: Bool = false
     ) -> Kind where Value == [Item] {
@@ -30,7 +30,7 @@ extension Kind {
             write: { JSONValue(.array($0.map(item.write))) })
     }
 
-    /// `name=value` between commas; in JSON an object.
+    /// Comma-separated `name=value` pairs, or an object in JSON.
     package static func map<Item: Sendable>(
         of item: Kind<Item>, name: String, count: ClosedRange<Int> = 0...64
     ) -> Kind where Value == [String: Item] {

@@ -73,7 +73,7 @@ package struct Percentage: Comparable, Hashable, Sendable {
 }
 
 extension Kind<Percentage> {
-    /// `5%` or `2.25%`, at most two digits behind the point.
+    /// A percentage such as `5%` or `2.25%`, with at most two decimal places.
     package static func percentage(_ range: ClosedRange<Percentage>) -> Kind {
         let allowed = range.text(text)
         let required = requirement("a percentage", allowed)
@@ -147,7 +147,7 @@ private let sizes = Units(
         ("MB", 1_000_000), ("KiB", 1 << 10), ("kB", 1_000),
     ])
 
-/// In nanoseconds.
+/// The units of durations, with factors in nanoseconds.
 private let durations: Units = {
     let units = [
         ("h", 3_600_000_000_000), ("m", 60_000_000_000), ("s", 1_000_000_000), ("ms", 1_000_000),
@@ -162,7 +162,7 @@ extension ClosedRange {
     }
 }
 
-/// Digits only: `Int` alone would take `+5`.
+/// Accepts only digits, whereas `Int` would also accept `+5`.
 private func digits(_ text: some StringProtocol) -> Int? {
     text.utf8.allSatisfy { UInt8(ascii: "0")...UInt8(ascii: "9") ~= $0 } ? Int(text) : nil
 }

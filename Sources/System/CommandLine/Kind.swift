@@ -11,7 +11,7 @@ package struct Kind<Value: Sendable>: Sendable {
         case list
     }
 
-    /// Stands for the value in help: `PATH`.
+    /// The value's placeholder in help, such as `PATH`.
     package let placeholder: String
     /// The type's name in messages: `a size`. Empty if `allowed` is enough.
     package let noun: String
@@ -24,11 +24,11 @@ package struct Kind<Value: Sendable>: Sendable {
 
 /// A value before it is parsed.
 package enum RawValue: Sendable {
-    /// From a flag, an argument or a variable.
+    /// Text from a flag, an argument or a variable.
     case text(String)
-    /// From the positional arguments of a list. These aren't split at commas.
+    /// The positional arguments of a list. These aren't split at commas.
     case words([String])
-    /// From a file.
+    /// A value from the configuration file.
     case json(JSONValue)
 }
 
@@ -69,7 +69,7 @@ extension Kind {
     }
 }
 
-/// `must be a size, 1KiB to 16TiB`
+/// Returns a sentence such as `must be a size, 1KiB to 16TiB`.
 func requirement(_ noun: String, _ allowed: String) -> String {
     "must be " + [noun, allowed].filter { !$0.isEmpty }.joined(separator: ", ")
 }
@@ -99,7 +99,7 @@ extension JSONValue {
         }
     }
 
-    /// As a flag or a variable would hold it.
+    /// The value as it would be written in a flag or a variable.
     package var plainText: String {
         switch content {
         case .null: ""

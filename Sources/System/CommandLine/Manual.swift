@@ -1,6 +1,6 @@
 /// A page for `man`.
 package struct ManualPage: Sendable {
-    /// `cairn-admin-node.1`
+    /// The file name, such as `cairn-admin-node.1`.
     package let file: String
     package let text: String
 }

@@ -71,12 +71,12 @@ package struct Program<Action: Sendable>: Sendable {
 
 /// Arguments, variables and files: everything outside of the program that affects its settings.
 package struct Surroundings: Sendable {
-    /// Without the program's own name.
+    /// The arguments, without the program's name.
     package let arguments: [String]
     package let variables: [String: String]
-    /// Columns that help may fill.
+    /// The number of columns available for help text.
     package let width: Int
-    /// Gives a file's bytes, or refuses with a reason that continues "cannot read PATH: ". Reads
+    /// Returns a file's bytes, or throws with a reason that continues "cannot read PATH: ". Reads
     /// at most one byte more than the limit.
     package let readFile: @Sendable (_ path: String, _ byteCountMax: Int) throws(Refusal) -> [UInt8]
 
@@ -95,9 +95,9 @@ package struct Surroundings: Sendable {
 
 package enum Invocation<Action: Sendable>: Sendable {
     case action(Action, Settings)
-    /// For standard output; exit code 0.
+    /// Text for standard output, with exit code 0.
     case answer(String)
-    /// For standard error; exit code 64.
+    /// An error for standard error, with exit code 64.
     case refusal(String)
 }
 
@@ -164,7 +164,7 @@ struct CommandPath<Action: Sendable>: Sendable {
         return nil
     }
 
-    /// Further problems are only counted, because people fix the first few and try again.
+    /// Further problems are only counted, because users fix the first few and try again.
     private var problemsShownMax: Int { 20 }
 
     /// Lists the problems one per line, followed by the command that shows help.

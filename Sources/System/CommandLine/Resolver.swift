@@ -14,8 +14,8 @@ struct Resolver<Action: Sendable> {
     /// The variables of all commands of the program.
     private let variablesKnown: Set<String>
 
-    /// In this order: unknown flags, bad flag values, variables, the file, missing keys, and
-    /// conflicts.
+    /// The problems, in this order: unknown flags, bad flag values, variables, the file, missing
+    /// keys, and conflicts.
     private(set) var problems: [String] = []
     private var warnings: [String] = []
     private var fromFlags: [String: Found] = [:]
@@ -23,7 +23,7 @@ struct Resolver<Action: Sendable> {
     private var fromFile: [String: Found] = [:]
 
     private struct Found {
-        /// Nil when it was refused.
+        /// The parsed value, or nil if it was invalid.
         let stored: Declaration.Stored?
         let source: Source
     }
@@ -38,7 +38,7 @@ struct Resolver<Action: Sendable> {
         keysByName = Dictionary(uniqueKeysWithValues: keys.map { ($0.name, $0) })
     }
 
-    /// Complete only when there are no `problems`.
+    /// The result is complete only if there are no `problems`.
     mutating func resolve(
         _ words: ArraySlice<String>, _ surroundings: Surroundings
     ) -> Settings {
@@ -95,7 +95,8 @@ struct Resolver<Action: Sendable> {
 
 extension Resolver {
     private struct Flags {
-        /// In the order of their first mention. A list has one text for each mention.
+        /// The given keys, in the order of their first occurrence. A list has one text per
+        /// occurrence.
         var given: [(key: Declaration, texts: [String], written: String)] = []
         var arguments: [String] = []
         var hasUnknown = false

@@ -1,7 +1,7 @@
 /// A constraint on several keys.
 package struct Rule: Sendable {
     let names: [String]
-    /// What is allowed: `set both or neither`.
+    /// The rule as a sentence, such as `set both or neither`.
     let sentence: String
     let holds: @Sendable (Settings) -> Bool
 

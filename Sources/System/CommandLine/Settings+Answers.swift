@@ -25,7 +25,7 @@ extension Settings {
         guard ["y", "yes"].contains(readLine()?.lowercased() ?? "") else { throw Cancelled() }
     }
 
-    /// Answers with `text`, or with `json` if `--json` is given.
+    /// Prints `text`, or `json` if `--json` is given.
     package func say(_ text: String, _ json: JSONValue) {
         let text = self[Terminal.json] ? json.text : text
         if !text.isEmpty { Terminal.put(text + "\n") }

@@ -31,7 +31,7 @@ package struct Settings: Sendable {
     package let command: String
     /// Mistakes that don't stop the command.
     package let warnings: [String]
-    /// In the order of the help.
+    /// The entries, in the order in which the help lists them.
     private let entries: [Entry]
     private let entriesByName: [String: Entry]
 
@@ -83,7 +83,7 @@ extension Settings.Entry {
         return declaration.isSecret ? JSONValue(.string(mask)) : stored.json
     }
 
-    /// For a message about several keys.
+    /// The entry's text in a message about several keys.
     var shownText: String {
         guard let stored else { return "\(declaration.name) is not set" }
         let text = declaration.isSecret ? mask : shown(stored.json.plainText)

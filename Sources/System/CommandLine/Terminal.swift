@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// A mistake that only shows once the command runs. Ends the program with `wrongUsage`.
+/// A usage error that is detected only when the command runs. Ends the program with `wrongUsage`.
 package struct WrongUsage: Error, CustomStringConvertible {
     package let description: String
 
@@ -9,7 +9,7 @@ package struct WrongUsage: Error, CustomStringConvertible {
     }
 }
 
-/// The process's interface to people and scripts: arguments, data on standard output, messages on
+/// The process's interface to users and scripts: arguments, data on standard output, messages on
 /// standard error, and an exit code.
 package enum Terminal {
     package enum ExitCode: Int32, Sendable {

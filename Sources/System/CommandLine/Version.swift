@@ -1,2 +1,2 @@
-/// The version of everything built from this package, in its one place.
+/// The single definition of this package's version.
 package let version = "0.1.0"

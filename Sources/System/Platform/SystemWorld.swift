@@ -1,6 +1,6 @@
 package import World
 
-/// The system's random bits; `getrandom` behind the standard library.
+/// The system's random number generator: `getrandom`, through the standard library.
 package final class SystemRandom: RandomSource {
     package init() {}
 
@@ -11,7 +11,8 @@ package final class SystemRandom: RandomSource {
 }
 
 extension World {
-    /// The real world: files below the existing `folder`, and links that use `tls` if it is given.
+    /// The production world: files below the existing `folder`, and connections that use `tls` if
+    /// it is given.
     package static func system(folder: String, tls: TLS?) throws(FileError) -> World {
         World(
             clock: SystemClock.shared, files: try SystemFiles(root: folder),

@@ -1,7 +1,7 @@
 internal import CRocksDB
 
-/// Writes that become visible together, in their order. Reused after `clear` and after a write: its
-/// memory stays.
+/// Writes that are applied atomically and in order. The batch keeps its memory for reuse after
+/// `clear` and after a write.
 ///
 /// `@unchecked Sendable` because the batch has one owner and every change of it is `mutating`.
 @safe package struct Batch: ~Copyable, @unchecked Sendable {

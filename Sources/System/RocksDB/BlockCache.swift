@@ -12,12 +12,12 @@ internal import CRocksDB
         defer { unsafe rocksdb_lru_cache_options_destroy(options) }
         unsafe rocksdb_lru_cache_options_set_capacity(options, byteCountMax)
         guard let handle = unsafe rocksdb_cache_create_lru_opts(options) else {
-            preconditionFailure("RocksDB makes no cache")
+            preconditionFailure("RocksDB cannot create a cache")
         }
         unsafe self.handle = handle
     }
 
-    /// A database keeps the cache alive by itself.
+    /// A database that uses the cache holds its own reference to it.
     deinit { unsafe rocksdb_cache_destroy(handle) }
 
     package var byteCountMax: Int {

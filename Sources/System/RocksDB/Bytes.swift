@@ -13,7 +13,7 @@ extension RawSpan {
     }
 }
 
-/// What an empty span points to. Nothing is read from it and nothing frees it.
+/// The address that stands in for an empty span. It is never read or freed.
 private nonisolated(unsafe) let noChars = UnsafeMutablePointer<CChar>.allocate(capacity: 1)
 
 /// Calls `body` with `strings` as an array of C strings, valid during the call.

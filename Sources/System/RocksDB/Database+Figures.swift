@@ -21,7 +21,7 @@ extension Database {
         return Int(byteCount)
     }
 
-    /// One of RocksDB's properties ("rocksdb.…") as text; nil for an unknown name.
+    /// Returns a RocksDB property ("rocksdb.…") as text, or nil for an unknown name.
     package func property(_ name: String, in family: Family) -> String? {
         guard let text = unsafe rocksdb_property_value_cf(handle, native(family), name) else {
             return nil
@@ -30,7 +30,7 @@ extension Database {
         return unsafe String(cString: text)
     }
 
-    /// One of RocksDB's properties that are numbers.
+    /// Returns a numeric RocksDB property, or nil for an unknown name.
     package func figure(_ name: String, in family: Family) -> UInt64? {
         var figure: UInt64 = 0
         let failure = unsafe rocksdb_property_int_cf(handle, native(family), name, &figure)
@@ -44,14 +44,14 @@ extension Database {
         Int(figure("rocksdb.background-errors", in: allFamilies[0]) ?? 0)
     }
 
-    /// Counters and histograms since opening, under RocksDB's names. Empty unless counting is on. A
-    /// histogram's values have suffixes such as `.P50` and `.COUNT`.
+    /// Counters and histograms since opening, under RocksDB's names. Empty unless statistics are
+    /// enabled. A histogram's values have suffixes such as `.P50` and `.COUNT`.
     package func statistics() -> [String: Double] {
         var statistics: [String: Double] = [:]
         for line in statisticsText()?.split(separator: "\n") ?? [] {
             let words = line.split(separator: " ")
             guard let name = words.first else { continue }
-            // "name COUNT : 7", or "name P50 : 1.0 P95 : 2.0 … COUNT : 7 SUM : 9".
+            // A line is either "name COUNT : 7" or "name P50 : 1.0 P95 : 2.0 … COUNT : 7 SUM : 9".
             let parts = stride(from: 1, to: words.count - 2, by: 3)
             for part in parts {
                 let key = parts.underestimatedCount == 1 ? String(name) : "\(name).\(words[part])"

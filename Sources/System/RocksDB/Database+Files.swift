@@ -4,7 +4,7 @@ package import KeyValue
 /// Operations that move data between memory, the database's files and other folders.
 extension Database {
     /// Writes all changes in memory to files. When it returns, all families survive a crash with
-    /// the same batches. Without `isWaiting`, the writes may end later.
+    /// the same batches. Without `isWaiting`, the flush may complete after the call returns.
     package func flush(isWaiting: Bool = true) throws(StoreError) {
         guard options.log == .off, allFamilies.count > 1 else {
             let flushOptions = unsafe rocksdb_flushoptions_create()
@@ -18,8 +18,8 @@ extension Database {
             return
         }
         // The C interface flushes one family at a time, which would keep half of a batch. A
-        // checkpoint flushes all families together. Its folder isn't used, and costs a link per
-        // file.
+        // checkpoint flushes all families together. Its folder isn't used, and costs a hard link
+        // per file.
         let folder = path + "/flushing"
         let scratch = unsafe rocksdb_options_create()
         defer { unsafe rocksdb_options_destroy(scratch) }
@@ -31,18 +31,18 @@ extension Database {
     /// Flushes, and creates a copy of the database in the folder `target`, through hard links where
     /// possible. The parent of `target` has to exist, and `target` must not.
     package func checkpoint(to target: String) throws(StoreError) {
-        let checkpoint = try unsafe checked("make a checkpoint of \(path)") {
+        let checkpoint = try unsafe checked("create a checkpoint of \(path)") {
             unsafe rocksdb_checkpoint_object_create(handle, $0)
         }
         defer { unsafe rocksdb_checkpoint_object_destroy(checkpoint) }
-        // 0: flush whatever the length of the log. With the log off that length is always 0, and
-        // any other bound would leave out what is in memory.
-        try unsafe checked("make a checkpoint in \(target)") {
+        // The argument 0 forces a flush, regardless of the write-ahead log's size. With that log
+        // off its size is always 0, so any other threshold would omit the data in memory.
+        try unsafe checked("create a checkpoint in \(target)") {
             unsafe rocksdb_checkpoint_create(checkpoint, target, 0, $0)
         }
     }
 
-    /// Adds the files of a `SortedFileWriter`, all or none, and replaces existing keys. The files
+    /// Adds the files of a `SortedFileWriter`, atomically, and replaces existing keys. The files
     /// are moved, and must be on the disk of the database.
     package func ingest(_ paths: [String], in family: Family) throws(StoreError) {
         let ingestOptions = unsafe rocksdb_ingestexternalfileoptions_create()
@@ -54,7 +54,7 @@ extension Database {
         // flushed first.
         unsafe rocksdb_ingestexternalfileoptions_set_allow_global_seqno(ingestOptions, 1)
         unsafe rocksdb_ingestexternalfileoptions_set_allow_blocking_flush(ingestOptions, 1)
-        try unsafe checked("take over \(paths.count) files into \(path)") { message in
+        try unsafe checked("ingest \(paths.count) files into \(path)") { message in
             unsafe withCStrings(paths) { paths in
                 unsafe rocksdb_ingest_external_file_cf(
                     handle, native(family), paths, paths.count, ingestOptions, message)
@@ -64,7 +64,7 @@ extension Database {
 
     /// Deletes the files whose keys all lie between `lower` and `upper`. This frees space at once,
     /// whereas a batch's `delete(from:to:)` waits for compaction. Snapshots lose the keys too, so
-    /// use it only for data that nobody reads.
+    /// use it only for data that has no readers.
     package func deleteFiles(
         from lower: RawSpan, to upper: RawSpan, in family: Family
     ) throws(StoreError) {

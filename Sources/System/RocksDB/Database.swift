@@ -8,25 +8,26 @@ package import KeyValue
 ///    allowed.
 /// 2. Every call may block on the disk, and a write also on pending compactions. Never call one on
 ///    an event loop.
-/// 3. Without RocksDB's log, a crash loses unflushed batches. The remaining state is that after
-///    some earlier batch, over all families. So each batch should include the index up to which it
-///    applies.
+/// 3. Without RocksDB's log, a crash loses unflushed batches. The surviving state is a prefix of
+///    the batches, consistent across all families. So each batch should include the index up to
+///    which it applies.
 ///
 /// `@unchecked Sendable` because the handles never change and RocksDB serialises access to them.
 @safe package final class Database: @unchecked Sendable {
     package let path: String
     package let options: Options
-    /// In the order given to `init`. `Family.index` is an index into this array.
+    /// The column family names, in the order given to `init`. `Family.index` is an index into this
+    /// array.
     private let familyNames: [String]
     private let families: [OpaquePointer]
     let handle: OpaquePointer
-    /// Kept because the options object owns the statistics.
+    /// The options object is retained because it owns the statistics.
     private let nativeOptions: NativeOptions
     private let writeOptions: OpaquePointer
     private let readOptions: OpaquePointer
 
-    /// Opens the database in the folder `path`, whose parent must be there. All families of the
-    /// database must be named; `default`, which every database has, need not be.
+    /// Opens the database in the folder `path`, whose parent must exist. All families of the
+    /// database must be listed, except for `default`, which every database has.
     package init(
         path: String, options: Options, families: [FamilyOptions] = [FamilyOptions()]
     ) throws(StoreError) {
@@ -77,7 +78,7 @@ package import KeyValue
         unsafe rocksdb_close(handle)
     }
 
-    /// The family of that name, which was given to `init`.
+    /// Returns the column family with this name, which must have been passed to `init`.
     package func family(_ name: String = FamilyOptions.defaultName) -> Family {
         guard let index = familyNames.firstIndex(of: name) else {
             preconditionFailure("the database was opened without a family “\(name)”")
@@ -90,7 +91,7 @@ package import KeyValue
     package func write(_ batch: inout Batch) throws(StoreError) {
         precondition(batch.database === self, "the batch belongs to another database")
         let native = unsafe batch.native
-        // Turn off this thread's unused performance counters: they cost two look-ups per key
+        // Turn off this thread's unused performance counters: they cost two lookups per key
         // comparison.
         rocksdb_set_perf_level(Int32(rocksdb_disable))
         try unsafe checked("write to \(path)") {
@@ -107,8 +108,8 @@ package import KeyValue
         try unsafe withValue(of: key, in: family, readOptions, body)
     }
 
-    /// Walks over the keys from `lower` (included) to `upper` (excluded; to the end if empty), as
-    /// they are at this moment.
+    /// Returns an iterator over the current keys from `lower` (inclusive) to `upper` (exclusive).
+    /// An empty `upper` means unbounded.
     package func iterator(
         in family: Family, from lower: RawSpan = RawSpan(), to upper: RawSpan = RawSpan(),
         options: ScanOptions = ScanOptions()
@@ -125,7 +126,7 @@ package import KeyValue
         Batch(self)
     }
 
-    // MARK: - For the types of this module
+    // MARK: - Module internals
 
     func native(_ family: Family) -> OpaquePointer {
         unsafe families[family.index]
@@ -143,7 +144,7 @@ package import KeyValue
         return unsafe String(cString: text)
     }
 
-    /// For point reads.
+    /// Creates the read options for point lookups.
     static func makeReadOptions() -> OpaquePointer {
         let options: OpaquePointer = unsafe rocksdb_readoptions_create()
         // This is the default, but it is set explicitly because nothing else keeps damaged bytes

@@ -1,21 +1,22 @@
 internal import CRocksDB
 package import KeyValue
 
-/// How an iterator reads.
+/// The options of an iterator.
 package struct ScanOptions: Sendable {
-    /// Keeps the scan within keys that share the prefix of the sought one (see
-    /// `FamilyOptions.prefix`). This is faster, because filters know prefixes. Keys outside the
-    /// prefix must be ignored.
+    /// Keeps the scan within keys that share the prefix of the seek key (see
+    /// `FamilyOptions.prefix`). This is faster, because the Bloom filters include prefixes. Keys
+    /// outside the prefix must be ignored.
     package var isWithinPrefix = false
-    /// Off for long scans that would push everything else out of the cache.
+    /// Whether scanned blocks enter the cache. Turn it off for long scans, which would evict
+    /// everything else.
     package var fillsCache = true
-    /// The read-ahead size. With 0 it starts small and doubles as the scan goes on.
+    /// The read-ahead size. With 0 it starts small and doubles as the scan proceeds.
     package var readAheadByteCount = 0
 
     package init() {}
 }
 
-/// A position among the keys of a family, as they were when it was made.
+/// A cursor over the keys of a column family, as they were when the iterator was created.
 ///
 /// Each move returns whether there is an entry at the new position, and throws on a read error. So
 /// a loop that ends has seen every entry:
@@ -27,7 +28,7 @@ package struct ScanOptions: Sendable {
 ///         isAtEntry = try iterator.next()
 ///     }
 ///
-/// An iterator holds on to the files and memory tables of its moment: minutes are fine.
+/// An iterator pins the files and memory tables that it sees. Keeping it for minutes is fine.
 ///
 /// `@unchecked Sendable` because the iterator has one owner and every move of it is `mutating`.
 @safe package struct Iterator: ~Copyable, @unchecked Sendable {
@@ -83,13 +84,13 @@ package struct ScanOptions: Sendable {
         return try settle()
     }
 
-    /// To the first entry at or after `key`.
+    /// Seeks to the first entry at or after `key`.
     package mutating func seek(to key: RawSpan) throws(StoreError) -> Bool {
         unsafe key.withChars { key, count in unsafe rocksdb_iter_seek(handle, key, count) }
         return try settle()
     }
 
-    /// To the last entry at or before `key`.
+    /// Seeks to the last entry at or before `key`.
     package mutating func seek(toLastUpTo key: RawSpan) throws(StoreError) -> Bool {
         unsafe key.withChars { key, count in unsafe rocksdb_iter_seek_for_prev(handle, key, count) }
         return try settle()

@@ -28,7 +28,7 @@ internal import KeyValue
         switch prefix {
         case .none: break
         case .fixed(let byteCount):
-            // The options own it from here on.
+            // The options take ownership of the prefix extractor.
             unsafe rocksdb_options_set_prefix_extractor(
                 handle, rocksdb_slicetransform_create_fixed_prefix(byteCount))
         case .capped(let byteCount):
@@ -63,7 +63,7 @@ internal import KeyValue
         unsafe rocksdb_options_set_max_background_jobs(
             handle, Int32(options.backgroundJobCountMax))
         unsafe rocksdb_options_set_max_open_files(handle, Int32(options.openFileCountMax))
-        // Data only; RocksDB syncs folders itself.
+        // Use `fdatasync` for files; RocksDB syncs folders itself.
         unsafe rocksdb_options_set_use_fsync(handle, 0)
         // Write back incrementally, so that one large sync at the end doesn't delay the journal.
         unsafe rocksdb_options_set_bytes_per_sync(handle, 1 << 20)
@@ -72,7 +72,8 @@ internal import KeyValue
         unsafe rocksdb_options_compaction_readahead_size(handle, 2 << 20)
         // Deleting large files blocks, so don't do it on the thread that releases an iterator.
         unsafe rocksdb_options_set_avoid_unnecessary_blocking_io(handle, 1)
-        // Rewritten on open when larger. The default of 1 GiB makes opening slow.
+        // The manifest is rewritten when it exceeds this size. The default of 1 GiB makes opening
+        // slow.
         unsafe rocksdb_options_set_max_manifest_file_size(handle, 64 << 20)
         // Keep the LOG file empty: level 4 logs only fatal errors, and a size limit would make
         // RocksDB write a header anyway. After one log line fails on a full disk, Debian's RocksDB
@@ -92,13 +93,15 @@ internal import KeyValue
 
     private static func set(_ handle: OpaquePointer, _ family: FamilyOptions) {
         unsafe rocksdb_options_set_write_buffer_size(handle, family.memtableByteCount)
-        // One being written, three being flushed: a flush that is slow once does not stall writes.
+        // Allow one active memory table and three being flushed, so that a single slow flush
+        // doesn't stall writes.
         unsafe rocksdb_options_set_max_write_buffer_number(handle, 4)
         // Merging tables in memory first would make a flush wait for the next table.
         unsafe rocksdb_options_set_min_write_buffer_number_to_merge(handle, 1)
-        // Nine tenths of the data in the last level: a tenth more space than the data needs.
+        // Keep nine tenths of the data in the last level, which limits the space overhead to a
+        // tenth.
         unsafe rocksdb_options_set_level_compaction_dynamic_level_bytes(handle, 1)
-        // A look-up searches each file of the newest level. In a store of ten million files, the
+        // A lookup searches each file of the newest level. In a store of ten million files, the
         // default of four takes 12 µs for an existing row and 11 for a missing one; without such
         // files it takes 9 and 3. The additional compactions write little in comparison.
         unsafe rocksdb_options_set_level0_file_num_compaction_trigger(handle, 2)
@@ -116,8 +119,8 @@ internal import KeyValue
         unsafe rocksdb_options_set_enable_blob_gc(handle, 1)
         unsafe rocksdb_options_set_blob_gc_age_cutoff(handle, 0.05)
         unsafe rocksdb_options_set_blob_gc_force_threshold(handle, 0.5)
-        // Memory tables get filters too, with this fraction of their size: misses are as common
-        // there as in files.
+        // Memory tables get Bloom filters too, with this fraction of their size: misses are as
+        // common there as in files.
         unsafe rocksdb_options_set_memtable_prefix_bloom_size_ratio(handle, 0.02)
         unsafe rocksdb_options_set_memtable_whole_key_filtering(handle, 1)
     }
@@ -128,20 +131,20 @@ internal import KeyValue
         let table = unsafe rocksdb_block_based_options_create()
         defer { unsafe rocksdb_block_based_options_destroy(table) }
         unsafe rocksdb_block_based_options_set_block_size(table, family.blockByteCount)
-        // 5: the faster Bloom filter, since RocksDB 6.6.
+        // Format version 5 has the faster Bloom filter, since RocksDB 6.6.
         unsafe rocksdb_block_based_options_set_format_version(table, 5)
-        // XXH3, of every block; read options verify it.
+        // Every block gets an XXH3 checksum, which the read options verify.
         unsafe rocksdb_block_based_options_set_checksum(table, 4)
         unsafe rocksdb_block_based_options_set_block_cache(table, cache.handle)
         // Indexes and filters count as part of the cache, so that it bounds the memory. They are
-        // evicted after data blocks, and those of the newest files never.
+        // evicted after data blocks, and never for the newest files.
         unsafe rocksdb_block_based_options_set_cache_index_and_filter_blocks(table, 1)
         unsafe rocksdb_block_based_options_set_cache_index_and_filter_blocks_with_high_priority(
             table, 1)
         unsafe rocksdb_block_based_options_set_pin_l0_filter_and_index_blocks_in_cache(table, 1)
-        // In partitions, of which a look-up needs one. Rows are small, so the filter of a file
-        // takes megabytes. That is more than a shard of the cache holds, and each look-up would
-        // read it again.
+        // Partition indexes and filters, so that a lookup reads only one partition. Rows are small,
+        // so the filter of a file takes megabytes. That is more than a shard of the cache holds,
+        // and each lookup would read it again.
         unsafe rocksdb_block_based_options_set_index_type(
             table, Int32(rocksdb_block_based_table_index_type_two_level_index_search))
         unsafe rocksdb_block_based_options_set_partition_filters(table, 1)
@@ -151,10 +154,10 @@ internal import KeyValue
         unsafe rocksdb_block_based_options_set_data_block_index_type(
             table, Int32(rocksdb_block_based_table_data_block_index_type_binary_search_and_hash))
         unsafe rocksdb_block_based_options_set_data_block_hash_ratio(table, 0.75)
-        // Filters of whole keys beside those of prefixes: most lookups are for whole keys.
+        // Put whole keys into the filters as well as prefixes: most lookups are for whole keys.
         unsafe rocksdb_block_based_options_set_whole_key_filtering(table, 1)
         if family.bloomBitsPerKey > 0 {
-            // The table's options own it from here on.
+            // The table options take ownership of the filter policy.
             unsafe rocksdb_block_based_options_set_filter_policy(
                 table, rocksdb_filterpolicy_create_bloom_full(family.bloomBitsPerKey))
         }

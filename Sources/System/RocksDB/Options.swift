@@ -1,4 +1,4 @@
-/// How a database is opened.
+/// The options for opening a database.
 package struct Options: Sendable {
     package enum Creation: Sendable {
         /// The database must exist.
@@ -10,8 +10,8 @@ package struct Options: Sendable {
 
     /// RocksDB's own write-ahead log.
     package enum Log: Sendable {
-        /// For callers that replay their own log. A crash loses unflushed writes, and leaves a
-        /// prefix of the writes over all families.
+        /// No write-ahead log, for callers that replay their own log. A crash loses unflushed
+        /// writes, and leaves a prefix of the writes over all families.
         case off
         /// Writes survive a crash of the process, but not of the machine.
         case buffered
@@ -26,7 +26,7 @@ package struct Options: Sendable {
     /// The size limit of all families' memory tables together. Above it the oldest family is
     /// flushed.
     package var memtableByteCountMax: Int = 256 << 20
-    /// Threads for flushes and compactions together, at least 2; a quarter of them flush.
+    /// The number of threads for flushes and compactions, at least 2. A quarter of them flush.
     package var backgroundJobCountMax: Int = 2
     /// Above this number of descriptors, files are closed and reopened as needed.
     package var openFileCountMax: Int = 1024
@@ -44,17 +44,17 @@ package struct FamilyOptions: Sendable {
     /// The first bytes of a key that lookups and scans have in common.
     package enum Prefix: Sendable {
         case none
-        /// Exactly this many bytes. Shorter keys have no prefix.
+        /// The prefix has exactly this many bytes. Shorter keys have no prefix.
         case fixed(byteCount: Int)
-        /// This many bytes, or the whole key if it is shorter.
+        /// The prefix has this many bytes, or is the whole key if that is shorter.
         case capped(byteCount: Int)
     }
 
     package enum Compression: Sendable {
         case none
-        /// Costs almost no time, and saves a third to a half of the space.
+        /// LZ4 costs almost no time, and saves a third to a half of the space.
         case lz4
-        /// A third better than LZ4, at five times the cost.
+        /// zstd compresses a third better than LZ4, at five times the cost.
         case zstd
     }
 
@@ -62,7 +62,8 @@ package struct FamilyOptions: Sendable {
 
     package var name: String
     package var prefix: Prefix = .none
-    /// 10 bits mean that one lookup in a hundred for a missing key reads a block; 0 for no filter.
+    /// The size of the Bloom filter. With 10 bits, one in a hundred lookups of a missing key reads
+    /// a block. 0 disables the filter.
     package var bloomBitsPerKey: Double = 10
     package var compression: Compression = .lz4
     /// The compression of the last level, which holds nine tenths of the data.

@@ -8,16 +8,16 @@ internal import CRocksDB
     let handle: OpaquePointer
 
     package init(byteCountPerSecond: Int) {
-        precondition(byteCountPerSecond > 0, "a limit of nothing would stop every flush")
-        // Refilled every 100 ms: shorter costs wake-ups, longer makes bursts. Fairness 10:
-        // compaction, which waits behind flushes, goes first once in ten times and is never
-        // starved.
+        precondition(byteCountPerSecond > 0, "a limit of zero would stop every flush")
+        // The limiter refills every 100 ms: a shorter period costs wake-ups, a longer period causes
+        // bursts. With fairness 10, compaction goes before flushes once in ten times, and so is
+        // never starved.
         guard
             let handle = unsafe rocksdb_ratelimiter_create(Int64(byteCountPerSecond), 100_000, 10)
-        else { preconditionFailure("RocksDB makes no rate limiter") }
+        else { preconditionFailure("RocksDB cannot create a rate limiter") }
         unsafe self.handle = handle
     }
 
-    /// A database keeps the limiter alive by itself.
+    /// A database that uses the limiter holds its own reference to it.
     deinit { unsafe rocksdb_ratelimiter_destroy(handle) }
 }

@@ -3,8 +3,8 @@ package import KeyValue
 
 /// The store on disk: one RocksDB database for all groups of a node, without a log of its own.
 ///
-/// Keys begin with the eight bytes of their group. Filters know whole keys and these prefixes, so a
-/// scan of one group skips files without keys of the group.
+/// Keys begin with the eight bytes of their group. Bloom filters include whole keys and these
+/// prefixes, so a scan of one group skips files without keys of the group.
 package final class RocksStore: Store {
     package struct Settings: Sendable {
         /// The size of the cache of uncompressed blocks.
@@ -21,7 +21,7 @@ package final class RocksStore: Store {
         package init() {}
     }
 
-    /// How many bytes at the start of a key name its group.
+    /// The length of the key prefix that identifies a group.
     package static let prefixByteCount = 8
 
     private let database: Database
@@ -51,7 +51,7 @@ package final class RocksStore: Store {
         // Without CURRENT, RocksDB would treat the folder as a new store and delete its files.
         guard names.contains("CURRENT") || !names.contains(where: { $0.hasSuffix(".sst") }) else {
             throw StoreError(
-                .corrupt, "\(folder) holds data, but CURRENT, which says how it fits, is missing")
+                .corrupt, "\(folder) holds data, but RocksDB's CURRENT file is missing")
         }
         do throws(StoreError) {
             return try Database(path: folder, options: options, families: [family])
@@ -79,9 +79,9 @@ package final class RocksStore: Store {
         return names
     }
 
-    /// Checks first that the unflushed changes fit on the disk, since RocksDB may flush at any
-    /// time. If it runs out of space within a file, it refuses writes until space has been free for
-    /// some seconds.
+    /// Writes a batch. Checks first that the unflushed changes fit on the disk, since RocksDB may
+    /// flush at any time. If it runs out of space within a file, it refuses writes until space has
+    /// been free for some seconds.
     package func write(_ batch: WriteBatch) throws(StoreError) {
         try requireRoom()
         var native = database.batch()
@@ -103,7 +103,8 @@ package final class RocksStore: Store {
     /// The space left free for compactions and for other writers on the disk.
     private static let byteCountReserved = 32 << 20
 
-    /// Costs 5 µs, which is little because each write combines many batches.
+    /// Throws unless the disk has space for a flush. The check costs 5 µs, which is little because
+    /// each write combines many batches.
     private func requireRoom() throws(StoreError) {
         var disk = statvfs()
         // If the free space is unknown, assume that there is enough.
@@ -128,7 +129,8 @@ package final class RocksStore: Store {
     ) throws(StoreError) {
         try requireRoom()
         let file = database.path + "/loading.sst"
-        // An incomplete file would waste room. A complete one was moved into the store by then.
+        // An incomplete file would waste space. A complete file has been moved into the store by
+        // then.
         defer { _ = unsafe unlink(file) }
         let native = RocksLoader(
             try SortedFileWriter(path: file, family: familyOptions, cache: cache))
@@ -141,7 +143,7 @@ package final class RocksStore: Store {
             return false
         }
         guard isFree else {
-            throw StoreError(.failed, "a load over pairs that are there; remove the range first")
+            throw StoreError(.failed, "a bulk load overlaps existing rows; remove the range first")
         }
         try native.finish()
         // Flush first, so that earlier writes don't override the loaded keys.
@@ -225,7 +227,8 @@ private final class RocksSnapshot: StoreSnapshot {
     }
 }
 
-/// A class, so that the caller of `fill` still has what was filled.
+/// Writes a bulk load into a sorted file. It is a class, so that the caller of `fill` sees the
+/// added rows.
 private final class RocksLoader: StoreLoader {
     private var writer: SortedFileWriter?
     private var first: [UInt8]?

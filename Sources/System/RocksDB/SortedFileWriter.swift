@@ -1,7 +1,7 @@
 internal import CRocksDB
 package import KeyValue
 
-/// Writes keys in ascending order into a file that `Database.ingest` takes over.
+/// Writes keys in ascending order into a file that `Database.ingest` adds to a database.
 ///
 /// `@unchecked Sendable` because the writer has one owner and every use of it is `mutating`.
 @safe package struct SortedFileWriter: ~Copyable, @unchecked Sendable {

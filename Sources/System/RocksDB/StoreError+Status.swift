@@ -11,7 +11,7 @@ extension StoreError {
     }
 
     private static func meaning(of status: String) -> (kind: Kind, advice: String) {
-        let damaged = (Kind.corrupt, "; rebuild this copy from another")
+        let damaged = (Kind.corrupt, "; rebuild this replica from another")
         switch status.prefix(while: { $0 != ":" }) {
         case "Corruption": return damaged
         case "Resource busy", "Result incomplete", "Operation timed out", "Operation expired",
@@ -28,7 +28,7 @@ extension StoreError {
             // A failed read means that the disk has lost a block. A failed write doesn't mean that
             // stored data is damaged.
             if says("Input/output error"), says("While pread", "While reading") { return damaged }
-            return (.failed, "; look at the disk and at the permissions of the folder")
+            return (.failed, "; check the disk and the folder's permissions")
         default: return (.failed, "")
         }
     }

@@ -1,9 +1,9 @@
 internal import CLibFuzzer
 
-/// Hands libFuzzer's inputs to `target`, one after the other on this thread, until libFuzzer has
-/// had enough. A trap in `target` is a finding.
+/// Passes libFuzzer's inputs to `target`, one at a time on this thread, until libFuzzer stops. A
+/// trap in `target` is a finding.
 ///
-/// Called from an ordinary `main`: SwiftPM gives every executable one, so libFuzzer's own main
+/// Call this from an ordinary `main`. SwiftPM gives every executable one, so libFuzzer's own main
 /// cannot be used.
 package func fuzz(_ target: @escaping (RawSpan) -> Void) {
     unsafe current = target

@@ -1,9 +1,9 @@
 import FuzzDriver
 import Platform
 
-/// Decodes each input as what a link receives: at once, and in pieces whose size is the first byte.
-/// Both ways have to show the same messages and end in the same error, and neither may hold more
-/// than a message needs.
+/// Decodes each input as the bytes of a connection: at once, and in pieces whose size is the first
+/// byte. Both ways must give the same messages and the same error, and neither may buffer more than
+/// a message needs.
 @main enum FramesFuzz {
     private static let byteCountMessageMax = 512
 

@@ -1,8 +1,8 @@
 import FuzzDriver
 import Schema
 
-/// Decodes each input as the message that its first byte selects. What is accepted must be a value
-/// like any other: it encodes, and comes back the same.
+/// Decodes each input as the message that its first byte selects. An accepted message must survive
+/// a round trip through encoding and decoding.
 @main enum SchemaFuzz {
     static func main() {
         var coder = Coder()

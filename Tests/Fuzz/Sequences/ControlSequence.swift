@@ -128,7 +128,7 @@ package struct ControlSequence {
         try apply(.state(model.nodes.keys.max() ?? 0, .active))
     }
 
-    /// Computes and proposes the next placement, as the leader does (3).
+    /// Computes and proposes the next placement, as the leader does (invariant 3).
     private mutating func planPlacement() throws {
         let members = model.placementMembers
         guard placementCountLeft > 0, !members.isEmpty else { return }

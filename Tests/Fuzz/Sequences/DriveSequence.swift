@@ -20,7 +20,8 @@ package struct DriveSequence {
     private let machine: Drive
     private let cache = Ancestors(byteCountMax: 320 << 10)
     private var rows = PendingWrites(on: MemoryStore(on: MemoryDevice()))
-    /// The replica for (3). Only some inputs have one, because it halves the speed.
+    /// The replica without a cache (invariant 3). Only some inputs have one, because it halves the
+    /// speed.
     private var uncachedRows: PendingWrites?
     private(set) var time = 1_000 * second
 

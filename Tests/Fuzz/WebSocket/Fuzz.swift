@@ -1,8 +1,8 @@
 import FuzzDriver
 import HTTP
 
-/// Feeds each input to a WebSocket session in pieces whose size its first byte says, and looks at
-/// what must be true whatever comes.
+/// Feeds each input to a WebSocket session in pieces whose size is the first byte, and checks the
+/// session's invariants.
 @main enum WebSocketFuzz {
     static func main() {
         fuzz { input in

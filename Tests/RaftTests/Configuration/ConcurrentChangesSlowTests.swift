@@ -1,11 +1,12 @@
 import Raft
 import Testing
 
-/// Two leaders, each with a change that the other doesn't know: every run of a small cluster.
+/// Explores every run of a small cluster in which two leaders each have a change that the other
+/// doesn't know.
 @Suite struct ConcurrentChangesSlowTests {
     typealias Rule = MembershipModel.Rule
 
-    // The first two show that the search finds what there is to find.
+    // The first two tests show that the search finds known bugs.
 
     @Test func `single changes before the leader's own commit split the cluster`() throws {
         let rule = Rule(isJoint: false, waitsForOwnCommit: false)
@@ -13,13 +14,14 @@ import Testing
         #expect(model.search().conflict != nil)
     }
 
-    @Test func `a joint state that asks its incoming half alone splits the cluster`() throws {
+    @Test func `a joint state that needs only its incoming half splits the cluster`() throws {
         let rule = Rule(isJoint: true, voterCountMax: 2, asksOutgoingHalf: false)
         var model = try MembershipModel(rule: rule, voters: [0, 1, 2], termMax: 2)
         #expect(model.search().conflict != nil)
     }
 
-    /// The counts of states are those of a complete search: fewer mean that a step has been lost.
+    /// The state counts are those of a complete search. A lower count means that the model has lost
+    /// a step.
     @Test(
         arguments: [
             (Rule(isJoint: true), [0, 1, 2, 3], 3, 329_905),

@@ -17,7 +17,7 @@ import Testing
         #expect(promoted.started == [] && promoted.dropped == [])
     }
 
-    @Test func `a member that is removed and added at once starts anew`() throws {
+    @Test func `a member that is removed and added in one change has its progress reset`() throws {
         let change = try three.simple([.remove(3), .addVoter(3)])
         #expect(change.configuration == three)
         #expect(change.started == [3] && change.dropped == [])
@@ -49,7 +49,7 @@ import Testing
         #expect(left.dropped == [])
     }
 
-    @Test func `a joint configuration takes no change but to be left`() throws {
+    @Test func `a joint configuration accepts no change except leaving it`() throws {
         let joint = try three.enteringJoint([.addVoter(4)], autoLeave: true).configuration
         #expect(throws: ConfigurationChangeError.joint(joint)) {
             try joint.simple([.addLearner(5)])
@@ -80,9 +80,9 @@ import Testing
         #expect(first.configuration.voters == [1] && first.started == [1])
     }
 
-    /// Every configuration of three members that changes can lead to, and every change of one or
-    /// two members from there.
-    @Test func `every reachable step keeps quorums together and the books straight`() throws {
+    /// Covers every reachable configuration of three members, and every change of one or two
+    /// members from there.
+    @Test func `every reachable step keeps quorums intersecting and progress consistent`() throws {
         let changes = ([1, 2, 3] as NodeSet).flatMap { id in
             [MemberChange.addVoter(id), .addLearner(id), .remove(id)]
         }
@@ -105,7 +105,8 @@ import Testing
                 }
             }
         }
-        // Each of three votes, learns or is absent: 27 ways, less the 7 with learners and no voter.
+        // Each of three members is a voter, a learner or absent: 27 combinations, minus the 7 with
+        // learners and no voter.
         #expect(reached.count(where: { !$0.isJoint }) == 20)
     }
 
@@ -136,7 +137,8 @@ import Testing
         }
     }
 
-    /// Every configuration that is not joint and in which each of these votes, learns or is absent.
+    /// Every non-joint configuration in which each of these members is a voter, a learner or
+    /// absent.
     private func roles(of ids: NodeSet) throws -> [Configuration] {
         var result: [Configuration] = []
         for voters in subsets(of: ids) where !voters.isEmpty {
@@ -148,7 +150,7 @@ import Testing
     }
 }
 
-/// Whether no two sets of members that share nobody can decide, one in each configuration.
+/// Whether every quorum of one configuration intersects every quorum of the other.
 func quorumsIntersect(_ left: Configuration, _ right: Configuration) -> Bool {
     let members = left.voters.union(right.voters)
     return subsets(of: members).allSatisfy { side in

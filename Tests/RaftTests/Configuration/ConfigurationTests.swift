@@ -11,7 +11,7 @@ import Testing
         }
     }
 
-    @Test func `a learner-to-be that is no outgoing voter, or stays a voter, is refused`() {
+    @Test func `a future learner that is not an outgoing voter, or stays a voter, is refused`() {
         #expect(throws: ConfigurationError.learnersNextNotLeaving([3])) {
             try Configuration(voters: [1, 2], outgoing: [1], learnersNext: [3])
         }
@@ -26,7 +26,7 @@ import Testing
         }
     }
 
-    @Test func `members without a voter are refused, no members are not`() throws {
+    @Test func `members without a voter are refused, but an empty configuration is not`() throws {
         #expect(throws: ConfigurationError.noVoters) {
             try Configuration(voters: [], learners: [1])
         }

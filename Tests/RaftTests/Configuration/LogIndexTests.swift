@@ -12,7 +12,7 @@ import Testing
         #expect(Array(index...9) == [7, 8, 9])
     }
 
-    @Test func `the ends of the numbers compare without arithmetic`() {
+    @Test func `the extreme indexes compare without overflow`() {
         #expect(LogIndex.zero < .max)
         #expect(LogIndex.max != .zero)
         #expect("\(LogIndex.max)" == "∞")

@@ -1,36 +1,36 @@
 import Raft
 
-/// A cluster reduced to what membership changes can get wrong, searched to the end.
+/// A minimal model of membership changes in a cluster, which is searched exhaustively.
 ///
 /// Five machines, three or four of them voters at first. The steps are: a candidate is elected, a
 /// leader appends a change, a leader brings one follower's log up to its own. Steps are atomic and
-/// entries carry nothing but configurations: less than Raft, so that all of what is left can be
-/// tried. Changes, quorums and votes are those of `Raft`.
+/// entries carry nothing but configurations. This is simpler than Raft, so that every state can be
+/// explored. Changes, quorums and votes are those of `Raft`.
 ///
-/// What else keeps it small:
+/// These restrictions also keep the model small:
 /// - A log holds one change. Leaders that don't know each other's may each add their own.
 /// - A leader's first entry comes with its election.
 /// - Only as many voters grant as are needed. One more would only hinder older leaders.
 /// - Elections have ascending terms.
-/// - The first leader is machine 0, elected by itself and the next ones: all other beginnings are
-///   the same under other names.
+/// - The first leader is machine 0, elected by itself and the next ones: all other starts are
+///   symmetric to this one.
 struct MembershipModel {
-    /// When a leader may change what. A change always waits for the one before it in the leader's
-    /// own log.
+    /// The rules for a leader's changes. A change always waits for the previous change in the
+    /// leader's own log.
     struct Rule: Sendable {
-        /// Through a joint state, or at one blow.
+        /// Whether changes go through a joint state, or happen in one step.
         var isJoint: Bool
         var voterCountMax = 1
-        /// Whether the leader must have committed in its own term. Without it, changes of one voter
-        /// at one blow have the flaw that was found in 2015.
+        /// Whether the leader must have committed in its own term. Without it, single-server
+        /// changes have the flaw that was found in 2015.
         var waitsForOwnCommit = true
-        /// Whether a joint state asks both halves.
+        /// Whether a joint state needs a majority of the outgoing half too.
         var asksOutgoingHalf = true
     }
 
     struct Outcome {
         var stateCount = 0
-        /// Two logs of which each has been committed by a majority, and neither is in the other.
+        /// Describes two committed logs of which neither is a prefix of the other.
         var conflict: String?
     }
 
@@ -41,11 +41,12 @@ struct MembershipModel {
     private var waiting: [State] = []
     private var seen: Set<State> = []
 
-    // Logs and configurations are numbered as they are met; number 0 is the first.
+    // Logs and configurations are numbered in the order of discovery; number 0 is the first.
     private var logs = [Log(parent: 0, length: 0, term: 0, configuration: 0, hasChange: false)]
     private var children: [Log: Int] = [:]
     private var configurations: [Configuration] = []
-    /// For each configuration, bit `n` says whether the machines that are the bits of `n` win.
+    /// For each configuration, bit `n` says whether the set of machines with the bit mask `n` is a
+    /// quorum.
     private var wins: [UInt32] = []
 
     init(rule: Rule, voters: NodeSet, termMax: Int) throws {
@@ -58,14 +59,15 @@ struct MembershipModel {
         /// The log without its last entry.
         let parent: Int
         let length: Int
-        /// Of the last entry, and the configuration in force after it.
+        /// The last entry's term, and the configuration that is in force after that entry.
         let term: Int
         let configuration: Int
         let hasChange: Bool
     }
 
-    /// Packed, because there are many: per machine the number of its log (12 bits), its term (3)
-    /// and whether it leads in it (1), and the longest committed log (12).
+    /// A state of the model, packed because there are many. It holds for each machine the number of
+    /// its log (12 bits), its term (3) and whether it leads in it (1), and the longest committed
+    /// log (12).
     private struct State: Hashable {
         private var bits: UInt128 = 0
 
@@ -93,7 +95,7 @@ struct MembershipModel {
         mutating func commit(_ log: Int) { setField(80, 12, log) }
     }
 
-    /// Tries everything, or stops at the first conflict.
+    /// Explores all states, or stops at the first conflict.
     mutating func search() -> Outcome {
         var start = State()
         let voters = (1 << configurations[0].incoming.quorumCount) - 1
@@ -213,8 +215,8 @@ struct MembershipModel {
         }
     }
 
-    /// Commits the longest part of the leader's log that ends in its own term and that its present
-    /// configuration has.
+    /// Commits the longest prefix of the leader's log that ends in its own term and is on a quorum
+    /// of its current configuration.
     private mutating func commit(by leader: Int, in state: inout State) {
         var number = state.log(leader)
         let log = logs[number]
@@ -261,7 +263,7 @@ struct MembershipModel {
         return other == number
     }
 
-    /// The shortest log on the way to this one from which on all entries are `alike`.
+    /// The shortest prefix of this log from whose last entry on all entries satisfy `alike`.
     private func firstLog(of number: Int, _ alike: (Log) -> Bool) -> Int {
         var number = number
         while number != 0, logs[number].parent != number, alike(logs[logs[number].parent]) {

@@ -1,7 +1,7 @@
 import Raft
 import Testing
 
-/// The quorum functions against definitions that are slow and can be seen to be right.
+/// Compares the quorum functions with slow but obviously correct definitions.
 @Suite struct QuorumSlowTests {
     static let halves: [NodeSet] = subsets(of: [1, 2, 3, 4, 5])
 
@@ -69,14 +69,14 @@ import Testing
         }
     }
 
-    @Test func `nobody has committed everything and won every vote`() {
+    @Test func `an empty majority commits everything and wins every vote`() {
         let nobody: Majority = []
         #expect(nobody.committedIndex { _ in .zero } == .max)
         #expect(nobody.outcome { _ in false } == .won)
         #expect(nobody.quorumCount == 0)
     }
 
-    /// Whether more than half of each half say yes.
+    /// Whether more than half of the voters in each half agree.
     private func agree(_ halves: [NodeSet], _ yes: (NodeID) -> Bool) -> Bool {
         halves.allSatisfy { $0.isEmpty || 2 * $0.count(where: yes) > $0.count }
     }
@@ -97,7 +97,7 @@ func subsets(of ids: NodeSet) -> [NodeSet] {
     }
 }
 
-/// Of all ways to give `count` places a value each, the first that is `wanted`.
+/// The first assignment of values to `count` positions that satisfies `wanted`.
 func firstAssignment(
     of values: ClosedRange<UInt64>, to count: Int, where wanted: ([UInt64]) -> Bool
 ) -> [UInt64]? {

@@ -8,24 +8,24 @@
 ///      | u32       | u32           | before u64 | u64     | count u32 | u32  |
 ///      +-----------+---------------+------------+---------+-----------+------+---------
 ///
-/// Little-endian. `byteCount` counts from 0. "Sequence before" is that of the batch which was
-/// durable when this one was written: batches form a chain, and a missing one is noticed. Each
-/// record is a tag byte and then unsigned LEB128 numbers, but for opaque bytes, which follow their
-/// length as they are:
+/// Integers are little-endian. `byteCount` counts from offset 0. "Sequence before" is the sequence
+/// number of the previous durable batch. So batches form a chain, and a missing batch is detected.
+/// Each record is a tag byte and then unsigned LEB128 numbers, except for opaque bytes, which
+/// follow their length unencoded:
 ///
 ///      1 entries     group term index kind byteCount count   `count` entries of equal size
-///      2 more        kind byteCount count                    of the same group and term, going on
-///      3 restated    group term index kind byteCount count   again, elsewhere
+///      2 more        kind byteCount count                    continues the previous group and term
+///      3 restated    group term index kind byteCount count   existing entries at a new location
 ///      4 hard state  group term vote incarnation length bytes
-///      5 reset       group index term                        the log is empty and goes on from here
+///      5 reset       group index term                        the log is empty and restarts here
 ///      6 truncate    group index                             entries from index on are gone
 ///      7 release     group index                             entries below index aren't needed
 ///      8 removed     group
-///      9 group       group vouched term vote incarnation length bytes
+///      9 group       group trusted term vote incarnation length bytes
 ///                    base-index base-term count runs, per run: entries term
 ///     10 checkpoint  groups                                  ends the list of all groups
 ///
-/// Payloads stand at the start of the batch in the order of their records.
+/// Payloads are stored at the start of the batch in the order of their records.
 struct Directory {
     static let fixedByteCount = 32
     static let sequenceBeforeOffset = 8
@@ -37,7 +37,7 @@ struct Directory {
     private let recordCount: Int
     private let bytes: [UInt8]
 
-    /// Takes the sectors' payloads, zeros at the end included.
+    /// Parses a directory from the payloads of its sectors, including the zero padding.
     init(_ bytes: [UInt8]) throws(DirectoryDamage) {
         let span = unsafe bytes.span.bytes
         guard span.byteCount >= Self.fixedByteCount, Int(span.uint32(at: 0)) <= span.byteCount,
@@ -50,7 +50,7 @@ struct Directory {
         self.bytes = Array(bytes[Self.fixedByteCount..<Int(span.uint32(at: 0))])
     }
 
-    /// For a batch that is still in memory; the chain is not known yet.
+    /// Creates the directory of a batch that is still in memory, whose predecessor isn't known yet.
     init(records: [UInt8], recordCount: Int, payloadByteCount: Int) {
         self.payloadByteCount = payloadByteCount
         self.recordCount = recordCount
@@ -59,7 +59,8 @@ struct Directory {
         bytes = records
     }
 
-    /// The fixed part; the chain is stamped in when the batch is written.
+    /// Encodes the fixed-size header. The predecessor and segment are filled in when the batch is
+    /// written.
     static func fixedPart(recordByteCount: Int, recordCount: Int, payloadByteCount: Int) -> [UInt8]
     {
         var bytes: [UInt8] = []
@@ -73,7 +74,7 @@ struct Directory {
         return bytes
     }
 
-    /// A seal has an empty directory.
+    /// Whether the directory has no records, which marks the batch as a seal.
     var isEmpty: Bool { recordCount == 0 }
 
     func forEach<Failure: Error>(

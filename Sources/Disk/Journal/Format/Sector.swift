@@ -14,16 +14,16 @@
 struct SectorHeader: Equatable {
     static let byteCount = 16
 
-    /// The batch's sequence. Grows with every batch that is written, across all segments.
+    /// The batch's sequence number. It grows with every batch that is written, across all segments.
     var sequence: UInt64
     /// The sector's position in its batch, from 0.
     var position: Int
-    /// How many sectors the batch has: whole blocks.
+    /// The number of sectors in the batch, which always fills whole blocks.
     var sectorCount: Int
     /// How many sectors one copy of the batch's directory takes.
     var directorySectorCount: Int
 
-    /// Checks only the bounds that hold for every batch; nil if they are violated.
+    /// Parses a header. Returns nil if it violates the bounds that hold for every batch.
     init?(_ sector: RawSpan) {
         sequence = UInt64(sector.uint32(at: 4)) | UInt64(sector.uint16(at: 8)) << 32
         position = Int(sector.uint16(at: 10))
@@ -68,7 +68,7 @@ enum Sector: Equatable {
 
     case zero
     case intact(SectorHeader)
-    /// Fails its checksum, can't be read, or is not there.
+    /// The sector fails its checksum, can't be read, or is missing.
     case damaged
 
     init(_ bytes: RawSpan, seed: UInt32) {
@@ -93,7 +93,7 @@ enum Sector: Equatable {
     }
 }
 
-/// Makes the seeds of one file's checksums. Seeds of different sectors of a file always differ.
+/// Derives the seeds of one file's checksums. Seeds of different sectors of a file always differ.
 struct SectorSeeds: Equatable {
     private let ofFile: UInt32
 

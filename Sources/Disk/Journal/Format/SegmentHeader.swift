@@ -1,6 +1,7 @@
 internal import World
 
-/// Identifies the store that a journal belongs to. Drawn at random once, when the store is created.
+/// Identifies the store that a journal belongs to. It is chosen at random when the store is
+/// created.
 package struct StoreID: Hashable, Sendable, CustomStringConvertible {
     package let high: UInt64
     package let low: UInt64
@@ -41,7 +42,7 @@ struct SegmentHeader: Equatable {
         self.sectorCount = sectorCount
     }
 
-    /// Nil if the header is damaged.
+    /// Parses a header. Returns nil if it is damaged.
     init?(_ bytes: RawSpan) {
         guard bytes.byteCount >= 44, bytes.uint64(at: 0) == Self.magic,
             bytes.uint32(at: 40) == checksum(bytes.extracting(0..<40), seed: 0)
@@ -52,7 +53,7 @@ struct SegmentHeader: Equatable {
         sectorCount = Int(bytes.uint32(at: 36))
     }
 
-    /// Fills one block of `buffer`.
+    /// Appends the header to `buffer` as one block.
     func write(into buffer: AlignedBuffer) {
         let start = buffer.byteCount
         buffer.appendZeros(byteCount: Self.byteCount)
@@ -71,10 +72,10 @@ struct SegmentHeader: Equatable {
 
 /// The meaning of a file name in the journal's folder.
 ///
-/// - `00000007-0000000000a1-00000003.journal`: segment 7. No batch of this lap has a sequence
-///   below a1, and the file is number 3.
-/// - `spare-00000003.journal`: file 3, whole and synced, waiting to become a segment.
-/// - `new-00000004.journal`: file 4, being made; worth nothing after a crash.
+/// - `00000007-0000000000a1-00000003.journal`: segment 7. No batch since the file was last recycled
+///   has a sequence below a1, and the file is number 3.
+/// - `spare-00000003.journal`: file 3, complete and synced, waiting to become a segment.
+/// - `new-00000004.journal`: file 4, being created; it is discarded after a crash.
 enum SegmentName: Equatable {
     case segment(number: UInt32, sequenceFirst: UInt64, file: UInt32)
     case spare(file: UInt32)

@@ -1,9 +1,8 @@
 /// The in-memory state of all groups. A batch is applied to it once it is durable, and again, by
 /// the same code, when the journal is opened.
 struct Catalog {
-    /// The longest run of lost entries that is tracked. After a longer gap, the log restarts behind
-    /// the gap. This happens only if whole batches were lost, and then the groups are not vouched
-    /// for.
+    /// The longest run of lost entries that is tracked. After a longer gap, the log restarts after
+    /// the gap. This happens only if whole batches were lost, and then the groups are not trusted.
     private static let gapMax: UInt64 = 1 << 20
 
     private(set) var groups: [UInt64: GroupLog] = [:]
@@ -14,11 +13,10 @@ struct Catalog {
         var segment: UInt32
         var sector: Int
         var sequence: UInt64
-        /// Positions in the batch, ascending.
+        /// The positions of the damaged sectors in the batch, in ascending order.
         var damaged: [Int] = []
 
-        /// Whether all sectors are readable that hold `byteCount` bytes of payload from `offset`
-        /// on.
+        /// Whether the sectors that hold `byteCount` bytes of payload at `offset` are all readable.
         func isIntact(offset: Int, byteCount: Int) -> Bool {
             guard !damaged.isEmpty, byteCount > 0 else { return true }
             let first = offset / Sector.payloadByteCount
@@ -27,7 +25,8 @@ struct Catalog {
         }
     }
 
-    /// Whether a batch holds a whole checkpoint, which restates all groups.
+    /// The result of applying a batch: whether it held a complete checkpoint, and whether its
+    /// directory was malformed.
     struct Outcome {
         var isCheckpoint = false
         var damage: DirectoryDamage?
@@ -130,7 +129,7 @@ struct Catalog {
         body(&groups[group, default: GroupLog(group: group)], &live)
     }
 
-    // MARK: Upkeep
+    // MARK: Maintenance
 
     /// Marks an entry as lost because it has become unreadable.
     mutating func lose(group: UInt64, index: UInt64) {
@@ -145,7 +144,7 @@ struct Catalog {
         live.forget(segment)
     }
 
-    /// Sorted, so that the same state makes the same bytes.
+    /// The checkpoint of all groups. It is sorted, so that the same state gives the same bytes.
     var checkpoint: [GroupCheckpoint] {
         groups.sorted { $0.key < $1.key }.map(\.value.checkpoint)
     }
@@ -166,7 +165,7 @@ struct CatalogPreview {
     private var bounds: [UInt64: Bounds] = [:]
     /// An upper bound on the checkpoint's growth.
     private(set) var checkpointByteCount = 0
-    /// The batch has groups that the catalog does not know.
+    /// Whether the batch creates groups that the catalog doesn't know yet.
     private(set) var makesGroups = false
 
     init(_ directory: Directory, over catalog: Catalog) {
@@ -188,12 +187,12 @@ struct CatalogPreview {
                 update(group, catalog) { $0 = Bounds(base: index, last: index) }
             case .truncate(let group, let index):
                 update(group, catalog) {
-                    precondition($0.base < index, "what is released stays")
+                    precondition($0.base < index, "released entries can't be truncated")
                     $0.last = min($0.last, index - 1)
                 }
             case .release(let group, let index):
                 update(group, catalog) {
-                    precondition(index <= $0.last + 1, "only what is there can be released")
+                    precondition(index <= $0.last + 1, "only existing entries can be released")
                     $0.base = max($0.base, index - min(index, 1))
                 }
             case .removed(let group):
@@ -202,7 +201,7 @@ struct CatalogPreview {
             case .restated, .group, .checkpointEnd: break
             }
         } onDamage: { _ in
-            preconditionFailure("a batch of our own can be read")
+            preconditionFailure("a batch that we built must be readable")
         }
     }
 

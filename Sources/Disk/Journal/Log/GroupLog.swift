@@ -1,6 +1,6 @@
 /// Where an entry's payload is. Sixteen bytes, because there is one for each entry.
 struct Location: Equatable {
-    /// 0 for an entry whose payload is lost.
+    /// The segment's number, or 0 for an entry whose payload is lost.
     var segment: UInt32
     /// The offset in the segment, not counting sector headers.
     var offset: UInt32
@@ -51,7 +51,7 @@ struct LiveCounts {
 
     mutating func forget(_ segment: UInt32) {
         let count = ofSegment.removeValue(forKey: segment)
-        precondition(count?.entries ?? 0 == 0, "only an empty segment is given up")
+        precondition(count?.entries ?? 0 == 0, "only an empty segment can be freed")
     }
 }
 
@@ -62,14 +62,15 @@ struct LiveCounts {
 /// 3. Dropped entries are subtracted from the live counts.
 struct GroupLog {
     var hardState: HardState
-    /// False if records of this group may be lost. The replica must not vote with this store then.
+    /// Whether the group's state is trusted. If false, records may be lost, and the replica must
+    /// not vote with this store.
     var isVouched = true
     private(set) var baseIndex: UInt64 = 0
     private(set) var baseTerm: UInt64 = 0
     private(set) var runs: [TermRun] = []
     private(set) var lostCount = 0
     private var locations: [Location] = []
-    /// The number of dropped locations at the start of the array. They are removed when they are
+    /// The number of dropped locations at the start of the array. They are removed once there are
     /// many.
     private var droppedCount = 0
 
@@ -80,7 +81,7 @@ struct GroupLog {
     var count: Int { locations.count - droppedCount }
     var lastIndex: UInt64 { baseIndex + UInt64(count) }
 
-    /// Nil outside the log. The term 0 stands for one that isn't known.
+    /// The term of an entry, or nil outside the log. Term 0 means that the term is unknown.
     func term(at index: UInt64) -> UInt64? {
         if index == baseIndex { return baseTerm }
         guard index > baseIndex, index <= lastIndex else { return nil }
@@ -105,7 +106,7 @@ struct GroupLog {
         }
     }
 
-    /// Adds an entry behind the last one.
+    /// Appends an entry to the log.
     mutating func append(term: UInt64, _ location: Location, _ live: inout LiveCounts) {
         if runs.last?.term != term { runs.append(TermRun(index: lastIndex + 1, term: term)) }
         locations.append(location)
@@ -173,7 +174,7 @@ struct GroupLog {
     /// The most that one more term adds to a checkpoint.
     static let termByteCountMax = 20
 
-    /// An upper bound of what a checkpoint takes for this group.
+    /// An upper bound on this group's size in a checkpoint.
     var checkpointByteCountMax: Int {
         max(
             Self.checkpointByteCountMin,

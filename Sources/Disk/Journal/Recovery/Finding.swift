@@ -4,7 +4,7 @@ package enum Finding: Equatable, Sendable, CustomStringConvertible {
     /// The end of a batch that a crash interrupted. It was never acknowledged.
     case tornTail(file: String, sector: Int)
     case damagedSectors(file: String, sector: Int, count: Int)
-    /// A batch's directory is unreadable. No group is vouched for, unless a later checkpoint
+    /// A batch's directory is unreadable. No group's state is trusted, unless a later checkpoint
     /// restates all groups.
     case lostBatch(file: String, sector: Int)
     /// A later batch shows that batches were written here, but they are missing.
@@ -19,16 +19,16 @@ package enum Finding: Equatable, Sendable, CustomStringConvertible {
     package var description: String {
         switch self {
         case .tornTail(let file, let sector):
-            "\(file): a batch at sector \(sector) was being written in a crash; it was cut off, and "
-                + "nobody relied on it"
+            "\(file): a crash interrupted the batch at sector \(sector); it was discarded, and "
+                + "had never been acknowledged"
         case .damagedSectors(let file, let sector, let count):
-            "\(file): of the batch at sector \(sector), \(count) sectors are damaged; what they "
-                + "held is fetched from other nodes; check the disk (dmesg, smartctl)"
+            "\(file): the batch at sector \(sector) has \(count) damaged sectors; their "
+                + "entries are fetched from other nodes; check the disk (dmesg, smartctl)"
         case .lostBatch(let file, let sector):
-            "\(file): a batch at sector \(sector) is damaged beyond knowing what it held; check "
+            "\(file): a batch at sector \(sector) is damaged and its contents are unknown; check "
                 + "the disk (dmesg, smartctl)"
         case .missingBatches(let file, let sector):
-            "\(file): what was written before sector \(sector) is missing; check the disk"
+            "\(file): batches before sector \(sector) are missing; check the disk"
         case .missingSegments(let first, let last):
             "segments \(first) to \(last) are missing; if they were moved, stop the node and put "
                 + "them back"
@@ -36,7 +36,7 @@ package enum Finding: Equatable, Sendable, CustomStringConvertible {
         case .emptyFile(let file): "\(file) is empty; something outside the node emptied it"
         case .wrongSize(let file, let byteCount, let expected):
             "\(file) has \(byteCount) bytes instead of \(expected); something outside the node "
-                + "cut it"
+                + "changed its size"
         case .damagedSpare(let file): "\(file) was not usable as a spare, and was removed"
         case .unknownFile(let name): "\(name) does not belong here, and is left alone"
         }
@@ -52,7 +52,8 @@ package enum Finding: Equatable, Sendable, CustomStringConvertible {
 package struct LostEntries: Equatable, Sendable {
     package var index: UInt64
     package var count: UInt64
-    /// 0 if the term is unknown too. That happens only in groups that are not vouched for.
+    /// The entries' term, or 0 if it is unknown too. That happens only in groups whose state isn't
+    /// trusted.
     package var term: UInt64
 }
 
@@ -67,12 +68,12 @@ package struct TermRun: Equatable, Sendable {
     }
 }
 
-/// What is known of a group after opening.
+/// A group's state, as recovered by opening the journal.
 package struct RecoveredGroup: Equatable, Sendable {
     package var hardState: HardState
-    /// False: hard state and entries may be older than what this node has promised. The replica
-    /// must not vote or acknowledge with this store; it gets a new incarnation, and its log from
-    /// its peers.
+    /// Whether the state is trusted. If false, the hard state and entries may be older than what
+    /// this node has promised. The replica must not vote or acknowledge with this store. It gets a
+    /// new incarnation, and fetches its log from its peers.
     package var isVouched: Bool
     /// The log begins after this index. Entries up to it were released or are in a snapshot.
     package var baseIndex: UInt64
@@ -80,12 +81,12 @@ package struct RecoveredGroup: Equatable, Sendable {
     package var lastIndex: UInt64
     /// The terms of the entries, run by run.
     package var terms: [TermRun]
-    /// To be fetched from peers and handed to `Batch.repair`.
+    /// The lost entries, which must be fetched from peers and passed to `Batch.repair`.
     package var lost: [LostEntries]
 }
 
-/// What the journal knew when it was opened. A group that isn't listed has no state: it is new, or
-/// its data is lost. Either way its replica begins without a vote.
+/// The state that was recovered by opening the journal. A group that isn't listed has no state: it
+/// is new, or its data is lost. Either way its replica begins without a vote.
 package struct Recovery: Equatable, Sendable {
     package var groups: [RecoveredGroup]
     /// False if the journal may have lost whole groups, or newer records of known groups. Also

@@ -22,11 +22,12 @@ struct Replay {
 
     private(set) var catalog = Catalog()
     var findings: [Finding] = []
-    /// Nil before the first batch.
+    /// The sequence of the last accepted batch. Nil before the first batch.
     private(set) var sequenceLast: UInt64?
     /// The highest sequence in any sector that could be mistaken for a new one.
     private(set) var sequenceSeen: UInt64 = 0
-    /// False after a whole batch was lost, until a checkpoint restates all groups.
+    /// Whether the state is trusted. It is false after a whole batch was lost, until a checkpoint
+    /// restates all groups.
     private(set) var isVouched = false
 
     /// Where a batch may have been lost. A later batch can prove that there was none.
@@ -43,7 +44,7 @@ struct Replay {
     private(set) var blocksToClear: Set<Int> = []
     /// Data was permanently lost in this file, so nothing more is written to it.
     private(set) var isDamaged = false
-    /// The last batch, if it is complete: its place, and whether it is a seal.
+    /// The last batch, if it is complete: its position, and whether it is a seal.
     private(set) var lastBatch: (sector: Int, sectorCount: Int, isSeal: Bool)?
 
     init(folder: String, window: AlignedBuffer) {
@@ -69,7 +70,7 @@ struct Replay {
         if !hasBatch && !segment.isReusable { doubt = (path(segment), tail) }
     }
 
-    /// Called when all segments are read.
+    /// Finishes the replay. Call this after all segments are read.
     mutating func end() {
         guard let doubt else { return }
         findings.append(.lostBatch(file: doubt.file, sector: doubt.sector))
@@ -81,7 +82,7 @@ struct Replay {
 
     private struct Found {
         var header: SectorHeader
-        /// Nil where both copies are damaged.
+        /// The batch's directory. Nil if both copies are damaged.
         var directory: Directory?
     }
 
@@ -159,13 +160,13 @@ struct Replay {
 
     private func path(_ segment: Segment) -> String { "\(folder)/\(segment.name)" }
 
-    // MARK: The end, and damage
+    // MARK: Torn tails and damage
 
     /// The result of scanning from the tail to the end of the segment.
     private struct Survey {
         /// The latest batch that was begun at the tail.
         var begun: SectorHeader?
-        /// Where a later batch begins.
+        /// The sector at which a later batch begins.
         var laterStart: Int?
         /// How many sectors of the first block are old.
         var oldCountInBlock = 0
@@ -202,7 +203,7 @@ struct Replay {
             tail = laterStart
             return true
         }
-        // With all of its sectors damaged, a block may have been a batch.
+        // A block whose sectors are all damaged may have been a batch.
         if survey.oldCountInBlock == 0 { doubt = (path(segment), tail) }
         blocksToClear = survey.damagedBlocks
         return false

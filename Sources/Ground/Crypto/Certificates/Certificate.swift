@@ -13,27 +13,27 @@ package struct Validity: Hashable, Sendable {
     }
 }
 
-/// An X.509 certificate. Having one says nothing about trusting it: that is `TrustAnchors`.
+/// An X.509 certificate. It is untrusted until `TrustAnchors` has verified it.
 ///
-/// `@unchecked Sendable` because nothing is changed after `init`, which has OpenSSL compute what it
-/// keeps about a certificate.
+/// `@unchecked Sendable` because nothing is changed after `init`, which makes OpenSSL fill its
+/// caches for the certificate.
 @safe package final class Certificate: @unchecked Sendable, Hashable {
     private let owner: Owner
     var handle: OpaquePointer { unsafe owner.handle }
 
-    /// The first common name, or all of the subject where there is none.
+    /// The first common name, or the whole subject if it has no common name.
     package let subject: String
     package let issuer: String
-    /// Lower-case hexadecimal digits.
+    /// The serial number, in lower-case hexadecimal.
     package let serial: String
     /// Dates are clamped to the range of 64-bit nanoseconds (1677 to 2262).
     package let validity: Validity
     package let names: [SubjectName]
     package let isAuthority: Bool
-    /// SHA-256 of the DER form, which is also what equality means.
+    /// The SHA-256 of the DER encoding. Certificates are equal if their fingerprints are.
     package let fingerprint: Digest
 
-    /// Takes over one reference.
+    /// Takes ownership of one reference to `handle`.
     init(adopting handle: OpaquePointer) throws(CryptoError) {
         unsafe owner = Owner(handle) { unsafe X509_free($0) }
         ErrorQueue.clear()
@@ -61,7 +61,7 @@ package struct Validity: Hashable, Sendable {
         }
     }
 
-    /// Nothing may follow the certificate.
+    /// Parses a DER certificate. Trailing bytes are an error.
     package convenience init(der: RawSpan) throws(CryptoError) {
         let handle = try unsafe parseDER("certificate", der) {
             unsafe d2i_X509(nil, $0, $1)
@@ -71,7 +71,7 @@ package struct Validity: Hashable, Sendable {
         try unsafe self.init(adopting: handle)
     }
 
-    /// The first certificate of the text.
+    /// Parses the first certificate in the PEM text.
     package convenience init(pem: RawSpan) throws(CryptoError) {
         let handle = try unsafe Memory.read("certificate in PEM", pem) {
             stream throws(CryptoError) in
@@ -82,7 +82,7 @@ package struct Validity: Hashable, Sendable {
         try unsafe self.init(adopting: handle)
     }
 
-    /// All certificates of the text, in its order; at least one.
+    /// Parses all certificates in the PEM text, in order. There must be at least one.
     package static func chain(pem: RawSpan) throws(CryptoError) -> [Certificate] {
         try unsafe Memory.read("certificate in PEM", pem) { stream throws(CryptoError) in
             var chain: [Certificate] = []
@@ -160,7 +160,7 @@ package struct Validity: Hashable, Sendable {
         return try unsafe GeneralNames.names(in: stack)
     }
 
-    /// `XN_FLAG_RFC2253`, a macro that Swift cannot see through.
+    /// `XN_FLAG_RFC2253`, a macro that Swift cannot import.
     private static let nameForm: UInt = 0x0111_0317
 
     static func text(_ name: OpaquePointer?) throws(CryptoError) -> String {
@@ -198,7 +198,7 @@ package struct Validity: Hashable, Sendable {
 }
 
 extension WallTime {
-    /// The date for people: `2026-11-21T07:29:36Z`.
+    /// The date in readable form: `2026-11-21T07:29:36Z`.
     var date: String {
         var (seconds, parts) = unsafe (self.seconds, tm())
         unsafe gmtime_r(&seconds, &parts)

@@ -1,26 +1,26 @@
 internal import COpenSSL
 internal import World
 
-/// The cluster's own authority: a certificate that signs others, and its key.
+/// The cluster's certificate authority (CA): its certificate and its signing key.
 package final class CertificateAuthority: Sendable {
     package let certificate: Certificate
     private let key: PrivateKey
 
-    /// Refuses a certificate that is not an authority's, and a key that is not its key.
+    /// Throws if the certificate isn't a CA certificate, or if the key doesn't match it.
     package init(certificate: Certificate, key: PrivateKey) throws(CryptoError) {
         guard certificate.isAuthority else {
-            throw .mismatch("the certificate of “\(certificate.subject)” is not an authority's")
+            throw .mismatch("the certificate of “\(certificate.subject)” is not a CA certificate")
         }
         ErrorQueue.clear()
         defer { ErrorQueue.clear() }
         guard unsafe X509_check_private_key(certificate.handle, key.handle) == 1 else {
-            throw .mismatch("the key is not the one of “\(certificate.subject)”")
+            throw .mismatch("the key does not match the certificate of “\(certificate.subject)”")
         }
         self.certificate = certificate
         self.key = key
     }
 
-    /// Makes a new authority, signed by itself.
+    /// Creates a self-signed certificate authority.
     package static func create(
         commonName: String, validity: Validity, key: PrivateKey
     ) throws(CryptoError) -> CertificateAuthority {
@@ -36,8 +36,8 @@ package final class CertificateAuthority: Sendable {
 
     /// Signs a certificate for TLS, both as a client and as a server.
     ///
-    /// The names are the authority's decision, never the requester's; the caller has checked that
-    /// the holder of `publicKey` (see `CertificateRequest`) may have them.
+    /// The authority chooses the names, never the requester. The caller must have checked that the
+    /// holder of `publicKey` (see `CertificateRequest`) may have them.
     package func issue(
         to publicKey: PublicKey, commonName: String, names: [SubjectName], validity: Validity
     ) throws(CryptoError) -> Certificate {
@@ -71,9 +71,9 @@ package final class CertificateAuthority: Sendable {
 
     init(validity: Validity, key: PublicKey) throws(CryptoError) {
         guard validity.from < validity.to else {
-            throw .mismatch("a certificate must end after it begins")
+            throw .mismatch("a certificate must expire after it becomes valid")
         }
-        let what = "make a certificate"
+        let what = "create a certificate"
         let handle = try unsafe attempt(what) { unsafe X509_new() }
         unsafe self.handle = handle
         try attempt(what) { unsafe X509_set_version(handle, 2) }  // counted from 0: version 3
@@ -89,17 +89,18 @@ package final class CertificateAuthority: Sendable {
 
     deinit { unsafe X509_free(handle) }
 
-    /// 127 random bits: no counter to keep, never negative, within the 20 bytes of RFC 5280.
+    /// Sets a serial number of 127 random bits. It needs no counter, is never negative, and fits
+    /// the 20 bytes of RFC 5280.
     private static func setSerial(_ handle: OpaquePointer) throws(CryptoError) {
         var serial = try Random.bytes(count: 16)
-        serial[0] = serial[0] & 0x7f | 0x40  // never shorter than the others
+        serial[0] = serial[0] & 0x7f | 0x40  // all serial numbers have the same length
         let isSet = unsafe serial.withUnsafeBufferPointer { serial in
             let number = unsafe BN_bin2bn(serial.baseAddress, Int32(serial.count), nil)
             defer { unsafe BN_free(number) }
             return unsafe BN_to_ASN1_INTEGER(number, X509_get_serialNumber(handle)) != nil
         }
         guard isSet else {
-            throw .failed(what: "make a serial number", reason: ErrorQueue.drain())
+            throw .failed(what: "generate a serial number", reason: ErrorQueue.drain())
         }
     }
 

@@ -1,9 +1,9 @@
 internal import COpenSSL
 
-/// A request for a certificate, signed with the key it is for. Both initialisers check that
-/// signature, so the maker of a request holds its key.
+/// A certificate signing request (CSR), signed with the key to be certified. Both initialisers
+/// check that signature, which proves that the requester holds the private key.
 ///
-/// The authority chooses the name that it signs; `commonName` is only a wish.
+/// The authority chooses the name that it signs; `commonName` is only a suggestion.
 ///
 /// `@unchecked Sendable` because nothing is changed after `init`.
 @safe package final class CertificateRequest: @unchecked Sendable {
@@ -27,11 +27,11 @@ internal import COpenSSL
     }
 
     package convenience init(commonName: String, key: PrivateKey) throws(CryptoError) {
-        let request = try unsafe attempt("make a certificate request") { unsafe X509_REQ_new() }
+        let request = try unsafe attempt("create a certificate request") { unsafe X509_REQ_new() }
         do {
             let name = try DistinguishedName(commonName: commonName)
-            try attempt("make a certificate request") {
-                unsafe X509_REQ_set_version(request, 0)  // PKCS#10 has this one only
+            try attempt("create a certificate request") {
+                unsafe X509_REQ_set_version(request, 0)  // PKCS#10 has only this version
                     & X509_REQ_set_subject_name(request, name.handle)
                     & X509_REQ_set_pubkey(request, key.handle)
             }
@@ -86,7 +86,7 @@ internal import COpenSSL
     let handle: OpaquePointer
 
     init(commonName: String) throws(CryptoError) {
-        unsafe handle = try unsafe attempt("make a name") { unsafe X509_NAME_new() }
+        unsafe handle = try unsafe attempt("create a name") { unsafe X509_NAME_new() }
         var text = commonName
         let isAdded = text.withUTF8 { text in
             unsafe X509_NAME_add_entry_by_NID(

@@ -1,11 +1,11 @@
-/// Which node of which cluster a certificate speaks for, as a URI in its alternative names:
+/// The cluster and node that a certificate identifies, as a URI in its alternative names:
 /// `cairn://<cluster>/node/<node>`.
 package struct NodeIdentity: Hashable, Sendable, CustomStringConvertible {
     package let clusterID: String
     package let nodeID: String
 
-    /// Nil unless both are 1 to 64 characters of `a-z`, `0-9` and `-`: with nothing to escape,
-    /// two spellings of one identity cannot exist.
+    /// Returns nil unless both IDs are 1 to 64 characters of `a-z`, `0-9` and `-`. They need no
+    /// escaping, so each identity has exactly one spelling.
     package init?(clusterID: String, nodeID: String) {
         guard NodeIdentity.isPlain(clusterID), NodeIdentity.isPlain(nodeID) else { return nil }
         self.clusterID = clusterID

@@ -1,9 +1,9 @@
 internal import COpenSSL
 
-/// A name a certificate is valid for.
+/// A subject alternative name: a name that a certificate is valid for.
 package enum SubjectName: Hashable, Sendable, CustomStringConvertible {
     case dns(String)
-    /// In text: `10.0.0.7`, `fd00::7`.
+    /// An IP address in text form, such as `10.0.0.7` or `fd00::7`.
     case ip(String)
     case uri(String)
 
@@ -22,12 +22,12 @@ package enum SubjectName: Hashable, Sendable, CustomStringConvertible {
     let stack: OpaquePointer
 
     init(_ names: [SubjectName]) throws(CryptoError) {
-        unsafe stack = try unsafe attempt("make a list of names") { unsafe OPENSSL_sk_new_null() }
+        unsafe stack = try unsafe attempt("create a list of names") { unsafe OPENSSL_sk_new_null() }
         for name in names {
             let entry = unsafe try GeneralNames.entry(name)
             guard unsafe OPENSSL_sk_push(stack, entry) > 0 else {
                 unsafe GENERAL_NAME_free(entry)
-                throw .failed(what: "make a list of names", reason: ErrorQueue.drain())
+                throw .failed(what: "create a list of names", reason: ErrorQueue.drain())
             }
         }
     }
@@ -50,7 +50,7 @@ package enum SubjectName: Hashable, Sendable, CustomStringConvertible {
         }
         guard let string = unsafe string, let entry = unsafe GENERAL_NAME_new() else {
             unsafe ASN1_STRING_free(string)
-            throw .failed(what: "make a name", reason: ErrorQueue.drain())
+            throw .failed(what: "create a name", reason: ErrorQueue.drain())
         }
         unsafe GENERAL_NAME_set0_value(entry, kind, string)
         return unsafe entry
@@ -108,7 +108,8 @@ package enum SubjectName: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// RFC 5952: lower case, the longest run of two or more zero groups shortened.
+    /// Formats an IPv6 address by RFC 5952: in lower case, with the longest run of two or more zero
+    /// groups shortened.
     private static func addressText(_ bytes: Span<UInt8>) -> String {
         let groups = (0..<8).map { UInt16(bytes[2 * $0]) << 8 | UInt16(bytes[2 * $0 + 1]) }
         var longest = 0..<0

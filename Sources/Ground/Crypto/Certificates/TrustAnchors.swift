@@ -7,12 +7,13 @@ package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConverti
     case notYetValid(subject: String, Validity)
     /// No chain leads from the certificate to a trusted authority. `reason` comes from OpenSSL.
     case untrusted(subject: String, issuer: String, reason: String)
-    /// The certificate is for another purpose, such as a client's certificate that a server shows.
+    /// The certificate is for another purpose, such as a client's certificate that a server
+    /// presents.
     case wrongPurpose(subject: String, reason: String)
     case noNodeIdentity(subject: String)
     /// The certificate names a node of cluster `found`, but our cluster is `expected`.
     case otherCluster(subject: String, found: String, expected: String)
-    /// The certificate itself is unsound: its signature, its extensions, a weak key.
+    /// The certificate has a bad signature, bad extensions or a weak key.
     case invalid(subject: String, reason: String)
 
     package var description: String {
@@ -20,12 +21,12 @@ package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConverti
         case .expired(let subject, let validity):
             """
             the certificate of “\(subject)” expired at \(validity.to.date); \
-            renew it, or set this machine's clock right
+            renew it, or correct this machine's clock
             """
         case .notYetValid(let subject, let validity):
             """
             the certificate of “\(subject)” is valid only from \(validity.from.date); \
-            wait, or set this machine's clock right
+            wait, or correct this machine's clock
             """
         case .untrusted(let subject, let issuer, let reason):
             """
@@ -33,7 +34,7 @@ package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConverti
             of this cluster (\(reason)); have this cluster sign it
             """
         case .wrongPurpose(let subject, let reason):
-            "the certificate of “\(subject)” is not made for this use (\(reason))"
+            "the certificate of “\(subject)” is not valid for this purpose (\(reason))"
         case .noNodeIdentity(let subject):
             """
             the certificate of “\(subject)” does not name one node (cairn://<cluster>/node/<node>); \
@@ -42,7 +43,7 @@ package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConverti
         case .otherCluster(let subject, let found, let expected):
             "the certificate of “\(subject)” belongs to cluster \(found), this is \(expected)"
         case .invalid(let subject, let reason):
-            "the certificate of “\(subject)” is not sound: \(reason)"
+            "the certificate of “\(subject)” is invalid: \(reason)"
         }
     }
 }
@@ -63,10 +64,10 @@ package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConverti
     private let store: OpaquePointer
 
     package init(_ authorities: [Certificate]) throws(CryptoError) {
-        unsafe store = try unsafe attempt("make a certificate store") { unsafe X509_STORE_new() }
+        unsafe store = try unsafe attempt("create a certificate store") { unsafe X509_STORE_new() }
         for authority in authorities {
             guard authority.isAuthority else {
-                throw .mismatch("the certificate of “\(authority.subject)” is not an authority's")
+                throw .mismatch("the certificate of “\(authority.subject)” is not a CA certificate")
             }
             try attempt("trust “\(authority.subject)”") {
                 unsafe X509_STORE_add_cert(store, authority.handle)
@@ -101,13 +102,13 @@ package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConverti
         let parameters = unsafe X509_STORE_CTX_get0_param(context)
         unsafe X509_VERIFY_PARAM_set_time(parameters, now.seconds)
         unsafe X509_VERIFY_PARAM_set_depth(parameters, TrustAnchors.intermediateCountMax)
-        // 112 bits: refuses SHA-1 signatures and RSA keys under 2048 bits.
+        // Security level 2 (112 bits) rejects SHA-1 signatures and RSA keys under 2048 bits.
         unsafe X509_VERIFY_PARAM_set_auth_level(parameters, 2)
         if unsafe X509_verify_cert(context) == 1 { return }
         throw unsafe TrustAnchors.refusal(context, of: certificate)
     }
 
-    /// Verifies a peer of this cluster and says which node it is.
+    /// Verifies the certificate of a peer in this cluster, and returns the node's identity.
     package func verifyNode(
         _ certificate: Certificate, intermediates: [Certificate] = [], clusterID: String,
         for use: Use, at now: WallTime

@@ -1,6 +1,6 @@
 internal import COpenSSL
 
-/// AES-256-GCM under one key, for any number of messages, without allocating for one.
+/// AES-256-GCM with one key. The contexts are reused, so a message needs no allocation.
 ///
 /// 1. A nonce must be used only once per key. Reuse reveals the key stream and allows forgery. This
 ///    type can't detect reuse, so the caller must prevent it (see `Nonce`).
@@ -141,7 +141,7 @@ internal import COpenSSL
                 &written,
                 input.baseAddress?.advanced(by: position).assumingMemoryBound(to: UInt8.self),
                 Int32(count))
-            precondition(isDone == 1 && Int(written) == count, "AES-256-GCM cannot go on")
+            precondition(isDone == 1 && Int(written) == count, "AES-256-GCM cannot update")
             position += count
         }
     }
@@ -159,7 +159,7 @@ internal import COpenSSL
         return unsafe context
     }
 
-    /// Fetched once, see `SHA256.method`.
+    /// The cipher is fetched only once: see `SHA256.method`.
     private nonisolated(unsafe) static let method: OpaquePointer = {
         guard let method = unsafe EVP_CIPHER_fetch(nil, "AES-256-GCM", nil) else {
             preconditionFailure("this OpenSSL has no AES-256-GCM: \(ErrorQueue.drain())")
@@ -168,10 +168,10 @@ internal import COpenSSL
     }()
 }
 
-/// Twelve bytes that are used once under a key.
+/// A 12-byte nonce, which must be used only once per key.
 ///
-/// Either counted (`init(prefix:counter:)`, when one writer keeps the counter and never loses it)
-/// or drawn (`random`, at most 2³² messages under one key by NIST SP 800-38D).
+/// Use `init(prefix:counter:)` if a single writer keeps a counter and never loses it. Otherwise use
+/// `random`, for at most 2³² messages per key (NIST SP 800-38D).
 package struct Nonce: Sendable {
     package static let byteCount = 12
     package let bytes: [12 of UInt8]
@@ -180,7 +180,7 @@ package struct Nonce: Sendable {
         self.bytes = bytes
     }
 
-    /// Nil unless there are exactly 12 bytes.
+    /// Returns nil unless there are exactly 12 bytes.
     package init?(copying bytes: RawSpan) {
         guard bytes.byteCount == Nonce.byteCount else { return nil }
         self.bytes = .init { unsafe bytes.unsafeLoad(fromByteOffset: $0, as: UInt8.self) }
@@ -210,7 +210,7 @@ package struct Nonce: Sendable {
     }
 }
 
-/// The sixteen bytes that show whether a message is authentic.
+/// The 16-byte authentication tag of a message.
 package struct Tag: Sendable {
     package static let byteCount = 16
     package let bytes: [16 of UInt8]
@@ -219,7 +219,7 @@ package struct Tag: Sendable {
         self.bytes = bytes
     }
 
-    /// Nil unless there are exactly 16 bytes.
+    /// Returns nil unless there are exactly 16 bytes.
     package init?(copying bytes: RawSpan) {
         guard bytes.byteCount == Tag.byteCount else { return nil }
         self.bytes = .init { unsafe bytes.unsafeLoad(fromByteOffset: $0, as: UInt8.self) }

@@ -15,7 +15,7 @@ package enum Random {
             return true
         }
         guard isDone else {
-            throw .failed(what: "draw random bytes", reason: ErrorQueue.drain())
+            throw .failed(what: "generate random bytes", reason: ErrorQueue.drain())
         }
     }
 
@@ -28,7 +28,7 @@ package enum Random {
     }
 }
 
-/// True if the bytes are the same, in a time that depends on their count alone.
+/// Compares bytes in a time that depends only on their count.
 package func areEqualInConstantTime(_ left: RawSpan, _ right: RawSpan) -> Bool {
     guard left.byteCount == right.byteCount else { return false }
     return unsafe left.withUnsafeBytes { left in

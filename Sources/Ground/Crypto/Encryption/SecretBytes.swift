@@ -1,7 +1,7 @@
 internal import COpenSSL
 
-/// A key or another secret. Its memory is never moved or copied by Swift, and zeroed before it is
-/// given back.
+/// A key or another secret. Its memory is never moved or copied by Swift, and is zeroed before it
+/// is freed.
 ///
 /// A class, because a struct's bytes are copied wherever it goes and leave traces there.
 /// `@unchecked Sendable` because the bytes never change between `init` and `deinit`.
@@ -10,7 +10,7 @@ internal import COpenSSL
 
     package var byteCount: Int { unsafe storage.count }
 
-    /// The caller zeroes the original.
+    /// Copies the secret. The caller must zero the original.
     package init(copying bytes: RawSpan) {
         unsafe storage = .allocate(byteCount: bytes.byteCount, alignment: 16)
         unsafe bytes.withUnsafeBytes { unsafe storage.copyMemory(from: $0) }

@@ -1,4 +1,4 @@
-/// A SHA-256 digest or an HMAC-SHA-256, inline: copying one allocates nothing.
+/// A SHA-256 digest or an HMAC-SHA-256 code. It is stored inline, so copies don't allocate.
 package struct Digest: Hashable, Comparable, Sendable, CustomStringConvertible {
     package static let byteCount = 32
 
@@ -8,13 +8,13 @@ package struct Digest: Hashable, Comparable, Sendable, CustomStringConvertible {
         self.bytes = bytes
     }
 
-    /// Nil unless there are exactly 32 bytes.
+    /// Returns nil unless there are exactly 32 bytes.
     package init?(copying bytes: RawSpan) {
         guard bytes.byteCount == Digest.byteCount else { return nil }
         self.bytes = .init { unsafe bytes.unsafeLoad(fromByteOffset: $0, as: UInt8.self) }
     }
 
-    /// Nil unless there are exactly 64 hexadecimal digits, of either case.
+    /// Returns nil unless there are exactly 64 hexadecimal digits, of either case.
     package init?(hex: String) {
         var text = hex
         let parsed = text.withUTF8 { digits -> [32 of UInt8]? in
@@ -46,14 +46,14 @@ package struct Digest: Hashable, Comparable, Sendable, CustomStringConvertible {
 
     package var description: String { hex }
 
-    /// Its timing reveals where two digests differ. For a secret (a token's digest, a MAC) use
-    /// `isEqual(inConstantTimeTo:)`.
+    /// The timing of this comparison reveals where two digests differ. For a secret (a token's
+    /// digest, a MAC) use `isEqual(inConstantTimeTo:)`.
     package static func == (left: Digest, right: Digest) -> Bool {
         left.word(0) == right.word(0) && left.word(1) == right.word(1)
             && left.word(2) == right.word(2) && left.word(3) == right.word(3)
     }
 
-    /// The order of the bytes, which is also the order of the hexadecimal digits.
+    /// Compares bytewise, which gives the same order as the hexadecimal form.
     package static func < (left: Digest, right: Digest) -> Bool {
         for index in 0..<4 {
             let (l, r) = (left.word(index), right.word(index))

@@ -1,6 +1,6 @@
 internal import COpenSSL
 
-/// HMAC-SHA-256 under one key, for any number of messages: the key is absorbed once.
+/// HMAC-SHA-256 with one key, which is processed only once for any number of messages.
 ///
 /// `@unchecked Sendable` because the context has one owner and every use of it is `mutating`.
 @safe package struct HMAC: ~Copyable, @unchecked Sendable {
@@ -31,7 +31,7 @@ internal import COpenSSL
             let bytes = unsafe bytes.assumingMemoryBound(to: UInt8.self)
             return unsafe EVP_MAC_update(context, bytes.baseAddress, bytes.count)
         }
-        precondition(isDone == 1, "HMAC-SHA-256 cannot go on")
+        precondition(isDone == 1, "HMAC-SHA-256 cannot process its input")
     }
 
     /// Returns the code of the current message, and starts the next message.
@@ -59,7 +59,7 @@ internal import COpenSSL
         unsafe UnsafeRawPointer(text.utf8Start).assumingMemoryBound(to: CChar.self)
     }
 
-    /// Fetched once, see `SHA256.method`.
+    /// The algorithm is fetched only once: see `SHA256.method`.
     private nonisolated(unsafe) static let method: OpaquePointer = {
         guard let method = unsafe EVP_MAC_fetch(nil, "HMAC", nil) else {
             preconditionFailure("this OpenSSL has no HMAC: \(ErrorQueue.drain())")

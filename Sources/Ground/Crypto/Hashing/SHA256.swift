@@ -43,7 +43,8 @@ internal import Glibc
         return unsafe finish(context)
     }
 
-    /// Fetched once: a fetch by name takes a lock and costs more than hashing a short message.
+    /// The algorithm is fetched only once: a fetch by name takes a lock and costs more than hashing
+    /// a short message.
     private nonisolated(unsafe) static let method: OpaquePointer = {
         guard let method = unsafe EVP_MD_fetch(nil, "SHA256", nil) else {
             preconditionFailure("this OpenSSL has no SHA-256: \(ErrorQueue.drain())")
@@ -70,7 +71,7 @@ internal import Glibc
         let isDone = unsafe bytes.withUnsafeBytes { bytes in
             unsafe EVP_DigestUpdate(context, bytes.baseAddress, bytes.count)
         }
-        precondition(isDone == 1, "SHA-256 cannot go on")
+        precondition(isDone == 1, "SHA-256 cannot process its input")
     }
 
     private static func finish(_ context: OpaquePointer) -> Digest {

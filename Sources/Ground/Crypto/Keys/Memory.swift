@@ -5,7 +5,8 @@ enum Memory {
     /// The size limit for PEM and DER from disks and peers. Valid input is far smaller.
     static let byteCountMax = 1 << 20
 
-    /// Reads `bytes` through a stream that copies nothing and dies with the closure.
+    /// Calls `body` with a stream that reads `bytes` without copying. The stream is valid only
+    /// inside the closure.
     static func read<Result>(
         _ what: String, _ bytes: RawSpan,
         _ body: (OpaquePointer) throws(CryptoError) -> Result
@@ -38,8 +39,8 @@ enum Memory {
     }
 }
 
-/// Frees a handle once. An object that keeps its handle in one of these may throw in the middle of
-/// its `init`, where its own `deinit` would not run.
+/// Owns a C handle and frees it once. An object that wraps its handle this way may throw in the
+/// middle of its `init`, where its own `deinit` would not run.
 @safe final class Owner {
     let handle: OpaquePointer
     private let free: (OpaquePointer) -> Void

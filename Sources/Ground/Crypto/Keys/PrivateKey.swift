@@ -1,6 +1,6 @@
 internal import COpenSSL
 
-/// A key that signs: a node's, an authority's, or what an operator brought for the gateway.
+/// The signing key of a node or a certificate authority, or an operator's key for the gateway.
 ///
 /// `@unchecked Sendable` because the key never changes and OpenSSL counts references atomically.
 @safe package final class PrivateKey: @unchecked Sendable {
@@ -23,25 +23,25 @@ internal import COpenSSL
             case .p256: "EC"
             case .ed25519: "ED25519"
             }
-        let context = try unsafe attempt("make a key of kind \(name)") {
+        let context = try unsafe attempt("generate a key of kind \(name)") {
             unsafe EVP_PKEY_CTX_new_from_name(nil, name, nil)
         }
         defer { unsafe EVP_PKEY_CTX_free(context) }
-        try attempt("make a key") { unsafe EVP_PKEY_keygen_init(context) }
+        try attempt("generate a key") { unsafe EVP_PKEY_keygen_init(context) }
         if kind == .p256 {
-            try attempt("make a key on P-256") {
+            try attempt("generate a key on P-256") {
                 unsafe EVP_PKEY_CTX_set_group_name(context, "P-256")
             }
         }
         var key: OpaquePointer?
-        let made = try unsafe attempt("make a key") {
+        let made = try unsafe attempt("generate a key") {
             unsafe EVP_PKEY_generate(context, &key) == 1 ? key : nil
         }
         return unsafe PrivateKey(adopting: made)
     }
 
-    /// Reads PKCS#8 or a traditional form. An encrypted key is refused: there is nobody to ask for
-    /// its password.
+    /// Reads PKCS#8 or a traditional format. An encrypted key is rejected, because a server can't
+    /// prompt for a password.
     package init(pem: RawSpan) throws(CryptoError) {
         unsafe handle = try unsafe Memory.read("private key in PEM", pem) {
             stream throws(CryptoError) in
@@ -53,7 +53,7 @@ internal import COpenSSL
 
     deinit { unsafe EVP_PKEY_free(handle) }
 
-    /// PKCS#8, not encrypted: the file's permissions protect it.
+    /// Exports the key as unencrypted PKCS#8. Only the file's permissions protect it.
     package func pem() throws(CryptoError) -> SecretBytes {
         try unsafe Memory.write("write a private key") { stream in
             unsafe PEM_write_bio_PKCS8PrivateKey(stream, handle, nil, nil, 0, nil, nil)
@@ -77,18 +77,18 @@ internal import COpenSSL
     }
 }
 
-/// The public half of a key.
+/// The public half of a key pair.
 ///
 /// `@unchecked Sendable` for the same reason as `PrivateKey`.
 @safe package final class PublicKey: @unchecked Sendable, Equatable {
     let handle: OpaquePointer
 
-    /// Takes over one reference.
+    /// Takes ownership of one reference to `handle`.
     init(adopting handle: OpaquePointer) {
         unsafe self.handle = handle
     }
 
-    /// Reads a SubjectPublicKeyInfo; nothing may follow it.
+    /// Reads a SubjectPublicKeyInfo. Trailing bytes are an error.
     package convenience init(der: RawSpan) throws(CryptoError) {
         let handle = try unsafe parseDER("public key", der) {
             unsafe d2i_PUBKEY(nil, $0, $1)

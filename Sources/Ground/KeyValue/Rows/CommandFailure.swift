@@ -4,9 +4,9 @@ package protocol CommandRefusal: Error, Equatable {
     static var malformed: Self { get }
 }
 
-/// Why a command or a query of a state machine ends early.
+/// The reason why a state machine's command or query failed.
 package enum CommandFailure<Refusal: CommandRefusal>: Error, Equatable {
-    /// An answer like any other, equal on all replicas.
+    /// The state machine rejected the request. This is a regular result, equal on all replicas.
     case refused(Refusal)
     /// This replica's store fails, or its rows contradict each other.
     case store(StoreError)
@@ -18,7 +18,8 @@ package enum CommandFailure<Refusal: CommandRefusal>: Error, Equatable {
         do throws(StoreError) { return try body() } catch { throw .store(error) }
     }
 
-    /// The refusal, for the answer. A store error isn't an answer, and is rethrown.
+    /// Returns the rejection as the command's result. A store error isn't a result, and is
+    /// rethrown.
     package func answer() throws(StoreError) -> Refusal {
         switch self {
         case .refused(let refusal): return refusal
@@ -26,7 +27,8 @@ package enum CommandFailure<Refusal: CommandRefusal>: Error, Equatable {
         }
     }
 
-    /// The sentence that an auditor reports. Store errors that don't concern the rows are rethrown.
+    /// Returns the message that an auditor reports. Store errors that don't concern the rows are
+    /// rethrown.
     package func finding() throws(StoreError) -> String {
         switch self {
         case .refused(let refusal): return "\(refusal)"
@@ -37,13 +39,13 @@ package enum CommandFailure<Refusal: CommandRefusal>: Error, Equatable {
     }
 }
 
-/// The row at `key` can't be decoded, or contradicts other rows.
+/// The error for a row at `key` that can't be decoded, or that contradicts other rows.
 package func damaged<Refusal>(_ what: String, _ key: [UInt8]) -> CommandFailure<Refusal> {
     .store(.damaged(what, key))
 }
 
 extension StoreError {
     static func damaged(_ what: String, _ key: [UInt8]) -> StoreError {
-        StoreError(.inconsistent, "\(what) at \(key) is not what was written")
+        StoreError(.inconsistent, "\(what) at \(key) is corrupt")
     }
 }

@@ -1,6 +1,6 @@
 package import Schema
 
-// How the parts of a key become bytes that sort as the parts do.
+// Order-preserving encodings for the components of a key.
 
 extension [UInt8] {
     package init(fixed number: UInt64) {
@@ -8,14 +8,14 @@ extension [UInt8] {
         append(fixed: number)
     }
 
-    /// Eight bytes, big-endian.
+    /// Appends the number as eight bytes, big-endian.
     package mutating func append(fixed number: UInt64) {
         for shift in stride(from: 56 as UInt64, through: 0, by: -8) {
             append(UInt8(truncatingIfNeeded: number >> shift))
         }
     }
 
-    /// One byte with the count of the others, then as few as the number needs.
+    /// Appends a length byte, then the number in as few big-endian bytes as possible.
     package mutating func append(ordered number: UInt64) {
         let byteCount = (64 - number.leadingZeroBitCount + 7) / 8
         append(UInt8(byteCount))
@@ -29,7 +29,7 @@ extension [UInt8] {
     }
 }
 
-/// Reads the parts of a key. They are nil if the key is damaged.
+/// Decodes the components of a key. The methods return nil if the key is malformed.
 package struct KeyReader {
     private var rest: ArraySlice<UInt8>
 

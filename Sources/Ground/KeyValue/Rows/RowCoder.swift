@@ -1,6 +1,6 @@
 package import Schema
 
-/// Encodes and decodes rows, and reuses its memory for it.
+/// Encodes and decodes rows, reusing its buffers.
 package final class RowCoder {
     private var coder = Coder()
 
@@ -16,7 +16,7 @@ package final class RowCoder {
         }
     }
 
-    /// Nil if a field exceeds its limit.
+    /// Encodes a row. Returns nil if a field exceeds its limit.
     package func encode(_ row: some Message) -> [UInt8]? {
         var bytes: [UInt8] = []
         do throws(SchemaError) { try coder.encode(row, into: &bytes) } catch { return nil }

@@ -6,7 +6,7 @@ package protocol TypedRows<Refusal>: AnyObject {
     associatedtype Refusal: CommandRefusal
     /// The rows as they were before the command.
     var state: any StoreReader { get }
-    /// What the command has changed so far.
+    /// The changes that the command has made so far.
     var changes: ChangedRows { get }
     var coder: RowCoder { get }
 }
@@ -46,7 +46,7 @@ extension TypedRows {
 
     /// Calls `body` for each row whose key begins with `prefix`, without the prefix, until `body`
     /// returns false. `body` may read other rows, but not change any. With `start`, the scan begins
-    /// behind that key: above it, or below it if descending.
+    /// past that key: above it, or below it if descending.
     package func scan(
         _ prefix: [UInt8], after start: ArraySlice<UInt8>? = nil, descending: Bool = false,
         _ body: (_ rest: ArraySlice<UInt8>, _ value: [UInt8]) throws(CommandFailure<Refusal>) ->

@@ -13,28 +13,29 @@ internal import World
 struct BackupCommands {
     private static let backups = Key(
         required: "backups", .path,
-        help: "The folder with the cluster's backups, on another machine's disk at best.",
+        help: "The backup folder, ideally on another machine's disk.",
         reach: .outsideFile)
     private static let new = Key(
         "new", .boolean, default: false,
         help:
-            "Begin in a folder that has no backups yet. Else it is refused: the disk that has them "
-            + "may not be mounted.", reach: .flag)
+            "Allow a folder that has no backups yet. Without this flag an empty folder is refused, "
+            + "because the backup disk may not be mounted.", reach: .flag)
     private static let logOnly = Key(
         "log-only", .boolean, default: false,
-        help: "Carry on the log of the last backup: little to copy, and any moment until now can "
-            + "be restored.", reach: .flag)
+        help: "Back up only the log since the last backup. This is fast, and allows point-in-time "
+            + "restore.", reach: .flag)
     private static let keep = Key(
         "keep", .integer(0...1_000_000), default: 0,
-        help: "Keep so many of the newest states, with the log that was carried on from each, and "
-            + "remove the others afterwards; 0 keeps all.", reach: .flag)
+        help: "Keep this many of the newest full backups, with their logs, and remove the others; "
+            + "0 keeps all.", reach: .flag)
     private static let unverified = Key(
-        "unverified", .boolean, default: false,
-        help: "Don't read back what was written.", reach: .flag)
+        "skip-verify", .boolean, default: false,
+        help: "Don't verify the backup after writing it.", reach: .flag)
     private static let backup = Key(
-        optional: "backup", .string, help: "Its name; the newest, if absent.", reach: .flag)
+        optional: "backup", .string, help: "The backup's name. Defaults to the newest.",
+        reach: .flag)
     private static let name = Key(
-        required: "name", .string, help: "As `cairn admin backup list` shows it.")
+        required: "name", .string, help: "The backup's name, from `cairn admin backup list`.")
     private static let at = Key(
         optional: "at", .string,
         help: "The time to go back to, such as 12h, 2026-11-21 or 2026-11-21T20:15:03Z. "
@@ -42,24 +43,24 @@ struct BackupCommands {
         reach: .flag)
 
     static let command = JobCommand(
-        group: "backup", summary: "Back the cluster up, and make a cluster of a backup.",
+        group: "backup", summary: "Back up and restore the cluster.",
         commands: [
             Command(
-                "create", summary: "Back up all that people have, while the cluster works on.",
-                discussion: "Accounts, settings, and all files with their earlier versions. "
-                    + "Only what has changed since the last one is copied. Interrupted, it leaves "
-                    + "earlier backups as they were, and the next one goes on. One that begins while "
-                    + "another is made waits for it.",
+                "create", summary: "Create a backup while the cluster is running.",
+                discussion: "A backup holds accounts, settings, and all files with their versions. "
+                    + "Only changes since the last backup are copied. An interrupted backup "
+                    + "leaves earlier ones intact, and the next run resumes it. A run waits "
+                    + "while another one uses the folder.",
                 examples: [
                     Example(
                         "cairn admin backup create --backups /mnt/backups --new",
-                        "The first one in this folder."),
+                        "Create the first backup in this folder."),
                     Example(
                         "cairn admin backup create --backups /mnt/backups --keep 30",
-                        "Every hour, from a timer: the last 30 can be gone back to."),
+                        "Run hourly from a timer, and keep the last 30 backups."),
                     Example(
                         "cairn admin backup create --backups /mnt/backups --log-only",
-                        "Every minute, between these: to any moment, too."),
+                        "Run every minute in between, for point-in-time restore."),
                 ],
                 sections: [
                     Section(
@@ -71,27 +72,28 @@ struct BackupCommands {
                 "list", summary: "List the backups in a folder.",
                 sections: [Section("Backup", [backups, Terminal.json])], action: .backupList),
             Command(
-                "verify", summary: "Read a backup back; exit code 1 if any of it is damaged.",
-                discussion: "What is damaged is renamed to NAME.damaged, so that the next backup "
-                    + "stores it anew.",
+                "verify", summary: "Verify a backup; exit code 1 if it is damaged.",
+                discussion: "Damaged files are renamed to NAME.damaged, so that the next backup "
+                    + "stores them again.",
                 sections: [Section("Backup", [backups, backup, Terminal.json])],
                 action: .backupVerify),
             Command(
-                "remove", summary: "Remove a backup, damaged or not, and what no other one needs.",
+                "remove", summary: "Remove a backup, and the data that no other backup needs.",
                 arguments: [name],
                 sections: [Section("Backup", [backups, AdminCommands.dryRun, Terminal.json])],
                 action: .backupRemove),
             Command(
-                "restore", summary: "Make a cluster of one node of a backup, in an empty folder.",
-                discussion: "It is another cluster, with its own authority, that has all that the "
-                    + "old one had at that moment. The administrator gets a new token, which is "
-                    + "printed once; all other tokens are void. Start it with `cairn server`, and let other nodes join. "
-                    + "Exit code 1 if the backup lacks the contents of files: the cluster is made, and these files are listed.",
+                "restore", summary: "Restore a backup as a single-node cluster in an empty folder.",
+                discussion: "The result is a new cluster with its own certificate authority. A new "
+                    + "admin token is printed once, and all old tokens are invalid. Start the "
+                    + "node with `cairn server`, then add other nodes. If the backup lacks the "
+                    + "content of some files, the cluster is still created, these files are "
+                    + "listed, and the exit code is 1.",
                 examples: [
                     Example(
                         "cairn admin backup restore --backups /mnt/backups "
                             + "--data /var/lib/cairn/data",
-                        "As of the newest backup.")
+                        "Restore the newest backup.")
                 ],
                 sections: [
                     Section("Backup", [backups, at, AdminCommands.dryRun]),
@@ -101,27 +103,27 @@ struct BackupCommands {
         ])
 
     private static let to = Key(
-        required: "to", .path, help: "Where the files go: a folder for each account in it.",
+        required: "to", .path, help: "The destination folder. Each account gets a subfolder.",
         reach: .flag)
     private static let user = Key(
-        optional: "user", .string, help: "Only this account's files.", reach: .flag)
+        optional: "user", .string, help: "Export only this account's files.", reach: .flag)
     private static let path = Key(
-        "path", .string, default: "/", help: "Only this folder or file.", reach: .flag)
+        "path", .string, default: "/", help: "Export only this folder or file.", reach: .flag)
 
     static let export = JobCommand(
-        "export", summary: "Get plain files out of a backup.",
+        "export", summary: "Export plain files from a backup.",
         discussion:
-            "No node has to run for it. Files that are there already are left alone, so the "
-            + "same command goes on after an interruption. `cairn admin backup create` makes a backup "
-            + "of now.",
+            "The cluster doesn't need to be running. Existing files are skipped, so repeating the "
+            + "command resumes an interrupted export. To export the current state, run "
+            + "`cairn admin backup create` first.",
         examples: [
             Example(
                 "cairn admin export --backups /mnt/backups --to /mnt/files",
-                "All files of all accounts."),
+                "Export all files of all accounts."),
             Example(
                 "cairn admin export --backups /mnt/backups --to . --user anna --path Photos "
                     + "--at 2026-11-21T20:15:00Z",
-                "A folder as it was then, even if it has been deleted for good."),
+                "Export a folder as it was at that time, even if it has been deleted since."),
         ],
         sections: [Section("Backup", [backups, at, to, user, path, Terminal.json])],
         action: .backupExport)
@@ -160,20 +162,20 @@ struct BackupCommands {
                 guard FolderLock.isTaken(error) else { throw error }
             }
             if second == 0 {
-                Terminal.say("Another command uses \(folder); this one waits until it is done.\n")
+                Terminal.say("Waiting for another command that is using \(folder).\n")
             }
             try await Task.sleep(for: .seconds(1))
         }
         throw AdminCommands.Refused(
-            description: "another command has used \(folder) for ten minutes; try again when it is "
-                + "done")
+            description: "another command has locked \(folder) for ten minutes; try again when it "
+                + "has finished")
     }
 
     private func say(_ text: String, _ json: JSONValue) {
         settings.say(text, json)
     }
 
-    // MARK: Making
+    // MARK: Creating
 
     private func create() async throws {
         let cluster = try ClusterConnection(settings)
@@ -189,9 +191,9 @@ struct BackupCommands {
         let sweptCount = try sweep(archive)
         let chunks = made.chunks
         say(
-            "Backup \(made.name) is made: \(made.manifest.byteCount) bytes in "
-                + "\(made.manifest.groups.count) groups, of which \(made.byteCountNew) are new, and "
-                + "\(shortByteCount(chunks.byteCount)) of new file contents."
+            "Created backup \(made.name): \(made.manifest.byteCount) bytes in "
+                + "\(made.manifest.groups.count) groups (\(made.byteCountNew) new), and "
+                + "\(shortByteCount(chunks.byteCount)) of new file content."
                 + Self.note(absentCount: chunks.absent.count, in: made.manifest),
             object([
                 ("backup", .string(made.name)), ("groups", number(made.manifest.groups.count)),
@@ -199,12 +201,12 @@ struct BackupCommands {
                 ("chunksNew", number(chunks.count)), ("chunkBytesNew", number(chunks.byteCount)),
                 ("chunksLost", array(chunks.lost.map { JSONValue(.string("\($0)")) })),
                 ("chunksAbsent", number(chunks.absent.count)),
-                ("blobsSwept", number(sweptCount)),
+                ("blobsPruned", number(sweptCount)),
             ]))
         guard !chunks.lost.isEmpty else { return }
         Terminal.say(
-            "\(chunks.lost.count) chunks of files can't be read on any node, so they are missing in this "
-                + "backup; `cairn admin storage status` says more. An earlier backup may have them: "
+            "\(chunks.lost.count) chunks can't be read on any node and are missing from this "
+                + "backup; see `cairn admin storage status`. An earlier backup may have them: "
                 + "\(chunks.lost.prefix(5).map { "\($0)" }.joined(separator: " "))\n")
         Terminal.exit(.failed)
     }
@@ -223,8 +225,8 @@ struct BackupCommands {
         guard try !settings[Self.new] && archive().isEmpty() else { return }
         throw AdminCommands.Refused(
             description:
-                "there is no backup in \(folder): if its disk is not mounted, mount it; if "
-                + "this is to be the first one, say --new")
+                "there is no backup in \(folder): check that its disk is mounted, or add --new if "
+                + "this is the first backup")
     }
 
     private func plan(_ cluster: ClusterConnection) async throws {
@@ -232,14 +234,13 @@ struct BackupCommands {
         let names = try await cluster.shards().map { "\($0.shard)" }.joined(separator: ", ")
         let before = try settings[Self.logOnly] ? archive().newest().name : nil
         var steps = [
-            before.map { "the log of groups \(names) since backup \($0) is copied" }
-                ?? "what has changed in groups \(names) is copied"
+            before.map { "copy the log of groups \(names) since backup \($0)" }
+                ?? "copy the changes in groups \(names)"
         ]
         let keep = settings[Self.keep]
         if keep > 0 {
             steps.append(
-                "the newest \(keep) states are kept, each with the log that was carried on from it, "
-                    + "and all other backups removed")
+                "keep the newest \(keep) full backups with their logs, and remove all others")
         }
         settings.plan(steps)
     }
@@ -248,15 +249,15 @@ struct BackupCommands {
         let (count, damaged) = try archive.sweep()
         for name in damaged {
             Terminal.say(
-                "Backup \(name) is damaged, and as long as it is there nothing is swept: "
-                    + "`cairn admin backup remove \(name)` takes it away\n")
+                "Backup \(name) is damaged, and unused data is not pruned while it exists; remove "
+                    + "it with `cairn admin backup remove \(name)`\n")
         }
         return count
     }
 
     private func list() throws {
         let (backups, damaged) = try archive().list()
-        var table = Table(["backup", "bytes", "groups", "goes back to"])
+        var table = Table(["backup", "bytes", "groups", "earliest restore point"])
         for (name, manifest) in backups {
             table.add([
                 name, "\(manifest.byteCount)", "\(manifest.groups.count)",
@@ -304,15 +305,15 @@ struct BackupCommands {
         let note = Self.note(absentCount: absentCount, in: manifest)
         let lines =
             verdict.findings.isEmpty
-            ? ["Backup \(name) is whole: \(verdict.byteCount) bytes were read back.\(note)"]
+            ? ["Backup \(name) is intact: verified \(verdict.byteCount) bytes.\(note)"]
             : verdict.findings.map(\.description) + [
-                "Backup \(name) is damaged. Make a new one: `cairn admin backup create`. What is to "
-                    + "be restored, verify before: `--backup NAME` names an earlier one."
+                "Backup \(name) is damaged. Create a new one with `cairn admin backup create`. To "
+                    + "verify an earlier backup before restoring it, use `--backup NAME`."
             ]
         say(
             lines.joined(separator: "\n"),
             object([
-                ("backup", .string(name)), ("isWhole", .boolean(findings.isEmpty)),
+                ("backup", .string(name)), ("intact", .boolean(findings.isEmpty)),
                 ("bytes", number(verdict.byteCount)), ("blobs", number(verdict.blobCount)),
                 ("chunksAbsent", number(absentCount)), ("findings", array(findings)),
             ]))
@@ -326,15 +327,15 @@ struct BackupCommands {
             do throws(BackupError) { _ = try archive.manifest(name) } catch {
                 guard case .damaged = error else { throw error }
             }
-            return settings.plan(["backup \(name) is removed, with what no other one needs"])
+            return settings.plan(["remove backup \(name), and the data that no other backup needs"])
         }
         let lock = try await lock()
         defer { withExtendedLifetime(lock) {} }
         try archive.remove(name)
         let count = try sweep(archive)
         say(
-            "Backup \(name) is removed, with \(count) blobs.",
-            object([("backup", .string(name)), ("blobsSwept", number(count))]))
+            "Removed backup \(name) and \(count) blobs.",
+            object([("backup", .string(name)), ("blobsPruned", number(count))]))
     }
 
     // MARK: Restoring
@@ -367,9 +368,9 @@ struct BackupCommands {
             archive, backup.manifest, at: moment, to: folder, account: settings[Self.user],
             path: settings[Self.path])
         var text =
-            "\(files.count) files, \(shortByteCount(files.byteCount)), are in \(folder) as of "
-            + "\(BackupTime.text(of: moment))"
-        if files.skippedCount > 0 { text += "; \(files.skippedCount) were there already" }
+            "Exported \(files.count) files (\(shortByteCount(files.byteCount))) to \(folder), as "
+            + "of \(BackupTime.text(of: moment))"
+        if files.skippedCount > 0 { text += "; skipped \(files.skippedCount) existing files" }
         say(
             text,
             object([
@@ -392,7 +393,7 @@ struct BackupCommands {
         if settings.isDryRun {
             try nodeFolders.requireEmpty(path)
             return settings.plan([
-                "a cluster of one node is made in \(path) of backup \(backup.name), as of "
+                "create a single-node cluster in \(path) from backup \(backup.name), as of "
                     + BackupTime.text(of: moment)
             ])
         }
@@ -407,18 +408,18 @@ struct BackupCommands {
         }
         say(
             """
-            Cluster \(made.cluster) is made of backup \(backup.name), as of \
+            Cluster \(made.cluster) was restored from backup \(backup.name), as of \
             \(BackupTime.text(of: moment)), with one node\(made.lost.isEmpty ? "" : ", but files are lost").
 
             The token of administrator \(made.administrator), which is shown only this once:
 
                 \(made.token.text)
 
-            Tokens of before lead to no node any more: other administrators need new ones \
+            All earlier tokens are invalid: other administrators need new ones \
             (`cairn admin user token NAME`), and so do nodes that join \
             (`cairn token create`).
 
-            To begin:
+            Next steps:
 
                 cairn server --data \(path)
                 export CAIRN_ADMIN_TOKEN=\(made.token.text)
@@ -434,10 +435,10 @@ struct BackupCommands {
         for version in made.lost.versions {
             Terminal.say(Terminal.escaped("lost: \(version)") + "\n")
         }
-        for drive in made.lost.unsearched { Terminal.say("not searched for losses: \(drive)\n") }
+        for drive in made.lost.unsearched { Terminal.say("not checked for lost files: \(drive)\n") }
         Terminal.say(
-            "The backup lacks contents of these files, so they can't be read in the new cluster. "
-                + "Another backup may have them: `cairn admin export --at TIME`\n")
+            "The backup lacks the content of these files, so they can't be read in the new "
+                + "cluster. Another backup may have them: `cairn admin export --at TIME`\n")
         Terminal.exit(.failed)
     }
 }

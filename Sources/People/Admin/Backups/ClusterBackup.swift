@@ -11,7 +11,7 @@ internal import World
 struct ClusterBackup {
     private let cluster: ClusterConnection
     private let archive: BackupArchive
-    /// Whether what was written is read back before it counts.
+    /// Whether new data is read back and verified before the backup is published.
     private let isVerified: Bool
 
     /// A run starts again if a node stopped or a log was truncated. It reuses the data that is
@@ -58,7 +58,7 @@ struct ClusterBackup {
     private func makeOnce(isLogOnly: Bool, attempt: Int) async throws -> Made {
         let members = BackupMembers(try await candidates(), attempt: attempt - 1)
         guard let id = await cluster.client.cluster else {
-            throw ClientError.refused(.notDone(.notNow, "no node has said its cluster"))
+            throw ClientError.refused(.notDone(.notNow, "no node has reported its cluster ID"))
         }
         let run = try archive.next(
             of: id, try await groups(), isLogOnly: isLogOnly,
@@ -98,7 +98,7 @@ struct ClusterBackup {
                     asking.addTask { Asked(ask: ask, answer: try await answer(ask, members)) }
                 }
                 guard let asked = try await asking.next() else {
-                    preconditionFailure("a run asks until it is over")
+                    preconditionFailure("an unfinished run has a pending request")
                 }
                 askCount -= 1
                 effects = BackupRun.Effects()
@@ -117,7 +117,7 @@ struct ClusterBackup {
         return try await ChunkBackup(from: source, to: archive, isVerified: isVerified)
             .copy(for: &manifest) { copiedCount, count in
                 guard ContinuousClock.now - told > .seconds(10) else { return }
-                Terminal.say("\(copiedCount) of \(count) new chunks are copied\n")
+                Terminal.say("copied \(copiedCount) of \(count) new chunks\n")
                 told = .now
             }
     }
@@ -179,7 +179,7 @@ struct ClusterBackup {
     private struct NoMember: Error, CustomStringConvertible {
         let group: UInt64
         var description: String {
-            "no node that answers has a copy of group \(group); `cairn admin status` says which do"
+            "no reachable node has a replica of group \(group); see `cairn admin status`"
         }
     }
 

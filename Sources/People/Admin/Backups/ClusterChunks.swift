@@ -12,7 +12,7 @@ struct ClusterChunks: ChunkSource {
 
     func contents(of read: ClientReadChunks, turn: Int) async throws -> ChunkContents {
         var failure: any Error = AdminCommands.Refused(
-            description: "no node answers that could send the bytes of files")
+            description: "no node is reachable to read file content from")
         for attempt in nodes.indices {
             let node = nodes[(turn + attempt) % nodes.count]
             do {

@@ -6,28 +6,29 @@ internal import World
 /// Commands for replica groups and their leaders.
 struct GroupCommands {
     private static let group = Key(
-        required: "group", .integer(0...Int.max), help: "As `cairn admin group list` shows it.")
+        required: "group", .integer(0...Int.max),
+        help: "The group's ID, from `cairn admin group list`.")
     private static let to = Key(
-        optional: "to", .string, help: "The node that is to lead; the fittest, if absent.",
+        optional: "to", .string, help: "The new leader. Defaults to the best-suited voter.",
         reach: .flag)
 
     static let command = JobCommand(
-        group: "group", summary: "Replica groups.",
+        group: "group", summary: "Manage Raft groups.",
         commands: [
             Command(
                 "list", summary: "List the groups, their leaders and members.",
                 sections: [ClusterKeys.section], action: .groupList),
             Command(
-                "describe", summary: "A group as each of its members sees it.",
+                "describe", summary: "Show a group's state on each of its members.",
                 arguments: [group], sections: [ClusterKeys.section], action: .groupDescribe),
             Command(
-                "transfer-leader", summary: "Let another member lead a group.",
+                "transfer-leader", summary: "Transfer a group's leadership to another member.",
                 arguments: [group],
                 sections: [Section("Options", [to, AdminCommands.dryRun]), ClusterKeys.section],
                 action: .groupTransfer),
             Command(
                 "balance", summary: "Spread the leaders evenly over the nodes.",
-                discussion: "Nodes do that by themselves too, more slowly.",
+                discussion: "Nodes also do this automatically, but more slowly.",
                 sections: [AdminCommands.how, ClusterKeys.section],
                 action: .groupBalance),
             SkipEntryCommand.command,
@@ -67,7 +68,7 @@ struct GroupCommands {
         }
         let missing = group.voters.filter { !group.answering.contains($0) }
         let state =
-            missing.isEmpty ? "all of its voters answer" : "no answer from its voters \(missing)"
+            missing.isEmpty ? "all voters are reachable" : "voters \(missing) are unreachable"
         let head =
             "group \(group.name): led by \(group.leader.map { "node \($0)" } ?? "nobody"), "
             + "\(group.spareCount) of its voters \(group.voters) may fail; \(state)"
@@ -82,24 +83,28 @@ struct GroupCommands {
         if let word = admin.settings[Self.to] { target = try await admin.cluster.node(word).node }
         guard let leader = group.leader else {
             throw AdminCommands.Refused(
-                description: "group \(group.number) has no leader now; wait for one, or look at "
+                description: "group \(group.number) has no leader; wait for an election, or see "
                     + "`cairn admin status`")
         }
         if let target, !group.voters.contains(target) {
             throw AdminCommands.Refused(
-                description: "node \(target) does not vote in group \(group.number); name one of "
-                    + "\(group.voters)")
+                description: "node \(target) is not a voter in group \(group.number); choose one "
+                    + "of \(group.voters)")
         }
         if let target, target == leader {
             return admin.say(
-                "Node \(leader) leads already.", object([("leader", number(leader))]))
+                "Node \(leader) is already the leader.", object([("leader", number(leader))]))
         }
         if admin.isDryRun {
-            let heir = target.map { "node \($0)" } ?? "the fittest of its other voters"
-            return admin.plan(["\(heir) leads group \(group.number) in place of node \(leader)"])
+            let heir = target.map { "node \($0)" } ?? "the best-suited voter"
+            return admin.plan([
+                "transfer the leadership of group \(group.number) from node \(leader) to \(heir)"
+            ])
         }
         try await hand(group.number, from: leader, to: target, look)
-        let text = target.map { "Node \($0) leads group \(group.number)." } ?? "Another node leads."
+        let text =
+            target.map { "Node \($0) leads group \(group.number)." }
+            ?? "Transferred the leadership."
         admin.say(text, object([("leader", target.map { number($0) } ?? .null)]))
     }
 
@@ -108,7 +113,7 @@ struct GroupCommands {
     ) async throws {
         guard let address = look.addressForClients(of: leader) else {
             throw AdminCommands.Refused(
-                description: "node \(leader), which leads group \(group), has told no address")
+                description: "node \(leader), which leads group \(group), has no known address")
         }
         _ = try await admin.cluster.ask(
             address, .transfer(ClientTransfer(group: group, to: target)))
@@ -140,12 +145,14 @@ struct GroupCommands {
     private func balance(_ look: ClusterLook) async throws {
         let ready = look.nodes.filter { $0.health == "ready" && $0.node.row.state == .active }
         let moves = Self.moves(look.groups, ready: ready.map(\.number))
-        let steps = moves.map { "group \($0.group): node \($0.to) leads in place of \($0.from)" }
+        let steps = moves.map {
+            "group \($0.group): transfer the leadership from node \($0.from) to node \($0.to)"
+        }
         if admin.isDryRun {
-            return admin.plan(steps.isEmpty ? ["nothing: the leaders are spread evenly"] : steps)
+            return admin.plan(steps.isEmpty ? ["nothing to do: the leaders are balanced"] : steps)
         }
         for move in moves { try await hand(move.group, from: move.from, to: move.to, look) }
-        let done = steps.isEmpty ? "The leaders are spread evenly." : steps.joined(separator: "\n")
+        let done = steps.isEmpty ? "The leaders are balanced." : steps.joined(separator: "\n")
         admin.say(done, object([("moved", number(moves.count)), ("done", .boolean(true))]))
     }
 }

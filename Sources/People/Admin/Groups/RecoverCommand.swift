@@ -18,25 +18,24 @@ internal import World
 struct RecoverCommand {
     private static let accepted = Key(
         optional: "accept-loss-of", .list(of: .string),
-        help: "The numbers of all nodes that don't answer: they are gone for good, with whatever "
-            + "only they had. “none” where all answer, and what is gone is on damaged disks.",
+        help: "The IDs of all unreachable nodes. Data that only they had is lost permanently. Use "
+            + "“none” if all nodes are reachable and the data was lost on damaged disks.",
         reach: .flag)
 
     static let command = JobCommand(
         "recover-quorum",
-        summary: "Go on without nodes that are lost for good, where most of a group's are.",
-        discussion: "Asks all nodes, and shows which groups have lost their quorum, and what may "
-            + "be lost with it. Only with --accept-loss-of does it do anything: what is left of "
-            + "each such group goes on in a new epoch, which lost nodes that come back have to "
-            + "honour. Afterwards the lost nodes count as drained; one that comes back after all "
-            + "can be made active again, and gets what it has missed.",
+        summary: "Recover groups that have permanently lost their quorum.",
+        discussion: "Queries all nodes, and shows which groups have lost their quorum and what "
+            + "data may be lost. Nothing changes without --accept-loss-of. With it, the "
+            + "surviving members of each such group continue in a new epoch, and the lost nodes "
+            + "are drained. If a lost node returns, you can undrain it, and it catches up.",
         examples: [
             Example(
                 "cairn admin recover-quorum --address 10.0.0.1:7402",
-                "Look. Any node that is left knows the others."),
+                "Show the situation. One surviving node's address is enough."),
             Example(
                 "cairn admin recover-quorum --address 10.0.0.1:7402 --accept-loss-of 2,3",
-                "Go on without nodes 2 and 3."),
+                "Continue without nodes 2 and 3."),
         ],
         sections: [Section("Recovery", [accepted]), ClusterKeys.section], action: .recoverQuorum)
 
@@ -56,7 +55,7 @@ struct RecoverCommand {
         let description: String
     }
 
-    // MARK: What is left
+    // MARK: Surviving data
 
     private struct Picture {
         var reports: [UInt64: (endpoint: Endpoint, RecoveryReports)] = [:]
@@ -125,7 +124,7 @@ struct RecoverCommand {
 
     private enum Health {
         case led(by: UInt64, epoch: UInt64)
-        /// Members hear from a leader that this command can't reach.
+        /// Members follow a leader that this command can't reach.
         case ledFarAway(by: UInt64)
         /// The quorum seems to be lost, and these members haven't reported yet.
         case unheard(NodeSet)
@@ -162,7 +161,7 @@ struct RecoverCommand {
         }
         guard !picture.reports.isEmpty else {
             throw Refused(
-                description: "no node that is left can be reached: "
+                description: "no surviving node is reachable: "
                     + reasons.joined(separator: "; "))
         }
         return picture
@@ -186,7 +185,7 @@ struct RecoverCommand {
     // MARK: The command
 
     func run() async throws {
-        Terminal.say("Asking all nodes what they have; one that is off takes some seconds.\n")
+        Terminal.say("Querying all nodes; a node that is down takes a few seconds to time out.\n")
         // Ask twice: the first request wakes idle groups.
         _ = try await look()
         try await Task.sleep(for: Self.noticeDuration)
@@ -209,9 +208,9 @@ struct RecoverCommand {
         }
         guard Set(accepted) == Set(names(of: lost)) else {
             throw Refused(
-                description: "the nodes that don't answer are \(list(lost)), and "
-                    + "--accept-loss-of says \(accepted.joined(separator: ",")); name exactly "
-                    + "those, or start the others")
+                description: "the unreachable nodes are \(list(lost)), but --accept-loss-of says "
+                    + "\(accepted.joined(separator: ",")); list exactly the unreachable nodes, "
+                    + "or start them")
         }
         Terminal.say("Recovering groups \(toRecover).\n")
         let after = try await recover(toRecover, without: lost, asOf: picture)
@@ -223,7 +222,7 @@ struct RecoverCommand {
         // attempt may have recovered that shard.
         let copied = try await cluster.moves().filter { $0.row.state != .planned }
         let count = try await cluster.giveUp(copied)
-        if count > 0 { Terminal.say("\(count) moves of slots are given up; plan them again.\n") }
+        if count > 0 { Terminal.say("Cancelled \(count) slot moves; start them again.\n") }
         show(after, toRecover, isDone: true)
         try await sayWhatIsGone(after)
     }
@@ -236,9 +235,8 @@ struct RecoverCommand {
         }
         for item in gone {
             Terminal.say(
-                "Of shard \(item.shard) no copy is left on the nodes that answer: start one of those "
-                    + "that had it, or what it has is lost, and only a backup has it "
-                    + "(`cairn admin backup restore`).\n")
+                "No reachable node has a replica of shard \(item.shard). Start a node that had "
+                    + "one, or restore from a backup (`cairn admin backup restore`).\n")
         }
         if !gone.isEmpty { Terminal.exit(.failed) }
     }
@@ -262,7 +260,7 @@ struct RecoverCommand {
             try await Task.sleep(for: .milliseconds(500))
             picture = try await look()
         }
-        throw Refused(description: "\(obstacles[0]); the same command goes on")
+        throw Refused(description: "\(obstacles[0]); repeat the command to resume")
     }
 
     /// Returns nil if the group has a leader, or else the reason why it has none yet. The operator
@@ -270,13 +268,13 @@ struct RecoverCommand {
     private func recover(
         _ group: UInt64, without lost: NodeSet, asOf picture: Picture
     ) async throws -> String? {
-        let unled = "no member has led it yet"
+        let unled = "no leader has been elected yet"
         switch picture.health(of: group, without: lost) {
         case .led, .electing: return nil
         case .ledFarAway(let leader): return "node \(leader) leads it, and can't be reached"
         case .unheard(let members):
-            return "of nodes \(list(members)) it is not known what they have, and they are not "
-                + "given up; start them, or stop them and name them too"
+            return "nodes \(list(members)) have not reported their state, and are not listed as "
+                + "lost; start them, or stop them and list them too"
         case .hopeless(let why): throw Refused(description: "group \(group): \(why)")
         case .lost(let survey):
             guard let home = picture.reports[survey.leader.rawValue]?.endpoint else { return unled }
@@ -293,7 +291,7 @@ struct RecoverCommand {
         }
     }
 
-    /// Groups stop waiting for the node. The node stays a member, and so hears of the new epoch
+    /// Groups stop waiting for the node. The node stays a member, and so learns of the new epoch
     /// when it returns.
     private func drain(_ node: UInt64) async throws {
         guard try await cluster.node("\(node)").row.state == .active else { return }
@@ -301,10 +299,10 @@ struct RecoverCommand {
             .setNodeState(SetNodeState(node: node, state: .draining, isForced: false)))
     }
 
-    // MARK: Showing
+    // MARK: Output
 
     private func show(_ picture: Picture, _ recovered: [UInt64], isDone: Bool) {
-        var table = Table(["group", "state", "left", "voters", "what may be lost"])
+        var table = Table(["group", "state", "survivors", "voters", "possible data loss"])
         var items: [JSONValue] = []
         for group in picture.groups {
             let reports = picture.reports(of: group)
@@ -319,7 +317,7 @@ struct RecoverCommand {
             items.append(
                 object([
                     ("group", number(group)), ("state", .string(state)),
-                    ("left", array(left.map { JSONValue(.string($0)) })),
+                    ("survivors", array(left.map { JSONValue(.string($0)) })),
                     ("voters", array(voters.map { JSONValue(.string($0)) })),
                     ("risk", .string(risk)),
                 ]))
@@ -329,9 +327,10 @@ struct RecoverCommand {
         if isDone {
             lines.append(
                 (picture.lost.isEmpty
-                    ? "The groups go on. " : "The groups go on without nodes \(lost). ")
-                    + "Let others join (`cairn token create`): "
-                    + "until there are three, the next loss is the last.")
+                    ? "The groups are recovered. "
+                    : "The groups are recovered without nodes \(lost). ")
+                    + "Add nodes now (`cairn token create`): with fewer than three, the cluster "
+                    + "can't tolerate another failure.")
         } else if recovered.isEmpty {
             lines.append(
                 picture.groups.contains(where: picture.isGone)
@@ -339,18 +338,18 @@ struct RecoverCommand {
                     : "No group has lost its quorum; there is nothing to recover.")
             if !picture.leaderless.isEmpty {
                 lines.append(
-                    "If groups \(picture.leaderless) stay without a leader, their nodes don't "
-                        + "reach each other. Where most have moved, start all with `cairn server "
-                        + "--peers`, which tells them where the others are.")
+                    "If groups \(picture.leaderless) stay without a leader, their nodes can't "
+                        + "reach each other. If most addresses have changed, start all nodes "
+                        + "with `cairn server --peers`.")
             }
         } else {
             lines.append(
                 picture.lost.isEmpty
-                    ? "Nothing was done. All nodes answer, and what they can read of their logs is "
-                        + "no quorum. If it is to go on with that:"
-                    : "Nothing was done. Nodes \(lost) don't answer. If any of them can be "
-                        + "started, do that instead, and where most have moved, start all with "
-                        + "`cairn server --peers`: then nothing is lost. If they are gone for good:"
+                    ? "Nothing was changed. All nodes are reachable, but too few have intact logs "
+                        + "for a quorum. To continue with the readable data:"
+                    : "Nothing was changed. Nodes \(lost) are unreachable. To avoid data loss, "
+                        + "start them if you can; if most addresses have changed, start all "
+                        + "nodes with `cairn server --peers`. If they are permanently lost:"
             )
             lines.append("")
             let door = picture.reports.sorted { $0.key < $1.key }.first?.value.endpoint
@@ -378,15 +377,15 @@ struct RecoverCommand {
     private func text(_ health: Health) -> (state: String, risk: String) {
         switch health {
         case .led(let node, let epoch):
-            ("well", epoch > 0 ? "led by node \(node), in epoch \(epoch)" : "")
+            ("healthy", epoch > 0 ? "led by node \(node), in epoch \(epoch)" : "")
         case .ledFarAway(let node):
             ("led", "led by node \(node), which can't be reached from here")
         case .unheard(let members):
             (
                 "quorum lost",
-                "not known yet: nodes \(list(members)) answer, and have nothing to say of it"
+                "unknown: nodes \(list(members)) are reachable, but have not reported this group"
             )
-        case .electing: ("electing", "nothing: a quorum is left, and finds a leader by itself")
+        case .electing: ("electing", "none: a quorum remains, and will elect a leader")
         case .lost(let survey): ("quorum lost", "\(survey)")
         case .hopeless(let why): ("lost", why)
         }

@@ -8,32 +8,33 @@ internal import World
 /// Commands for shards and the slots that they hold.
 struct ShardCommands {
     private static let shard = Key(
-        required: "shard", .integer(1...Int.max), help: "As `cairn admin shard list` shows it.")
+        required: "shard", .integer(1...Int.max),
+        help: "The shard's ID, from `cairn admin shard list`.")
     private static let slots = Key(
         required: "slots", .string, help: "One slot, such as 17, or a range, such as 0-1023.")
     private static let to = Key(
-        required: "to", .integer(1...Int.max), help: "The shard that gets them.", reach: .flag)
+        required: "to", .integer(1...Int.max), help: "The destination shard.", reach: .flag)
 
     private static let anyNode = "any"
     private static let on = Key(
         required: "on", .list(of: .string),
-        help: "Nodes, by number or name; “\(anyNode)” for none.",
+        help: "Node IDs or names; “\(anyNode)” lets the cluster choose.",
         reach: .flag)
 
     static let command = JobCommand(
-        group: "shard", summary: "Shards of drives, and their slots.",
+        group: "shard", summary: "Manage metadata shards and their slots.",
         commands: [
             Command(
                 "list", summary: "List the shards, their slots, members and moves.",
                 sections: [ClusterKeys.section], action: .shardList),
             Command(
-                "add", summary: "Begin a new shard, for slots to move to.",
-                discussion: "It begins on the node that has the fewest, grows by itself to as many "
-                    + "voters as `shard.replicas` says, and then serves. More shards spread drives "
-                    + "over more nodes, and over more processors of each.",
+                "add", summary: "Create an empty shard.",
+                discussion: "The shard starts on the node with the fewest replicas, grows to "
+                    + "`shard.replicas` voters, and then serves requests. More shards spread the "
+                    + "drives over more nodes and CPU cores.",
                 sections: [AdminCommands.how, ClusterKeys.section], action: .shardAdd),
             Command(
-                "remove", summary: "Remove a shard that has no slots any more.",
+                "remove", summary: "Remove a shard that has no slots.",
                 arguments: [shard], sections: [AdminCommands.how, ClusterKeys.section],
                 action: .shardRemove),
             Command(
@@ -42,27 +43,29 @@ struct ShardCommands {
                 sections: [Section("Options", [to, AdminCommands.dryRun]), ClusterKeys.section],
                 action: .shardSplit),
             Command(
-                "move", summary: "Move slots to another shard, while they serve.",
+                "move", summary: "Move slots to another shard, online.",
                 arguments: [slots],
                 sections: [Section("Options", [to, AdminCommands.dryRun]), ClusterKeys.section],
                 action: .shardMove),
             Command(
-                "keep", summary: "Give up moves: the slots stay in the shard that they are in.",
+                "cancel-move",
+                summary: "Cancel moves, so that the slots stay in their current shard.",
                 discussion:
-                    "For slots that move to a shard which has lost its nodes: at the end of "
-                    + "a move its slot is not served until it is there.",
+                    "Use this if the destination shard has lost its nodes. A slot is unavailable "
+                    + "during the last step of its move.",
                 arguments: [slots], sections: [AdminCommands.how, ClusterKeys.section],
                 action: .shardKeep),
             Command(
-                "place", summary: "Choose the nodes for a shard's replicas, which move there.",
+                "place", summary: "Pin a shard's replicas to specific nodes.",
                 discussion:
-                    "One after the other, while the shard serves. Where fewer are chosen than "
-                    + "`shard.replicas` says, the cluster chooses the others; where more are, those "
-                    + "with the highest numbers stand by. While a chosen node is lost or drained, "
-                    + "another takes its place.",
+                    "Replicas move one at a time, while the shard keeps serving. If you list fewer "
+                    + "nodes than `shard.replicas`, the cluster chooses the rest. If you "
+                    + "list more, those with the highest IDs are standbys. Another node "
+                    + "substitutes for a pinned node that is lost or drained.",
                 examples: [
-                    Example("cairn admin shard place 2 --on 1,4,5", "Replicas on these nodes."),
-                    Example("cairn admin shard place 2 --on any", "As the cluster chooses again."),
+                    Example(
+                        "cairn admin shard place 2 --on 1,4,5", "Pin the replicas to these nodes."),
+                    Example("cairn admin shard place 2 --on any", "Let the cluster choose again."),
                 ], arguments: [shard],
                 sections: [Section("Options", [on, AdminCommands.dryRun]), ClusterKeys.section],
                 action: .shardPlace),
@@ -86,7 +89,7 @@ struct ShardCommands {
         let shards = try await admin.cluster.shards().filter { $0.shard != 0 }
         let moves = try await admin.cluster.moves()
         var table = Table([
-            "shard", "state", "slots", "members", "chosen", "moves to it", "moves from it",
+            "shard", "state", "slots", "members", "pinned", "moves in", "moves out",
         ])
         var items: [JSONValue] = []
         for item in shards {
@@ -103,7 +106,7 @@ struct ShardCommands {
                     ("shard", number(item.shard)), ("state", .string("\(row.state)")),
                     ("slots", number(row.slotCount)),
                     ("members", array(row.members.map { JSONValue(number($0.node)) })),
-                    ("chosen", array(row.homes.map { JSONValue(number($0.node)) })),
+                    ("pinned", array(row.homes.map { JSONValue(number($0.node)) })),
                     ("movesTo", number(coming)), ("movesFrom", number(going)),
                 ]))
         }
@@ -124,28 +127,27 @@ struct ShardCommands {
         }
         guard let first = loads.min(by: { ($0.value, $0.key) < ($1.value, $1.key) })?.key else {
             throw AdminCommands.Refused(
-                description: "no node is active that may hold metadata; `cairn admin node list` "
-                    + "shows them")
+                description: "no active node has the metadata role; see `cairn admin node list`")
         }
         let members = [ShardMember(node: first, role: .voter)]
         guard
             let answer = try await admin.change(
                 .addShard(AddShard(members: members)),
-                "a shard without slots begins on node \(first)")
+                "create an empty shard on node \(first)")
         else { return }
         let shard = answer.number ?? 0
         admin.say(
-            "Shard \(shard) begins on node \(first); once `cairn admin shard list` shows that it is "
-                + "serving, `cairn admin shard split 1 --to \(shard)` gives it slots.",
+            "Created shard \(shard) on node \(first). Once `cairn admin shard list` shows it as "
+                + "serving, give it slots with `cairn admin shard split 1 --to \(shard)`.",
             object([("shard", number(shard)), ("node", number(first))]))
     }
 
     private func remove() async throws {
         let shard = UInt64(admin.settings[Self.shard])
         let remove = ControlCommandBody.removeShard(RemoveShard(shard: shard))
-        guard try await admin.change(remove, "shard \(shard) is removed") != nil else { return }
+        guard try await admin.change(remove, "remove shard \(shard)") != nil else { return }
         admin.say(
-            "Shard \(shard) is removed.",
+            "Removed shard \(shard).",
             object([("shard", number(shard)), ("done", .boolean(true))]))
     }
 
@@ -157,7 +159,8 @@ struct ShardCommands {
         }
         try await plan(
             .splitShard(SplitShard(shard: shard, to: to)),
-            "the upper half of the slots of shard \(shard), without those that move already,", to)
+            "the upper half of the slots of shard \(shard), except those that are already moving,",
+            to)
     }
 
     private func move() async throws {
@@ -167,21 +170,21 @@ struct ShardCommands {
         let slots = SlotRange(first: range.lowerBound, slotCount: UInt32(range.count))
         try await plan(
             .planMoves(PlanMoves(slots: [slots], to: to)),
-            "\(range.count) slots, from \(range.lowerBound) on,", to)
+            "\(range.count) slots, starting at \(range.lowerBound),", to)
     }
 
     private func keep() async throws {
         let range = try Self.range(admin.settings[Self.slots])
         let moves = try await admin.cluster.moves().filter { range.contains($0.row.slot) }
         guard !admin.isDryRun else {
-            return admin.plan(["\(moves.count { $0.row.state != .switched }) moves are given up"])
+            return admin.plan(["cancel \(moves.count { $0.row.state != .switched }) moves"])
         }
         let count = try await admin.cluster.giveUp(moves)
         let rest = moves.count - count
         admin.say(
-            "\(count) moves are given up"
-                + (rest == 0 ? "." : "; \(rest) had come too far, and are brought to their end."),
-            object([("givenUp", number(count)), ("tooFar", number(rest))]))
+            "Cancelled \(count) moves"
+                + (rest == 0 ? "." : "; \(rest) were too far along, and will finish."),
+            object([("cancelled", number(count)), ("finishing", number(rest))]))
     }
 
     private func place() async throws {
@@ -192,16 +195,16 @@ struct ShardCommands {
         }
         let step =
             nodes.isEmpty
-            ? "the cluster chooses the nodes of shard \(shard)"
-            : "shard \(shard) has its replicas on nodes \(nodes), as far as `shard.replicas` goes"
+            ? "let the cluster choose the nodes of shard \(shard)"
+            : "pin shard \(shard) to nodes \(nodes), up to `shard.replicas`"
         guard try await choose(nodes, for: shard, step) != nil else { return }
         admin.say(
             nodes.isEmpty
                 ? "The cluster chooses the nodes of shard \(shard)."
-                : "Nodes \(nodes) are chosen for shard \(shard); `cairn admin shard list` shows which "
-                    + "have its replicas.",
+                : "Pinned shard \(shard) to nodes \(nodes); `cairn admin shard list` shows its "
+                    + "current members.",
             object([
-                ("shard", number(shard)), ("chosen", array(nodes.map { JSONValue(number($0)) })),
+                ("shard", number(shard)), ("pinned", array(nodes.map { JSONValue(number($0)) })),
             ]))
     }
 
@@ -229,19 +232,19 @@ struct ShardCommands {
         }
         guard target.row.state == .serving else {
             throw AdminCommands.Refused(
-                description: "shard \(to) is \(target.row.state), and takes no slots; name one "
-                    + "that is serving (`cairn admin shard list`)")
+                description: "shard \(to) is \(target.row.state), and can't accept slots; choose a "
+                    + "serving shard (`cairn admin shard list`)")
         }
         return shards
     }
 
     private func plan(_ command: ControlCommandBody, _ what: String, _ to: UInt64) async throws {
         let step =
-            "\(what) move to shard \(to), a few at a time, each without its writes for a moment"
+            "move \(what) to shard \(to), a few at a time; writes to each slot pause briefly"
         guard let answer = try await admin.change(command, step) else { return }
         let count = answer.count ?? 0
         admin.say(
-            "\(count) moves are planned; `cairn admin shard list` shows how far they are.",
+            "Scheduled \(count) moves; `cairn admin shard list` shows their progress.",
             object([("planned", number(count)), ("first", number(answer.number ?? 0))]))
     }
 

@@ -18,7 +18,7 @@ struct SkipEntryCommand {
         help: "The index of the entry, as `cairn admin status` shows it.")
     private static let without = Key(
         optional: "without", .list(of: .string),
-        help: "The numbers of the members that are down, and have not applied the entry.",
+        help: "The IDs of the members that are down, and have not applied the entry.",
         reach: .flag)
 
     static let command = JobCommand(

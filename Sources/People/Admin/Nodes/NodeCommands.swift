@@ -10,84 +10,86 @@ internal import Schema
 struct NodeCommands {
     private static let dead = Key(
         "dead", .boolean, default: false,
-        help: "It is gone for good: don't wait for it, and accept that its copies are lost.",
+        help:
+            "The node is permanently lost: don't wait for it, and accept the loss of its replicas.",
         reach: .flag)
     private static let by = Key(
         optional: "by", .string,
-        help: "The node that takes its place, which has joined already. Without it, a token for "
-            + "a new one is made.", reach: .flag)
+        help: "The replacement node, which must have joined already. Without this flag, a join "
+            + "token is created.", reach: .flag)
     private static let detach = Key(
-        "detach", .boolean, default: false, help: "Don't wait until it is drained.", reach: .flag)
+        "detach", .boolean, default: false, help: "Don't wait until the node is drained.",
+        reach: .flag)
     private static let name = Key(
         optional: "name", .string,
-        help: "What people call it; lower case letters, digits and hyphens.", reach: .flag)
+        help: "The node's name: lowercase letters, digits and hyphens.", reach: .flag)
     private static let zone = Key(
         optional: "zone", .string,
-        help: "What fails together with it: a room, a rack, a house. Copies are spread over zones. "
-            + "“\(noZone)” for a zone of its own.", reach: .flag)
+        help: "The node's failure domain, such as a rack or a building. Replicas are spread over "
+            + "zones. “\(noZone)” gives the node a zone of its own.", reach: .flag)
     private static let noZone = "none"
     private static let weight = Key(
         optional: "weight", .integer(0...Int(ControlLimits.weightMax)),
-        help: "How much of all chunks it is to hold, beside the others' weights.", reach: .flag)
+        help: "The node's share of the chunks, relative to the other nodes' weights.", reach: .flag)
     private static let node = AdminCommands.node
     private static let removed = Key(
         required: "number", .integer(1...Int.max),
-        help: "The one that it had, as `cairn admin audit` shows it; its name may be another's.")
+        help: "The removed node's ID, from `cairn admin audit`. Its name may have been reused.")
     private static let dryRun = AdminCommands.dryRun
 
     static let command = JobCommand(
-        group: "node", summary: "Nodes.",
+        group: "node", summary: "Manage nodes.",
         commands: [
             Command(
                 "list", summary: "List the nodes.", sections: [ClusterKeys.section],
                 action: .nodeList),
             Command(
-                "describe", summary: "All that is known of a node.", arguments: [node],
+                "describe", summary: "Show a node's details.", arguments: [node],
                 sections: [ClusterKeys.section], action: .nodeDescribe),
             Command(
-                "add", summary: "Make a token for a new node, and say how to start it.",
-                discussion: "The node becomes a learner in each group, and votes by itself once it "
-                    + "has caught up. `cairn token create` does the same with more choices.",
+                "add", summary: "Create a join token, and show how to start the new node.",
+                discussion: "The node joins each group as a learner, and becomes a voter once it "
+                    + "has caught up. `cairn token create` does the same with more options.",
                 sections: [AdminCommands.how, ClusterKeys.section], action: .nodeAdd),
             Command(
-                "set", summary: "Change what is named of a node.",
-                discussion: "Its roles are chosen where it joins, with `cairn server --roles`.",
+                "set", summary: "Change a node's name, zone or weight.",
+                discussion: "A node's roles are set when it joins, with `cairn server --roles`.",
                 examples: [
                     Example(
                         "cairn admin node set 3 --zone attic",
-                        "From then on groups are spread over the attic and the other zones.")
+                        "Put node 3 in the zone “attic”.")
                 ], arguments: [node],
                 sections: [Section("Node", [name, zone, weight, dryRun]), ClusterKeys.section],
                 action: .nodeSet),
             Command(
-                "remove", summary: "Take a node out of the cluster, for good.",
-                discussion: "Its groups' members change first, one group after the other; "
-                    + "then the process may be stopped and its folder deleted. Refused "
-                    + "where a group would be left without a majority.",
+                "remove", summary: "Remove a node from the cluster permanently.",
+                discussion: "The node leaves its groups one at a time. Afterwards you can stop it "
+                    + "and delete its folder. The command is refused if a group would lose its "
+                    + "quorum.",
                 arguments: [node],
                 sections: [Section("Options", [dead, dryRun]), ClusterKeys.section],
                 action: .nodeRemove),
             Command(
-                "forget", summary: "Forget a node that was removed.",
-                discussion: "The cluster knows \(ControlLimits().nodeCountMax) nodes at most, also "
-                    + "those that were removed, which `cairn admin node list` leaves out.",
+                "forget", summary: "Delete the record of a removed node.",
+                discussion: "The cluster keeps at most \(ControlLimits().nodeCountMax) node "
+                    + "records. Removed nodes count, although `cairn admin node list` hides them.",
                 arguments: [removed], sections: [AdminCommands.how, ClusterKeys.section],
                 action: .nodeForget),
             Command(
-                "replace", summary: "Put another node in the place of one.",
-                discussion: "First the new node joins, then the old one is drained and removed, so "
-                    + "that no group has fewer copies meanwhile.",
+                "replace", summary: "Replace a node with another.",
+                discussion: "The new node joins before the old one is drained and removed, so no "
+                    + "group has fewer replicas in the meantime.",
                 arguments: [node],
                 sections: [Section("Options", [by, dead, dryRun]), ClusterKeys.section],
                 action: .nodeReplace),
             Command(
-                "drain", summary: "Take everything from a node, which stays in the cluster.",
-                discussion: "For work on a machine that takes long. A short restart needs none: a "
-                    + "node that is stopped hands over what it leads.", arguments: [node],
+                "drain", summary: "Move all data and leadership off a node, without removing it.",
+                discussion: "Use this for long maintenance. A restart needs no drain: a node "
+                    + "transfers its leadership when it stops.", arguments: [node],
                 sections: [Section("Options", [detach, dryRun]), ClusterKeys.section],
                 action: .nodeDrain),
             Command(
-                "undrain", summary: "Let a node take part again.", arguments: [node],
+                "undrain", summary: "Return a drained node to service.", arguments: [node],
                 sections: [AdminCommands.how, ClusterKeys.section], action: .nodeUndrain),
         ])
 
@@ -134,13 +136,13 @@ struct NodeCommands {
         guard node.row.state != .removed else {
             throw AdminCommands.Refused(
                 description:
-                    "node \(node.node) was removed, which is for good; its machine may join "
-                    + "as a new one, with an empty folder (`cairn admin node add`)")
+                    "node \(node.node) was permanently removed; its machine can join as a new "
+                    + "node, with an empty folder (`cairn admin node add`)")
         }
         return node
     }
 
-    // MARK: Looking
+    // MARK: Inspecting
 
     private func describe() async throws {
         let look = await ClusterLook.look(at: try await named(), cluster)
@@ -169,7 +171,7 @@ struct NodeCommands {
         admin.say(value.indentedText, value)
     }
 
-    // MARK: Coming
+    // MARK: Adding
 
     private func add() async throws {
         try await TokenCommands(admin: admin).create(
@@ -187,7 +189,7 @@ struct NodeCommands {
             name.map { "the name \($0)" }, weight.map { "the weight \($0)" },
             zone.map { $0 == Self.noZone ? "a zone of its own" : "the zone \($0)" },
         ].compactMap(\.self).joined(separator: ", ")
-        if changes.isEmpty { throw WrongUsage(description: "name --name, --zone or --weight") }
+        if changes.isEmpty { throw WrongUsage(description: "specify --name, --zone or --weight") }
         var update = UpdateNode(
             node: node.node, revision: node.row.revision, name: name, addresses: [], zone: nil,
             weight: weight.map { UInt32($0) })
@@ -202,7 +204,7 @@ struct NodeCommands {
                 if let zone { members[place].zone = isShared ? zone : nil }
                 members.removeAll { $0.weight == 0 }
             }
-            let steps = ["node \(node.node) gets \(changes)", moves].compactMap(\.self)
+            let steps = ["give node \(node.node) \(changes)", moves].compactMap(\.self)
             // Leave out the zone, which may not exist yet.
             _ = try await admin.change(.updateNode(update), steps.joined(separator: "\n"))
             return
@@ -217,7 +219,7 @@ struct NodeCommands {
         }
         if let before = node.row.zone { try await clear(zone: before) }
         admin.say(
-            "Node \(node.node) has \(changes).",
+            "Node \(node.node) now has \(changes).",
             object([("node", number(node.node)), ("done", .boolean(true))]))
     }
 
@@ -240,16 +242,16 @@ struct NodeCommands {
         } catch let error as ControlError where error.code == .zoneInUse {}
     }
 
-    // MARK: Going
+    // MARK: Removing
 
     private func replace() async throws {
         let old = try await present()
         guard let word = settings[Self.by] else {
             if admin.isDryRun {
                 return admin.plan([
-                    "a token for a new node is made",
-                    "the new node joins, and votes where node \(old.node) does",
-                    "node \(old.node) is drained and removed",
+                    "create a join token",
+                    "wait until the new node has joined the groups of node \(old.node)",
+                    "drain and remove node \(old.node)",
                 ])
             }
             let isDead = await ClusterLook.look(at: old, cluster).report == nil
@@ -263,28 +265,28 @@ struct NodeCommands {
         }
         let new = try await cluster.node(word)
         guard new.node != old.node else {
-            throw AdminCommands.Refused(description: "node \(old.node) can't take its own place")
+            throw AdminCommands.Refused(description: "node \(old.node) can't replace itself")
         }
         guard new.row.state == .active else {
             throw AdminCommands.Refused(
-                description: "node \(new.node) is \(new.row.state); it takes another's place once "
-                    + "it is active, as `cairn admin node list` shows")
+                description: "node \(new.node) is \(new.row.state); wait until `cairn admin node "
+                    + "list` shows it as active")
         }
         guard new.row.roles.metadata || !old.row.roles.metadata else {
             throw AdminCommands.Refused(
-                description: "node \(new.node) has no metadata role, so it can't vote in the place "
-                    + "of node \(old.node); choose another")
+                description: "node \(new.node) has no metadata role, so it can't replace node "
+                    + "\(old.node); choose another")
         }
         try await remove(old)
     }
 
-    /// Drains it, waits until it is in no group any more, and removes it.
+    /// Drains the node, waits until it has left all groups, and removes it.
     private func remove(_ node: ClusterNodeItem) async throws {
         let steps = try await steps(without: node, isDead: settings[Self.dead])
         if admin.isDryRun {
             return admin.plan(
                 steps + (try await moves(without: node))
-                    + ["then node \(node.node) is removed, and its key never let in again"])
+                    + ["then remove node \(node.node), and revoke its key"])
         }
         let state = node.row.state
         if state == .active { try await set(node, .draining) }
@@ -292,11 +294,11 @@ struct NodeCommands {
         if !settings[Self.dead] { try await waitUntilPassedOn(node) }
         try await set(node.node, .removed)
         var text =
-            "Node \(node.node) is out of the cluster. Stop its process, and delete its folder."
+            "Removed node \(node.node). Stop its process, and delete its folder."
         if node.row.roles.metadata {
             text +=
-                " In it is a copy of the key of the cluster's authority (tls/authority.key), with "
-                + "which certificates can be signed: don't let it get into other hands."
+                " The folder contains the private key of the cluster's certificate authority "
+                + "(tls/authority.key): dispose of it securely."
         }
         admin.say(
             text,
@@ -314,9 +316,11 @@ struct NodeCommands {
     private func forget() async throws {
         let node = UInt64(settings[Self.removed])
         let forget = ControlCommandBody.forgetNode(ForgetNode(node: node))
-        guard try await admin.change(forget, "node \(node) is forgotten") != nil else { return }
+        guard try await admin.change(forget, "delete the record of node \(node)") != nil else {
+            return
+        }
         admin.say(
-            "Node \(node) is forgotten.",
+            "Deleted the record of node \(node).",
             object([("node", number(node)), ("done", .boolean(true))]))
     }
 
@@ -332,9 +336,9 @@ struct NodeCommands {
         }
         admin.say(
             settings[Self.detach]
-                ? "Node \(node.node) is draining; `cairn admin status` shows how far it is."
-                : "Node \(node.node) holds nothing any more. `cairn admin node undrain "
-                    + "\(node.node)` brings it back.",
+                ? "Node \(node.node) is draining; `cairn admin status` shows the progress."
+                : "Node \(node.node) is drained. `cairn admin node undrain \(node.node)` returns "
+                    + "it to service.",
             object([("node", number(node.node)), ("state", state)]))
     }
 
@@ -342,10 +346,10 @@ struct NodeCommands {
         let node = try await present()
         let back = SetNodeState(
             node: node.node, revision: node.row.revision, state: .active, isForced: false)
-        let step = "node \(node.node), which is \(node.row.state), takes part again"
+        let step = "return node \(node.node), which is \(node.row.state), to service"
         guard try await admin.change(.setNodeState(back), step) != nil else { return }
         admin.say(
-            "Node \(node.node) takes part again.",
+            "Node \(node.node) is back in service.",
             object([("node", number(node.node)), ("state", .string("active"))]))
     }
 
@@ -369,32 +373,31 @@ struct NodeCommands {
         let others = look.nodes.filter { $0.number != node.node && $0.node.row.state == .active }
         guard !others.isEmpty else {
             throw AdminCommands.Refused(
-                description: "node \(node.node) is the last one; let another join before "
-                    + "(`cairn admin node add`), or stop it if the cluster is to end")
+                description: "node \(node.node) is the last active node; add another first (`cairn "
+                    + "admin node add`), or just stop it to shut the cluster down")
         }
         let own = look.nodes.first { $0.number == node.node }
         if own?.report == nil, !isDead, node.row.state != .joining {
             throw AdminCommands.Refused(
-                description: "node \(node.node) does not answer; start it, or, if it never comes "
-                    + "back, remove or replace it with --dead")
+                description: "node \(node.node) is unreachable; start it, or, if it is permanently "
+                    + "lost, remove or replace it with --dead")
         }
         return try await look.changes(without: node.node).map { before, after in
             guard before.answering.count >= before.quorum else {
                 throw AdminCommands.Refused(
-                    description: "group \(before.name) can't be changed: "
-                        + "\(before.answering.count) of its \(before.voters.count) voters "
-                        + "\(before.voters) answer, and it needs \(before.quorum); start the others, "
-                        + "or, if they are lost, see `cairn admin recover-quorum`")
+                    description: "group \(before.name) can't be changed: \(before.answering.count) "
+                        + "of its \(before.voters.count) voters \(before.voters) are reachable, "
+                        + "and it needs \(before.quorum); start the others, or, if they are "
+                        + "lost, see `cairn admin recover-quorum`")
             }
             guard after.answering.count >= after.quorum else {
                 throw AdminCommands.Refused(
-                    description: "group \(after.name) would be left with "
-                        + "\(after.answering.count) of its \(after.voters.count) voters "
-                        + "\(after.voters) that answer, and needs \(after.quorum); start the others "
-                        + "first")
+                    description: "group \(after.name) would be left with \(after.answering.count) "
+                        + "of its \(after.voters.count) voters \(after.voters) reachable, and "
+                        + "needs \(after.quorum); start the others first")
             }
             return "group \(after.name): voters \(before.voters) become \(after.voters), of which "
-                + "\(after.spareCount) may fail then"
+                + "\(after.spareCount) may fail"
         }
     }
 
@@ -408,8 +411,8 @@ struct NodeCommands {
                 if try await isDrainedWithinMinute(node) { return }
                 throw AdminCommands.Refused(
                     description:
-                        "node \(node) is still draining, and makes no progress; `cairn admin "
-                        + "status` shows what holds it up; the same command goes on with it")
+                        "draining node \(node) makes no progress; see `cairn admin status` for the "
+                        + "cause, then repeat the command to resume")
             }
             copiedCount = storage.copiedCount
             Terminal.say(progress + "\n")
@@ -428,8 +431,8 @@ struct NodeCommands {
             }
             guard state == .draining else {
                 throw AdminCommands.Refused(
-                    description: "node \(node) is \(state) now: somebody else has changed that "
-                        + "meanwhile; `cairn admin audit` shows who")
+                    description: "another command has changed node \(node) to \(state); see `cairn "
+                        + "admin audit`")
             }
             try await Task.sleep(for: .milliseconds(200))
         }
@@ -437,7 +440,7 @@ struct NodeCommands {
     }
 
     /// Waits until other nodes have the node's chunks, which may take hours. Removing it earlier
-    /// would lose copies, and removing the next node might lose the last.
+    /// would lose replicas, and removing the next node might lose the last.
     private func waitUntilPassedOn(_ node: ClusterNodeItem) async throws {
         var least = UInt64.max
         var quietSeconds = 0
@@ -446,17 +449,17 @@ struct NodeCommands {
         {
             if least == .max {
                 Terminal.say(
-                    "node \(node.node) passes on \(storage.chunkCount) chunks to others; the same command "
-                        + "goes on if you stop this one\n")
+                    "node \(node.node) is moving \(storage.chunkCount) chunks to other nodes; if "
+                        + "you interrupt this command, repeat it to resume\n")
             }
             quietSeconds = storage.chunkCount < least ? 0 : quietSeconds + 1
             least = min(least, storage.chunkCount)
             guard quietSeconds < 600 else {
                 throw AdminCommands.Refused(
                     description:
-                        "node \(node.node) has \(storage.chunkCount) chunks still, and no other "
-                        + "node has taken any for ten minutes; `cairn admin storage list` shows whose "
-                        + "disk is full")
+                        "node \(node.node) still has \(storage.chunkCount) chunks, and none has "
+                        + "moved for ten minutes; check `cairn admin storage list` for a "
+                        + "full disk")
             }
             try await Task.sleep(for: .seconds(1))
         }

@@ -1,6 +1,6 @@
 package import Schema
 
-/// What a node does for its cluster, as it is written on the command line.
+/// A role of a node, as it is written on the command line.
 package enum Role: String, CaseIterable, Sendable {
     case metadata, storage, gateway
 }
@@ -10,7 +10,7 @@ extension NodeRoles {
         zip(Role.allCases, [metadata, storage, gateway]).filter(\.1).map(\.0)
     }
 
-    /// The roles as displayed to people.
+    /// The roles, formatted for display.
     var text: String {
         list.count == Role.allCases.count ? "all" : list.map(\.rawValue).joined(separator: ",")
     }

@@ -11,35 +11,40 @@ internal import World
 /// Commands for join tokens.
 struct TokenCommands {
     private static let uses = Key(
-        "uses", .integer(1...1000), default: 1, help: "Nodes that may join by it.", reach: .flag)
+        "uses", .integer(1...1000), default: 1, help: "How many nodes may join with the token.",
+        reach: .flag)
     private static let lifetime = Key(
-        "for", .duration(.seconds(60) ... .seconds(30 * 86_400)), default: .seconds(86_400),
-        help: "For how long it is good.", reach: .flag)
+        "ttl", .duration(.seconds(60) ... .seconds(30 * 86_400)), default: .seconds(86_400),
+        help: "How long the token is valid.", reach: .flag)
     private static let roles = Key(
         "roles", .list(of: .choice("ROLE")), default: Role.allCases,
-        help: "What such nodes may be; each names its own with `cairn server --roles`.",
+        help: "The roles that joining nodes may have. Each node picks its own with `cairn server "
+            + "--roles`.",
         reach: .flag)
     private static let notes = Key(
-        "notes", .string, default: "", help: "For people, in the list of tokens.", reach: .flag)
+        "notes", .string, default: "", help: "A description, shown in the list of tokens.",
+        reach: .flag)
     private static let tokenNumber = Key(
-        required: "number", .integer(1...Int.max), help: "As `cairn token list` shows it.")
+        required: "number", .integer(1...Int.max), help: "The token's ID, from `cairn token list`.")
 
     static let command = JobCommand(
-        group: "token", summary: "Let nodes join.",
+        group: "token", summary: "Manage join tokens.",
         commands: [
             Command(
-                "create", summary: "Make a token by which nodes join.",
-                examples: [Example("cairn token create --for 1h", "For one node, within an hour.")],
+                "create", summary: "Create a join token for new nodes.",
+                examples: [
+                    Example("cairn token create --ttl 1h", "Let one node join within an hour.")
+                ],
                 sections: [
                     Section("Token", [uses, lifetime, roles, notes, AdminCommands.dryRun]),
                     ClusterKeys.section,
                 ],
                 action: .tokenCreate),
             Command(
-                "list", summary: "List the tokens that are known.",
+                "list", summary: "List the join tokens.",
                 sections: [ClusterKeys.section], action: .tokenList),
             Command(
-                "revoke", summary: "End a token; nodes that have joined by it stay.",
+                "revoke", summary: "Revoke a token. Nodes that have already joined stay.",
                 arguments: [tokenNumber], sections: [AdminCommands.how, ClusterKeys.section],
                 action: .tokenRevoke),
         ])
@@ -58,9 +63,9 @@ struct TokenCommands {
         default:
             let number = UInt64(settings[Self.tokenNumber])
             let revoke = ControlCommandBody.revokeToken(RevokeToken(token: number))
-            guard try await admin.change(revoke, "token \(number) ends") != nil else { return }
+            guard try await admin.change(revoke, "revoke token \(number)") != nil else { return }
             admin.say(
-                "Token \(number) lets nobody in any more.", object([("revoked", .boolean(true))]))
+                "Revoked token \(number).", object([("revoked", .boolean(true))]))
         }
     }
 
@@ -78,7 +83,7 @@ struct TokenCommands {
         // seen.
         let door = try await door()
         let step =
-            "a token is made by which \(useCount) nodes may join until \(date(create.expires))"
+            "create a token that lets \(useCount) nodes join until \(date(create.expires))"
         guard let answer = try await admin.change(.createToken(create), step) else { return }
         let token = AccessToken(.join, authority: cluster.authority, secret: secret).text
         var command = "cairn server --data FOLDER --join \(door) --token \(token)"
@@ -102,12 +107,12 @@ struct TokenCommands {
     }
 
     private static let onAnother =
-        "On the new machine, with the address by which other machines reach it for ADDRESS:"
+        "Run this on the new machine, replacing ADDRESS with its address on the network:"
     private static let onThisMachine = """
         Other machines can't reach this cluster yet. For them to join, first start its nodes with
-        --node-listen and --native-listen at addresses of the network.
+        --node-listen and --native-listen set to network addresses.
 
-        On this machine, with a free port for each PORT:
+        Run this on this machine, replacing each PORT with a free port:
         """
 
     /// The address where a joining node finds the cluster. The answering node comes first, unless
@@ -134,7 +139,7 @@ struct TokenCommands {
         let state = { (token: TokenItem) in
             token.isRevoked
                 ? "revoked"
-                : token.useCountLeft == 0 ? "used" : token.expires <= now ? "expired" : "good"
+                : token.useCountLeft == 0 ? "used" : token.expires <= now ? "expired" : "valid"
         }
         var table = Table(["token", "state", "uses left", "roles", "notes"])
         for token in page.tokens {

@@ -9,17 +9,17 @@ internal import Schema
 /// Commands that show the nodes' releases and the format version that they allow.
 struct UpgradeCommands {
     static let command = JobCommand(
-        group: "upgrade", summary: "Move the cluster to a newer release, node by node.",
-        discussion: "A node is upgraded by starting it with the newer program. Once all are, the "
-            + "format version rises by itself, and what the release brought is on; from then on no "
-            + "node can go back. To decide about that yourself: "
-            + "`cairn admin settings set upgrade.by-hand true`.",
+        group: "upgrade", summary: "Manage rolling upgrades.",
+        discussion: "To upgrade a node, restart it with the new release. Once all nodes are "
+            + "upgraded, the format version is raised automatically. This enables the new "
+            + "features, and prevents downgrades. To control that step yourself: `cairn admin "
+            + "settings set upgrade.manual true`.",
         commands: [
             Command(
-                "status", summary: "What each node speaks, and what the cluster waits for.",
+                "status", summary: "Show the format versions that each node supports.",
                 sections: [ClusterKeys.section], action: .upgradeStatus),
             Command(
-                "finish", summary: "Let the format version rise, where that is done by hand.",
+                "finish", summary: "Raise the format version, if upgrades are manual.",
                 sections: [AdminCommands.how, ClusterKeys.section],
                 action: .upgradeFinish),
         ])
@@ -35,7 +35,7 @@ struct UpgradeCommands {
 
     private func status() async throws {
         let upgrade = try await Upgrade.look(admin.cluster)
-        var table = Table(["node", "name", "speaks"])
+        var table = Table(["node", "name", "versions"])
         var nodes: [JSONValue] = []
         for item in upgrade.nodes {
             table.add(["\(item.node)", item.row.name, "\(FormatVersions(item.row))"])
@@ -51,7 +51,7 @@ struct UpgradeCommands {
             object([
                 ("formatVersion", number(upgrade.version)),
                 ("agreed", upgrade.agreed.map { number($0) } ?? .null),
-                ("byHand", .boolean(upgrade.isByHand)), ("says", .string(upgrade.sentence)),
+                ("manual", .boolean(upgrade.isByHand)), ("message", .string(upgrade.sentence)),
                 ("nodes", array(nodes)),
             ]))
     }
@@ -62,12 +62,12 @@ struct UpgradeCommands {
             throw AdminCommands.Refused(description: upgrade.sentence)
         }
         let step =
-            "the format version rises from \(upgrade.version) to \(agreed); no node can go back to a "
-            + "release before it"
+            "raise the format version from \(upgrade.version) to \(agreed); nodes can't be "
+            + "downgraded afterwards"
         guard try await admin.change(.raiseVersion(RaiseVersion(version: agreed)), step) != nil
         else { return }
         admin.say(
-            "The cluster works at format version \(agreed).",
+            "The cluster is at format version \(agreed).",
             object([("formatVersion", number(agreed)), ("before", number(upgrade.version))]))
     }
 }
@@ -105,16 +105,16 @@ struct Upgrade {
         let newest = nodes.map(\.row.versionMax).max() ?? version
         if let agreed, agreed > version {
             return isByHand
-                ? "The cluster works at format version \(version), and all nodes speak \(agreed): "
-                    + "`cairn admin upgrade finish` turns on what it brings."
-                : "The cluster works at format version \(version), and is about to rise to \(agreed)."
+                ? "The cluster is at format version \(version), and all nodes support \(agreed): "
+                    + "`cairn admin upgrade finish` enables it."
+                : "The cluster is at format version \(version), and is about to move to \(agreed)."
         }
         guard newest > version else {
             return
-                "The cluster works at format version \(version), the latest that its nodes speak."
+                "The cluster is at format version \(version), the latest that its nodes support."
         }
         return
-            "The cluster works at format version \(version). For \(newest), start with the newer "
-            + "release: \(Self.laggards(nodes, behind: newest))."
+            "The cluster is at format version \(version). For \(newest), upgrade these nodes: "
+            + "\(Self.laggards(nodes, behind: newest))."
     }
 }

@@ -2,17 +2,18 @@ internal import JSON
 internal import CommandLine
 internal import Schema
 
-/// Shows who changed what.
+/// Shows the cluster's audit log.
 struct AuditCommand {
     private static let limit = Key(
-        "limit", .integer(1...1000), default: 50, help: "Changes at most.", reach: .flag)
+        "limit", .integer(1...1000), default: 50, help: "The maximum number of entries.",
+        reach: .flag)
     private static let before = Key(
-        optional: "before", .integer(1...Int.max), help: "Only those before this one.",
+        optional: "before", .integer(1...Int.max), help: "Show only entries before this one.",
         reach: .flag)
 
     static let command = JobCommand(
-        "audit", summary: "Who has changed what in the cluster, the latest first.",
-        sections: [Section("Which", [limit, before]), ClusterKeys.section], action: .audit)
+        "audit", summary: "Show the audit log, newest first.",
+        sections: [Section("Filter", [limit, before]), ClusterKeys.section], action: .audit)
 
     let admin: AdminCommands
 
@@ -21,7 +22,9 @@ struct AuditCommand {
             countMax: UInt32(admin.settings[Self.limit]),
             before: admin.settings[Self.before].map { UInt64($0) })
         let names = try await names(of: Set(changes.map(\.row.actor)))
-        var table = Table(["change", "time", "account", "from", "what", "of", "name", "value"])
+        var table = Table([
+            "change", "time", "account", "from", "action", "subject", "name", "value",
+        ])
         for item in changes {
             let row = item.row
             table.add([
@@ -68,7 +71,8 @@ extension AuditItem {
         object([
             ("change", number(sequence)), ("time", .string(date(row.time))),
             ("account", number(row.actor)), ("from", row.origin.map { .string($0) } ?? .null),
-            ("what", .string("\(row.kind)")), ("of", row.subject.map { number($0) } ?? .null),
+            ("action", .string("\(row.kind)")),
+            ("subject", row.subject.map { number($0) } ?? .null),
             ("name", row.name.map { .string($0) } ?? .null),
             ("value", row.value.map { number($0) } ?? .null),
         ])

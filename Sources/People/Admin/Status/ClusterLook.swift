@@ -10,7 +10,7 @@ internal import World
 struct ClusterLook: Sendable {
     struct Node: Sendable {
         let node: ClusterNodeItem
-        /// Nil if it doesn't answer.
+        /// Nil if the node is unreachable.
         let report: NodeReport?
         let reason: String
 
@@ -34,7 +34,7 @@ struct ClusterLook: Sendable {
         /// A drained node has no work and may be off. That is no reason for alarm.
         var isResting: Bool { node.row.state == .drained }
 
-        /// The node was admitted a moment ago.
+        /// Whether the node is reachable and still joining.
         var isComing: Bool { node.row.state == .joining && report != nil }
 
         var leaderCount: Int { status?.groups.count { $0.role == .leader } ?? 0 }
@@ -48,12 +48,12 @@ struct ClusterLook: Sendable {
         var voters: [UInt64] = []
         var learners: [UInt64] = []
         var commit: UInt64 = 0
-        /// How far the slowest voter that answers is behind.
+        /// The lag of the slowest reachable voter, in log entries.
         var lag: UInt64 = 0
         var isSettled = true
-        /// A shard that has not served yet.
+        /// Whether the group is a new shard that has not served yet.
         var isStarting = false
-        /// The voters that answer.
+        /// The reachable voters.
         var answering: [UInt64] = []
         /// The members that are halted, by the entry that crashes them.
         var halted: [UInt64: [UInt64]] = [:]
@@ -133,17 +133,17 @@ struct ClusterLook: Sendable {
         at item: ClusterNodeItem, _ cluster: ClusterConnection, withMetrics: Bool = false
     ) async -> Node {
         guard let address = item.row.addressForClients else {
-            return Node(node: item, report: nil, reason: "it has told no address")
+            return Node(node: item, report: nil, reason: "it has no known address")
         }
         do {
             let question = ClientRequestBody.report(ClientReport(withMetrics: withMetrics))
             guard case .report(let report) = try await cluster.look(at: address, question) else {
-                return Node(node: item, report: nil, reason: "it gives no report")
+                return Node(node: item, report: nil, reason: "it sent no report")
             }
             guard report.status.node == item.node else {
                 return Node(
                     node: item, report: nil,
-                    reason: "at \(address) answers node \(report.status.node)")
+                    reason: "\(address) is now node \(report.status.node)")
             }
             return Node(node: item, report: report, reason: "")
         } catch {
@@ -198,7 +198,7 @@ struct ClusterLook: Sendable {
         return groups.values.sorted { $0.number < $1.number }
     }
 
-    // MARK: What it means
+    // MARK: Health
 
     var storage: StorageSummary {
         StorageSummary(
@@ -221,33 +221,33 @@ struct ClusterLook: Sendable {
         for group in groups where group.leader == nil {
             guard !group.isBetweenLeaders else {
                 advice.append(
-                    "group \(group.name) has no leader, though enough of its nodes "
-                        + "\(group.voters) answer; give it some seconds")
+                    "group \(group.name) has no leader, although enough of its nodes "
+                        + "\(group.voters) are reachable; wait a few seconds")
                 continue
             }
             let missing = group.voters.filter { !group.answering.contains($0) }
             guard !group.isStarting else {
                 advice.append(
-                    "shard \(group.number) can't begin: start nodes \(missing), or `cairn admin shard "
-                        + "remove \(group.number)` and add another")
+                    "shard \(group.number) can't start: start nodes \(missing), or `cairn admin "
+                        + "shard remove \(group.number)` and add another")
                 continue
             }
             advice.append(
                 "group \(group.name) has no leader: it needs \(group.quorum) of its nodes "
-                    + "\(group.voters), and of these \(missing) do not answer where they were. "
-                    + "Start them, with --peers if most have moved; if they are gone for good, see "
-                    + "`cairn admin recover-quorum`")
+                    + "\(group.voters), but \(missing) are unreachable. Start them, with --peers "
+                    + "if most addresses have changed; if they are permanently lost, see `cairn "
+                    + "admin recover-quorum`")
         }
         for node in nodes where node.report == nil && !node.isResting {
             let isJoining = node.node.row.state == .joining
-            // Without a majority nobody can be removed.
+            // Without a quorum, no node can be removed.
             let others =
                 caveat == nil
                 ? ", or `cairn admin node replace \(node.number)`, or `… remove \(node.number) --dead`"
                 : ""
             advice.append(
-                "node \(node.number) (\(node.node.row.name)) does not answer (\(node.reason)): "
-                    + (isJoining ? "it is joining, so give it a moment; else " : "")
+                "node \(node.number) (\(node.node.row.name)) is unreachable (\(node.reason)): "
+                    + (isJoining ? "it is joining, so wait a moment; otherwise " : "")
                     + "start it\(others)")
         }
         for node in nodes where !node.isResting {
@@ -260,18 +260,18 @@ struct ClusterLook: Sendable {
         let laggards = Upgrade.laggards(nodes.map(\.node), behind: newest)
         if !laggards.isEmpty {
             advice.append(
-                "an upgrade is under way: start \(laggards) with the newer release; "
-                    + "`cairn admin upgrade status` shows what waits for it")
+                "an upgrade is in progress: restart \(laggards) with the new release; see `cairn "
+                    + "admin upgrade status`")
         }
         for node in nodes where node.isResting {
             let (number, isOff) = (node.number, node.report == nil)
             advice.append(
-                "node \(number) is drained\(isOff ? ", and does not answer" : ""): "
-                    + "`cairn admin node remove \(number)\(isOff ? " --dead" : "")`, or "
+                "node \(number) is drained\(isOff ? " and unreachable" : ""): `cairn admin node "
+                    + "remove \(number)\(isOff ? " --dead" : "")`, or "
                     + "\(isOff ? "start it and " : "")`cairn admin node undrain \(number)`")
         }
         for group in groups where group.leader != nil && !group.isSettled {
-            advice.append("group \(group.name): its members are changing; give it time")
+            advice.append("group \(group.name): a membership change is in progress")
         }
         if (groups.map(\.voters.count).min() ?? 0) < 3 {
             let count = nodes.count { node in
@@ -281,10 +281,10 @@ struct ClusterLook: Sendable {
             let role = nodes.count < 3 ? "" : " with the metadata role"
             advice.append(
                 count < 3
-                    ? "the cluster survives no lost node before it has three\(role): "
+                    ? "the cluster can't tolerate a failure until it has three nodes\(role): "
                         + "`cairn admin node add`"
-                    : "the cluster survives no lost node before its groups have three voters, which "
-                        + "they get by themselves; give it time")
+                    : "the cluster can't tolerate a failure until its groups have three voters; "
+                        + "they are being added automatically")
         }
         return advice
     }
@@ -292,7 +292,7 @@ struct ClusterLook: Sendable {
     func group(_ number: UInt64) throws -> Group {
         guard let group = groups.first(where: { $0.number == number }) else {
             throw AdminCommands.Refused(
-                description: "there is no group \(number); `cairn admin group list` shows them")
+                description: "there is no group \(number); `cairn admin group list` lists them")
         }
         return group
     }
@@ -303,22 +303,40 @@ struct ClusterLook: Sendable {
         nodes.first { $0.number == node }?.node.row.addressForClients
     }
 
-    // MARK: For people and programs
+    // MARK: Output
+
+    /// The most important reason why the cluster is not healthy.
+    private var degradedReason: String {
+        if let group = groups.first(where: { $0.leader == nil }) {
+            return "group \(group.name) has no leader"
+        }
+        if !storage.lost.isEmpty { return "some chunks have no readable replica" }
+        let downCount = nodes.count { $0.report == nil && !$0.isResting }
+        if downCount > 0 {
+            let verb = downCount == 1 ? "is" : "are"
+            return "\(downCount) of \(nodes.count) nodes \(verb) unreachable"
+        }
+        if let node = nodes.first(where: { !$0.isResting && !$0.isComing && !$0.isWell }) {
+            return "node \(node.number) is \(node.health)"
+        }
+        if storage.fullCount > 0 { return "disk space is low" }
+        return isServing ? "some chunks are not fully replicated" : "a voter is far behind"
+    }
 
     var text: String {
         let halt = groups.first(where: \.isHalted).map { "Group \($0.name) is halted." }
         let trouble =
             lacksOnlyEvidence
-            ? "Not known yet: the nodes are checking files." : "Something is wrong."
+            ? "Unknown: the nodes are still checking replicas" : "Degraded: \(degradedReason)"
         let lines =
-            [isWell ? "All is well." : caveat ?? halt ?? trouble, "", nodeTable, "", groupTable]
+            [isWell ? "Healthy" : caveat ?? halt ?? trouble, "", nodeTable, "", groupTable]
             + (advice.isEmpty ? [] : ["", "Next:"] + advice.map { "  " + $0 })
         return lines.joined(separator: "\n")
     }
 
     var json: JSONValue {
         object([
-            ("isWell", .boolean(isWell)), ("caveat", caveat.map { .string($0) } ?? .null),
+            ("healthy", .boolean(isWell)), ("warning", caveat.map { .string($0) } ?? .null),
             ("nodes", array(nodes.map(\.json))),
             ("groups", array(groups.map(\.json))), ("storage", storage.json.content),
             ("next", array(advice.map { JSONValue(.string($0)) })),
@@ -327,8 +345,8 @@ struct ClusterLook: Sendable {
 
     var nodeTable: String {
         var table = Table([
-            "node", "name", "roles", "state", "health", "leads", "address for nodes",
-            "for commands",
+            "node", "name", "roles", "state", "health", "leaders", "peer address",
+            "admin address",
         ])
         for node in nodes {
             table.add([
@@ -342,7 +360,9 @@ struct ClusterLook: Sendable {
     }
 
     var groupTable: String {
-        var table = Table(["group", "leader", "voters", "learners", "commit", "lag", "may fail"])
+        var table = Table([
+            "group", "leader", "voters", "learners", "commit", "lag", "failure tolerance",
+        ])
         for group in groups {
             table.add([
                 group.name, group.leader.map { "\($0)" } ?? "none",
@@ -364,7 +384,7 @@ extension ClusterLook.Node {
             ("reason", reason.isEmpty ? .null : .string(reason)),
             ("addresses", array(node.row.addresses.map { JSONValue(.string("\($0.endpoint)")) })),
             ("software", status.map { .string($0.software) } ?? .null),
-            ("leads", JSON.number(leaderCount)),
+            ("leaders", JSON.number(leaderCount)),
             (
                 "problems",
                 array(
@@ -402,7 +422,8 @@ extension ClusterLook.Group {
             ("voters", array(voters.map { JSONValue(JSON.number($0)) })),
             ("learners", array(learners.map { JSONValue(JSON.number($0)) })),
             ("commit", JSON.number(commit)), ("lag", JSON.number(lag)),
-            ("answering", JSON.number(answering.count)), ("mayFail", JSON.number(spareCount)),
+            ("reachable", JSON.number(answering.count)),
+            ("failureTolerance", JSON.number(spareCount)),
             ("isSettled", .boolean(isSettled)), ("halted", array(halts)),
         ])
     }

@@ -9,16 +9,22 @@ internal import World
 /// Collects the information needed for remote support.
 struct DoctorCommand {
     private static let to = Key(
-        optional: "to", .path, help: "File for all of it, as JSON, readable by its owner only.",
+        optional: "to", .path,
+        help: "Write the full report to this file, as JSON that only its owner can read.",
         reach: .flag)
 
     static let command = JobCommand(
-        "doctor", summary: "Look through the cluster, and collect what support would ask for.",
+        "doctor", summary: "Diagnose problems, and collect a support report.",
         discussion:
-            "Says what is wrong and what to do. With --to it also writes a report: state of "
-            + "nodes and groups, metrics of each node, settings, shards and the last changes. No "
-            + "tokens, keys, passwords or contents are in it; names of nodes and accounts are.",
-        examples: [Example("cairn admin doctor --to report.json", "To send to somebody.")],
+            "Lists problems and how to fix them. With --to, it also writes a report: the state of "
+            + "nodes and groups, metrics, settings, shards and recent changes. The report "
+            + "contains node and account names, but no tokens, keys, passwords or file "
+            + "content.",
+        examples: [
+            Example(
+                "cairn admin doctor --to report.json",
+                "Write a report to attach to a support request.")
+        ],
         sections: [Section("Report", [to]), ClusterKeys.section], action: .doctor)
 
     let admin: AdminCommands
@@ -29,16 +35,16 @@ struct DoctorCommand {
         if let path = admin.settings[Self.to] {
             try SmallFile.write(report.indentedText + "\n", to: path)
         }
-        var lines = look.advice.isEmpty ? ["Nothing is wrong."] : look.advice
+        var lines = look.advice.isEmpty ? ["No problems found."] : look.advice
         if let caveat = look.caveat { lines.insert(caveat, at: 0) }
-        if let path = admin.settings[Self.to] { lines.append("The report is in \(path).") }
+        if let path = admin.settings[Self.to] { lines.append("Wrote the report to \(path).") }
         admin.say(lines.joined(separator: "\n"), report)
     }
 
     private func report(_ look: ClusterLook) async throws -> JSONValue {
         let now = SystemClock.shared.wallTime().nanosecondsSince1970
         var members: [(String, JSONValue.Content)] = [
-            ("version", .string(version)), ("made", .string(date(UInt64(clamping: now)))),
+            ("version", .string(version)), ("generated", .string(date(UInt64(clamping: now)))),
             ("status", look.json.content),
         ]
         if case .cluster(let answer) = try await look.source.control(.cluster(ClusterQuery())) {
@@ -49,7 +55,7 @@ struct DoctorCommand {
                         ("created", .string(date(answer.cluster.created))),
                         ("formatVersion", number(answer.cluster.formatVersion)),
                         ("accounts", number(answer.cluster.accountCount)),
-                        ("movesUnderWay", number(answer.cluster.moveActiveCount)),
+                        ("activeMoves", number(answer.cluster.moveActiveCount)),
                         ("slotEpoch", number(answer.cluster.slotEpoch)),
                     ]).content
                 ))

@@ -6,18 +6,19 @@ internal import World
 /// Shows the cluster on one screen, once or repeatedly.
 struct StatusCommands {
     private static let every = Key(
-        "every", .duration(.milliseconds(200) ... .seconds(3600)), default: .seconds(2),
-        help: "Between two looks.", reach: .flag)
+        "interval", .duration(.milliseconds(200) ... .seconds(3600)), default: .seconds(2),
+        help: "The time between updates.", reach: .flag)
     private static let count = Key(
-        "count", .integer(0...1_000_000), default: 0, help: "Looks; 0 for no end.", reach: .flag)
+        "count", .integer(0...1_000_000), default: 0,
+        help: "Stop after this many updates; 0 for no limit.", reach: .flag)
 
     static let commands = [
         JobCommand(
-            "status", summary: "The cluster on one screen; exit code 1 unless all is well.",
+            "status", summary: "Show the cluster's status; exit code 1 unless it is healthy.",
             sections: [ClusterKeys.section], action: .status),
         JobCommand(
-            "watch", summary: "The same, live, with commits a second; Ctrl-C ends it.",
-            discussion: "With --json, one line for each look.",
+            "watch", summary: "Show the status continuously, with commit rates, until Ctrl-C.",
+            discussion: "With --json, each update is one line.",
             sections: [Section("Options", [every, count]), ClusterKeys.section], action: .watch),
     ]
 
@@ -75,7 +76,7 @@ struct StatusCommands {
         var text = look.text
         if let rates, !rates.isEmpty {
             let shown = look.groups.map { "\($0.name): \(rates[$0.number] ?? 0)" }
-            text += "\n\nEntries a second: " + shown.joined(separator: ", ")
+            text += "\n\nCommits per second: " + shown.joined(separator: ", ")
         }
         redraw(
             date(UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)) + "  " + text

@@ -3,9 +3,9 @@ internal import Control
 internal import Placement
 internal import Schema
 
-/// Forecasts, for dry runs, how much data a change of the storage nodes would copy.
+/// Forecasts, for dry runs, how much data a change of the storage nodes would replica.
 struct ChunkMoves {
-    /// Nil if it moves nothing.
+    /// Returns nil if the change moves no data.
     static func forecast(
         _ cluster: ClusterConnection, _ change: (inout [Placement.PlacementMember]) -> Void
     ) async throws -> String? {
@@ -41,12 +41,13 @@ struct ChunkMoves {
         let quiet = roughTime(byteCountMost / rates.quiet)
         let busy = roughTime(byteCountMost / rates.busy)
         return
-            "about \(shortByteCount(Int(byteCountEach * Double(count)))) of chunks are copied to other "
-            + "nodes, \(100 * most.value / count) % of it to node \(most.key), which takes \(quiet)"
-            + (busy == quiet ? "" : ", or \(busy) while people keep the nodes busy")
+            "copy about \(shortByteCount(Int(byteCountEach * Double(count)))) of chunks to other "
+            + "nodes, \(100 * most.value / count)% of it to node \(most.key), which takes "
+            + "\(quiet)"
+            + (busy == quiet ? "" : ", or \(busy) under user load")
     }
 
-    /// Bytes a second for each node.
+    /// The repair rate of each node, in bytes per second.
     static func repairRates(_ cluster: ClusterConnection) async throws -> (
         quiet: Double, busy: Double
     ) {
@@ -57,7 +58,7 @@ struct ChunkMoves {
     }
 }
 
-/// An estimate, for people.
+/// Formats an estimated duration for display.
 func roughTime(_ seconds: Double) -> String {
     let minutes = Int((seconds / 60).rounded(.up))
     if minutes <= 1 { return "a minute at most" }

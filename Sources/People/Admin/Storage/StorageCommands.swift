@@ -7,67 +7,69 @@ internal import Placement
 internal import Schema
 internal import World
 
-/// Commands that show how safe people's files are, and where a chunk is.
+/// Commands that show replica health and locate chunks.
 struct StorageCommands {
     private static let chunk = Key(
-        required: "hash", .string, help: "SHA-256 of the chunk, in 64 hex digits.")
+        required: "hash", .string, help: "The chunk's SHA-256, as 64 hex digits.")
 
     private static let node = Key(
-        "node", .string, default: "", help: "Its number or its name; all nodes, if absent.")
+        "node", .string, default: "", help: "The node's ID or name. Defaults to all nodes.")
 
     private static let weight = Key(
         required: "weight", .integer(0...Int(ControlLimits.weightMax)),
-        help: "Its share of all chunks, in proportion to the other nodes' weights.")
+        help: "The node's share of the chunks, relative to the other nodes' weights.")
     private static let changing = [AdminCommands.how, ClusterKeys.section]
 
     static let commands = [
         JobCommand(
-            group: "storage", summary: "The disks with people's files.",
+            group: "storage", summary: "Manage chunk storage.",
             commands: [
                 Command(
-                    "status", summary: "Say whether all chunks have all of their copies.",
+                    "status", summary: "Show whether all chunks are fully replicated.",
                     discussion:
-                        "A chunk counts only if each of its owners has shown that it has it. "
-                        + "Exit code 1 if copies are missing or being made, or if the count or the "
-                        + "search for lost chunks hasn't finished within ten seconds.",
+                        "A chunk is fully replicated only if each of its owners has confirmed its "
+                        + "replica. Exit code 1 if replicas are missing or being repaired, "
+                        + "or if the check hasn't finished within ten seconds.",
                     sections: [ClusterKeys.section], action: .storageStatus),
                 Command(
-                    "list", summary: "What each node holds, and what it does for it.",
+                    "list", summary: "Show each node's disk usage, repair and scrub statistics.",
                     sections: [ClusterKeys.section], action: .storageList),
                 Command(
-                    "weight", summary: "Give a node more or fewer of the chunks.",
+                    "weight", summary: "Change a node's share of the chunks.",
                     arguments: [AdminCommands.node, weight], sections: changing,
                     action: .storageWeight),
                 Command(
                     "drain",
                     summary: "Move all chunks away from a node, for example to change its disk.",
                     discussion:
-                        "Sets its weight to 0. The node keeps its metadata and serves people; "
-                        + "`cairn admin node drain` takes that away too.",
+                        "Sets the node's weight to 0. It keeps its metadata and still serves "
+                        + "users; `cairn admin node drain` stops that too.",
                     arguments: [AdminCommands.node], sections: changing, action: .storageDrain),
                 Command(
-                    "repair", summary: "Follow repair until a new count shows all copies.",
+                    "repair",
+                    summary: "Show repair progress until all chunks are fully replicated.",
                     discussion:
-                        "Nodes repair by themselves, as fast as the settings `repair.…` allow. "
-                        + "Exit code 1 if a node doesn't answer, or chunks have no copy.",
+                        "Repair is automatic, and limited by the `repair.…` settings. Exit code 1 "
+                        + "if a node is unreachable, or chunks are lost.",
                     sections: changing, action: .storageRepair),
                 Command(
-                    "verify", summary: "Read all chunks now, and replace damaged copies.",
+                    "scrub", summary: "Verify all chunks now, and replace damaged replicas.",
                     discussion:
-                        "All nodes do so by themselves, slowly: each chunk within the time that the "
-                        + "setting `scrub.time` names. This takes as long as reading the disk, and "
-                        + "longer while people keep it busy. Exit code 1 if a copy was damaged.",
+                        "Nodes also scrub in the background, once per `scrub.interval`. This "
+                        + "takes as long as reading the whole disk, and longer under user "
+                        + "load. Exit code 1 if a replica was damaged.",
                     arguments: [node], sections: changing, action: .storageVerify),
                 Command(
-                    "garbage", summary: "Say what is deleted, and when that gives room back.",
-                    discussion: "`cairn admin chunk locate HASH` says it of a single chunk.",
+                    "garbage", summary: "Show deleted chunks, and when their space is freed.",
+                    discussion: "`cairn admin chunk locate HASH` shows this for a single chunk.",
                     sections: [ClusterKeys.section], action: .storageGarbage),
             ]),
         JobCommand(
-            group: "chunk", summary: "Single chunks.",
+            group: "chunk", summary: "Inspect individual chunks.",
             commands: [
                 Command(
-                    "locate", summary: "Say which nodes have a chunk, and why it is still there.",
+                    "locate",
+                    summary: "Show which nodes have a chunk, and whether files refer to it.",
                     arguments: [chunk], sections: [ClusterKeys.section], action: .chunkLocate)
             ]),
     ]
@@ -100,8 +102,8 @@ struct StorageCommands {
                     }
                 return admin.plan(
                     [
-                        summary.progressText ?? "no copies are being made now",
-                        moves.map { "if nodes \(silent.sorted()) stay away, \($0)" },
+                        summary.progressText ?? "no repair is in progress",
+                        moves.map { "if nodes \(silent.sorted()) stay down: \($0)" },
                     ].compactMap(\.self))
             }
             summary = try await followRepair()
@@ -119,7 +121,7 @@ struct StorageCommands {
             if summary.needsOperator || isPlaced && summary.isWell && summary.checked > began {
                 return summary
             }
-            let text = summary.progressText ?? "waiting for the nodes to count their copies"
+            let text = summary.progressText ?? "waiting for the nodes to count their replicas"
             if text != told { Terminal.say(text + "\n") }
             told = text
             try await Task.sleep(for: .seconds(2))
@@ -145,8 +147,9 @@ struct StorageCommands {
         guard weight > 0 || otherCount >= 3 else {
             throw AdminCommands.Refused(
                 description:
-                    "only \(otherCount) other nodes store chunks, too few for three copies; add "
-                    + "a node first, or accept that with `cairn admin node set \(node.node) --weight 0`"
+                    "only \(otherCount) other nodes store chunks, too few for three replicas; add "
+                    + "a node first, or accept that with `cairn admin node set \(node.node) "
+                    + "--weight 0`"
             )
         }
         let moves = try await ChunkMoves.forecast(admin.cluster) { members in
@@ -156,7 +159,7 @@ struct StorageCommands {
                 Placement.PlacementMember(node: node.node, weight: weight, zone: node.row.zone))
             members.sort { $0.node < $1.node }
         }
-        let steps = ["node \(node.node) gets the weight \(weight)", moves].compactMap(\.self)
+        let steps = ["set the weight of node \(node.node) to \(weight)", moves].compactMap(\.self)
             .joined(separator: "\n")
         let update = UpdateNode(node: node.node, revision: node.row.revision, weight: weight)
         guard try await admin.change(.updateNode(update), steps) != nil else { return }
@@ -167,7 +170,7 @@ struct StorageCommands {
 
     private func list(_ nodes: [ClusterLook.Node]) {
         var table = Table([
-            "node", "zone", "weight", "chunks", "bytes", "free", "repaired", "verified", "damaged",
+            "node", "zone", "weight", "chunks", "bytes", "free", "repaired", "scrubbed", "damaged",
             "deleted",
         ])
         var items: [JSONValue] = []
@@ -177,7 +180,7 @@ struct StorageCommands {
             guard let storage = node.report?.storage else {
                 table.add(head + ["unreachable"] + Array(repeating: "-", count: 6))
                 items.append(
-                    object([("node", number(node.number)), ("is_reached", .boolean(false))]))
+                    object([("node", number(node.number)), ("reachable", .boolean(false))]))
                 continue
             }
             table.add(
@@ -193,7 +196,7 @@ struct StorageCommands {
     }
 
     private func showGarbage(_ nodes: [ClusterLook.Node]) {
-        var table = Table(["node", "about to be deleted", "deleted, and kept", "bytes of these"])
+        var table = Table(["node", "pending deletion", "deleted, retained", "retained bytes"])
         var items: [JSONValue] = []
         for node in nodes {
             guard let storage = node.report?.storage else { continue }
@@ -204,9 +207,9 @@ struct StorageCommands {
             items.append(storage.json(of: node.number))
         }
         let rules = """
-            A chunk is deleted some hours after the last file that has it was deleted for good, or the last
-            version. The trash has files for 30 days. Then its bytes are kept for a week, for a restore that goes
-            back in time, or until the disk is nearly full.
+            A chunk is deleted a few hours after the last file or version that uses it is
+            permanently deleted; the trash keeps files for 30 days. Its bytes are then retained for
+            a week, for point-in-time restores, or until the disk is nearly full.
             """
         admin.say(table.text + "\n\n" + rules, JSONValue(array(items)))
     }
@@ -224,8 +227,8 @@ struct StorageCommands {
                 chosen.map { node in
                     let byteCount = node.report?.storage?.byteCount ?? 0
                     return
-                        "node \(node.number) reads \(shortByteCount(byteCount)) as fast as its disk can, "
-                        + "or in \(roughTime(Double(byteCount) / rate)) while people keep it busy"
+                        "scrub \(shortByteCount(byteCount)) on node \(node.number) at full disk "
+                        + "speed, or in \(roughTime(Double(byteCount) / rate)) under user load"
                 })
         }
         var damagedCount: UInt64 = 0
@@ -235,9 +238,10 @@ struct StorageCommands {
             let found = now.damagedCount - min(now.damagedCount, before.damagedCount)
             damagedCount += found
             lines.append(
-                "Node \(node.number) has read \(now.chunkCount) chunks, \(shortByteCount(now.byteCount)): "
+                "Node \(node.number) scrubbed \(now.chunkCount) chunks, "
+                    + "\(shortByteCount(now.byteCount)): "
                     + (found == 0
-                        ? "all are whole." : "\(found) were damaged, and get a good copy."))
+                        ? "no damage found." : "\(found) were damaged, and are being repaired."))
         }
         admin.say(
             lines.joined(separator: "\n"),
@@ -257,13 +261,13 @@ struct StorageCommands {
                 try await Task.sleep(for: .seconds(1))
             }
             throw AdminCommands.Refused(
-                description: "node \(node.node) doesn't answer; start it, and verify again")
+                description: "node \(node.node) is unreachable; start it, and scrub again")
         }
         let before = try await report(attemptCount: 5)
         if let address = node.row.addressForClients {
             _ = try await admin.cluster.ask(address, .verifyChunks(ClientVerifyChunks()))
         }
-        Terminal.say("node \(node.node) is reading \(shortByteCount(before.byteCount))\n")
+        Terminal.say("node \(node.node) is scrubbing \(shortByteCount(before.byteCount))\n")
         var last = before
         while last.verified == before.verified {
             try await Task.sleep(for: .seconds(1))
@@ -271,7 +275,7 @@ struct StorageCommands {
             // Older releases don't report `started`, but their `verified` goes back to zero.
             guard last.started == before.started, last.verified >= before.verified else {
                 throw AdminCommands.Refused(
-                    description: "node \(node.node) has restarted meanwhile; verify again")
+                    description: "node \(node.node) restarted during the scrub; scrub again")
             }
         }
         return (before, last)
@@ -279,27 +283,27 @@ struct StorageCommands {
 
     private func locate() async throws {
         guard let id = Digest(hex: admin.settings[Self.chunk]) else {
-            throw WrongUsage(description: "a chunk is named by 64 hex digits")
+            throw WrongUsage(description: "a chunk's hash must be 64 hex digits")
         }
         let question = ClientRequestBody.locate(ClientLocate(chunk: FixedBytes { id.bytes[$0] }))
         guard case .located(let found) = try await admin.cluster.ask(question) else {
             throw AdminCommands.Refused(description: "the node doesn't know where chunks are")
         }
-        var table = Table(["node", "owner", "copy"])
+        var table = Table(["node", "owner", "replica"])
         for copy in found.copies {
             table.add(["\(copy.node)", copy.isOwner ? "yes" : "", copy.text])
         }
         let reason =
             switch found.isReferenced {
             case true?: "Files refer to it."
-            case false?: "No file refers to it: it is deleted with the next collection."
-            case nil: "Not every shard answers, so nobody can say if files refer to it."
+            case false?: "No file refers to it: the next garbage collection deletes it."
+            case nil: "Some shards are unreachable, so it is unknown whether files refer to it."
             }
         let copies = found.copies.map { copy in
             object([
                 ("node", number(copy.node)), ("is_owner", .boolean(copy.isOwner)),
-                ("is_reached", .boolean(copy.state != nil)),
-                ("has_copy", .boolean(copy.state?.byteCount != nil)),
+                ("reachable", .boolean(copy.state != nil)),
+                ("has_replica", .boolean(copy.state?.byteCount != nil)),
                 ("condemned_until", copy.state?.condemnedUntil.map { .string(date($0)) } ?? .null),
                 ("deleted_at", copy.state?.deleted.map { .string(date($0)) } ?? .null),
             ])
@@ -307,7 +311,7 @@ struct StorageCommands {
         admin.say(
             table.text + "\n\n" + reason,
             object([
-                ("copies", array(copies)),
+                ("replicas", array(copies)),
                 ("is_referenced", found.isReferenced.map { .boolean($0) } ?? .null),
             ]))
     }
@@ -315,23 +319,23 @@ struct StorageCommands {
 
 extension ChunkCopy {
     fileprivate var text: String {
-        guard let state else { return "no answer" }
+        guard let state else { return "unreachable" }
         if let end = state.condemnedUntil, state.byteCount != nil {
-            return "there, and about to be deleted unless somebody saves it again by \(date(end))"
+            return "present, pending deletion unless it is uploaded again by \(date(end))"
         }
-        if state.byteCount != nil { return "there" }
-        return state.deleted.map { "deleted \(date($0)), and still kept" } ?? "none"
+        if state.byteCount != nil { return "present" }
+        return state.deleted.map { "deleted \(date($0)), still retained" } ?? "none"
     }
 }
 
 extension StorageReport {
     fileprivate func json(of node: UInt64) -> JSONValue {
         object([
-            ("node", number(node)), ("is_reached", .boolean(true)), ("chunks", number(chunkCount)),
+            ("node", number(node)), ("reachable", .boolean(true)), ("chunks", number(chunkCount)),
             ("bytes", number(byteCount)), ("bytes_free", number(byteCountFree)),
             ("repaired", number(repairedCount)), ("repaired_bytes", number(repairedByteCount)),
-            ("verified_since", verified == 0 ? .null : .string(date(verified))),
-            ("verified", number(verifiedCount)), ("damaged", number(damagedCount)),
+            ("scrubbed_since", verified == 0 ? .null : .string(date(verified))),
+            ("scrubbed", number(verifiedCount)), ("damaged", number(damagedCount)),
             ("condemned", number(condemnedCount)), ("deleted", number(deletedCount)),
             ("deleted_bytes", number(deletedByteCount)),
         ])

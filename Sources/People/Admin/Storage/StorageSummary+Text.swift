@@ -4,7 +4,7 @@ internal import JSON
 internal import Schema
 
 extension StorageSummary {
-    /// Nil if no copies are being made.
+    /// Nil if no repair is in progress.
     var progressText: String? {
         guard missingCount > 0 else { return nil }
         let byteCountEach =
@@ -12,9 +12,9 @@ extension StorageSummary {
             / max(1, reports.reduce(0) { $0 + $1.chunkCount })
         let most = reports.compactMap(\.missingCount).max() ?? 0
         return
-            "about \(missingCount) copies (\(shortByteCount(missingCount * byteCountEach))) are still to "
-            + "be made, \(100 * most / missingCount) % of them by one node"
-            + (secondsLeft.map { "; at the present pace that takes \(roughTime(Double($0)))" } ?? "")
+            "about \(missingCount) replicas (\(shortByteCount(missingCount * byteCountEach))) "
+            + "remain to be copied, \(100 * most / missingCount)% of them to one node"
+            + (secondsLeft.map { "; at this rate that takes \(roughTime(Double($0)))" } ?? "")
     }
 
     /// Nil once the count and the search have finished.
@@ -22,7 +22,7 @@ extension StorageSummary {
         guard searched == nil else { return nil }
         return isCounted
             ? "not known yet whether chunks are lost: the search for them hasn't finished"
-            : "not known yet whether all chunks have their copies: the nodes are still counting"
+            : "not known yet whether all chunks are fully replicated: the nodes are still counting"
     }
 
     /// Nil if nothing is lost.
@@ -30,9 +30,10 @@ extension StorageSummary {
         guard !lost.isEmpty else { return nil }
         let count = lost.count < 100 ? "\(lost.count)" : "at least 100"
         return
-            "\(count) chunks of files have no copy that can be read. Start all nodes, and look whether "
-            + "their disks are mounted. If these are lost, save the files from a backup (`cairn admin "
-            + "export`, `cairn put --force`): \(lost.prefix(5).joined(separator: " "))"
+            "\(count) chunks of files have no readable replica. Start all nodes, and check that "
+            + "their disks are mounted. If the disks are lost, upload the files again from a "
+            + "backup (`cairn admin export`, `cairn put --force`): "
+            + "\(lost.prefix(5).joined(separator: " "))"
     }
 
     /// The advice that `cairn admin status` prints.
@@ -41,14 +42,14 @@ extension StorageSummary {
         var advice: [String] = []
         if belowTargetCount > 0, silentNodes.isEmpty {
             advice.append(
-                "\(belowTargetCount) chunks have too few copies, and get them by themselves; `cairn "
-                    + "admin storage status` shows how it goes")
+                "\(belowTargetCount) chunks are under-replicated, and are being repaired; `cairn "
+                    + "admin storage status` shows the progress")
         }
-        if state == .unknown, let unknownText { advice.append(unknownText + "; look again soon") }
+        if state == .unknown, let unknownText { advice.append(unknownText + "; check again soon") }
         if fullCount > 0 {
             advice.append(
-                "\(fullCount) of \(reports.count) nodes have less than a tenth of their room for files "
-                    + "left; add a node, or delete files and empty the trash, which gives room back after "
+                "\(fullCount) of \(reports.count) nodes have less than 10% of their space free; "
+                    + "add a node, or delete files and empty the trash, which frees space after "
                     + "about an hour")
         }
         return advice
@@ -57,31 +58,34 @@ extension StorageSummary {
     var text: String {
         var lines: [String] = []
         if isWell {
-            lines.append("all chunks have all of their verified copies, as of \(date(checked))")
+            lines.append("all chunks are fully replicated, as of \(date(checked))")
         } else if isCounted {
             lines.append(
-                "chunks with too few verified copies: \(belowTargetCount), as of \(date(checked))")
+                "under-replicated chunks: \(belowTargetCount), as of \(date(checked))")
         } else if belowTargetCount > 0 {
-            lines.append("chunks with too few verified copies: \(belowTargetCount) so far")
+            lines.append("under-replicated chunks: \(belowTargetCount) so far")
         }
         if let unknownText { lines.append(unknownText) }
         if !failedDisks.isEmpty {
             lines.append(
-                "the disks of nodes \(failedDisks) are out of service: their copies don't count. "
-                    + "Repair or replace them, and restart the nodes; `cairn admin status` has the errors"
+                "the disks of nodes \(failedDisks) are out of service: their replicas don't count. "
+                    + "Repair or replace them, and restart the nodes; `cairn admin status` has "
+                    + "the errors"
             )
         }
         if !silentNodes.isEmpty {
             lines.append(
-                "nodes \(silentNodes) don't answer: their copies count as missing. Start them again; or "
-                    + "for a node that is gone for good, `cairn admin node remove NODE --dead`")
+                "nodes \(silentNodes) are unreachable: their replicas count as missing. Start "
+                    + "them, or remove a permanently lost node with `cairn admin node remove "
+                    + "NODE --dead`")
         }
         if awaitedCount > 0 {
             lines.append("\(awaitedCount) partitions are being copied to their new owners")
         }
         if isOutOfRoom {
             lines.append(
-                "a full disk can't take its copies; add a node, or delete files and empty the trash"
+                "a full disk can't store its replicas; add a node, or delete files and empty the "
+                    + "trash"
             )
         }
         if let progressText { lines.append(progressText) }
@@ -102,14 +106,14 @@ extension StorageSummary {
             ),
             ("checked_at", checked == 0 ? .null : .string(date(checked))),
             ("partitions_uncounted", number(uncountedCount)),
-            ("partitions_awaited", number(awaitedCount)),
-            ("copies_left", number(missingCount)),
+            ("partitions_pending", number(awaitedCount)),
+            ("replicas_missing", number(missingCount)),
             ("seconds_left", secondsLeft.map { number($0) } ?? .null),
             ("lost", array(lost.map { JSONValue(.string($0)) })),
             ("losses_searched_at", searched.map { .string(date($0)) } ?? .null),
             ("disks_failed", array(failedDisks.map { JSONValue(number($0)) })),
-            ("nodes_silent", array(silentNodes.map { JSONValue(number($0)) })),
-            ("is_well", .boolean(isWell)),
+            ("nodes_unreachable", array(silentNodes.map { JSONValue(number($0)) })),
+            ("healthy", .boolean(isWell)),
         ])
     }
 }

@@ -10,19 +10,21 @@ internal import World
 /// has an answer.
 struct Bench {
     private static let callers = Key(
-        "callers", .integer(1...10_000), default: 64, help: "Who ask at the same time.",
+        "clients", .integer(1...10_000), default: 64, help: "The number of concurrent clients.",
         reach: .flag)
     private static let connections = Key(
         "connections", .integer(1...64), default: 1,
-        help: "Links that the callers share, each to a node of its own where there are several.",
+        help: "The number of connections that the clients share, spread over the nodes.",
         reach: .flag)
     private static let size = Key(
-        "size", .byteCount(1...256 << 10), default: 256, help: "Of each value.", reach: .flag)
+        "size", .byteCount(1...256 << 10), default: 256, help: "The size of each value.",
+        reach: .flag)
     private static let keys = Key(
-        "keys", .integer(1...100_000_000), default: 10_000, help: "That are drawn from.",
+        "keys", .integer(1...100_000_000), default: 10_000, help: "The number of distinct keys.",
         reach: .flag)
     private static let seconds = Key(
-        "seconds", .integer(1...86_400), default: 10, help: "To measure, after one to warm up.",
+        "seconds", .integer(1...86_400), default: 10,
+        help: "How long to measure, after one second of warm-up.",
         reach: .flag)
 
     static let command: JobCommand = {
@@ -33,10 +35,10 @@ struct Bench {
             Command(name, summary: summary, sections: sections, action: job)
         }
         return Command(
-            group: "bench", summary: "Load the cluster, and say how fast it was.",
+            group: "bench", summary: "Benchmark the cluster.",
             discussion:
-                "Uses keys that begin with bench- in the map of `cairn kv`; all are written "
-                + "before they are read. Ends with one line; with --json for programs.",
+                "Uses keys with the prefix bench- in the `cairn kv` store, and writes them before "
+                + "it reads them.",
             commands: [
                 kind("put", "Replicated, synced writes.", .benchPut),
                 kind("get", "Linearizable reads.", .benchGet),
@@ -98,14 +100,14 @@ struct Bench {
             ("operations_per_second", number(result.rate)), ("p50_ms", .number(result.median)),
             ("p99_ms", .number(result.p99)), ("p999_ms", .number(result.p999)),
             ("max_ms", .number(result.longest)), ("errors", number(result.errorCount)),
-            ("retries", number(result.retryCount)), ("callers", number(settings[Self.callers])),
+            ("retries", number(result.retryCount)), ("clients", number(settings[Self.callers])),
             ("size", number(settings[Self.size])),
         ]
         if settings[Terminal.json] { return Terminal.put(object(figures).text + "\n") }
         Terminal.put(
-            "\(result.rate) operations a second; half within \(result.median.text) ms, 99 % within "
-                + "\(result.p99.text) ms, 99.9 % within \(result.p999.text) ms, all within "
-                + "\(result.longest.text) ms; \(result.errorCount) errors\n")
+            "\(result.rate) ops/s; latency p50 \(result.median.text) ms, p99 \(result.p99.text) "
+                + "ms, p99.9 \(result.p999.text) ms, max \(result.longest.text) ms; "
+                + "\(result.errorCount) errors\n")
     }
 
     /// Runs on the clients' loop, so that a request needs no thread switch.

@@ -4,30 +4,31 @@ internal import JSON
 internal import NativeClient
 internal import Schema
 
-/// The engine's own map, for smoke tests and scripts.
+/// Commands for the built-in key-value store, for smoke tests and scripts.
 struct KeyValueCommands {
     private static let key = Key(required: "key", .string, help: "Up to 4 KiB.")
     private static let value = Key(required: "value", .string, help: "Up to 500 KiB.")
     private static let expected = Key(
-        optional: "expect", .string, help: "The value that the key has to have.", reach: .flag)
+        optional: "expect", .string, help: "The value that the key must have.", reach: .flag)
     private static let absent = Key(
-        "expect-absent", .boolean, default: false, help: "The key must not be there yet.",
+        "expect-absent", .boolean, default: false, help: "The key must not exist.",
         reach: .flag)
     private static let watches = Key(
-        "watch", .boolean, default: false, help: "Print it again each time that it changes.",
+        "watch", .boolean, default: false, help: "Print the value again whenever it changes.",
         reach: .flag)
     private static let from = Key("from", .string, default: "", help: "The first key.")
     private static let to = Key(
-        optional: "to", .string, help: "The key before which to end.", reach: .flag)
+        optional: "to", .string, help: "The end of the range, exclusive.", reach: .flag)
     private static let limit = Key(
-        "limit", .integer(1...4096), default: 100, help: "Pairs at most.", reach: .flag)
+        "limit", .integer(1...4096), default: 100, help: "The maximum number of keys.", reach: .flag
+    )
     private static let descending = Key(
-        "descending", .boolean, default: false, help: "The last ones first.", reach: .flag)
+        "descending", .boolean, default: false, help: "List in descending order.", reach: .flag)
 
     static let command = JobCommand(
-        group: "kv", summary: "Read and write the cluster's own map of keys and values.",
-        discussion: "For trying out and for scripts: linearizable, replicated, synced before the "
-            + "answer. A write is done once, however often it had to be sent.",
+        group: "kv", summary: "Read and write the built-in key-value store.",
+        discussion: "Intended for tests and scripts. Operations are linearizable, and writes are "
+            + "replicated and synced before they return. A retried write is applied only once.",
         commands: [
             Command(
                 "get", summary: "Print a value; exit code 1 if there is none.", arguments: [key],
@@ -39,7 +40,7 @@ struct KeyValueCommands {
                 "del", summary: "Remove a key.", arguments: [key],
                 sections: [ClusterKeys.section], action: .kvDelete),
             Command(
-                "cas", summary: "Set a value if the present one is as expected.",
+                "cas", summary: "Set a value if the current one is as expected.",
                 arguments: [key, value],
                 sections: [Section("Expectation", [expected, absent]), ClusterKeys.section],
                 rules: [
@@ -91,8 +92,8 @@ struct KeyValueCommands {
         }
         guard outcome.isDone else {
             throw Failed(
-                description: "nothing was done: the key does not have the expected value; "
-                    + "`cairn kv get` shows the present one")
+                description: "nothing was changed: the key does not have the expected value; "
+                    + "`cairn kv get` shows the current one")
         }
         if settings[Terminal.json] {
             Terminal.put(object([("done", .boolean(true))]).text + "\n")
@@ -127,7 +128,7 @@ struct KeyValueCommands {
                 case .timedOut, .unreachable: break
                 case .refused, .malformed: throw error
                 }
-                if !isWaiting { Terminal.say("Nobody answers now; still watching.\n") }
+                if !isWaiting { Terminal.say("No node is reachable; still watching.\n") }
                 isWaiting = true
                 try await Task.sleep(for: .seconds(1))
             }
@@ -157,9 +158,12 @@ struct KeyValueCommands {
         if settings[Terminal.json] {
             let items = rows.map { object([("key", .string($0.0)), ("value", .string($0.1))]) }
             return Terminal.put(
-                object([("pairs", array(items)), ("isCut", .boolean(answer.isCut))]).text + "\n")
+                object([("pairs", array(items)), ("truncated", .boolean(answer.isCut))]).text + "\n"
+            )
         }
         Terminal.put(rows.map { "\($0.0)\t\($0.1)\n" }.joined())
-        if answer.isCut { Terminal.say("there are more; raise --limit, or go on from the last\n") }
+        if answer.isCut {
+            Terminal.say("more keys exist; raise --limit, or continue from the last key\n")
+        }
     }
 }

@@ -3,7 +3,7 @@ internal import JSON
 internal import Placement
 internal import Platform
 
-/// `cairn placement simulate`: where the chunks of an imagined cluster would be.
+/// `cairn placement simulate`: shows how a hypothetical cluster would place its chunks.
 struct PlacementCommands {
     private static let nodes = Key(
         required: "nodes", .path,
@@ -12,27 +12,27 @@ struct PlacementCommands {
             + "one.", reach: .flag)
     private static let add = Key(
         "add", .list(of: .string, count: 0...1000), default: [],
-        help: "Then add these nodes: NAME:WEIGHT or NAME:WEIGHT:ZONE.", reach: .flag)
+        help: "Add these nodes: NAME:WEIGHT or NAME:WEIGHT:ZONE.", reach: .flag)
     private static let remove = Key(
         "remove", .list(of: .string, count: 0...1000), default: [],
-        help: "Then remove these nodes.",
+        help: "Remove these nodes.",
         reach: .flag)
     private static let weight = Key(
         "weight", .map(of: .integer(0...Int(UInt32.max)), name: "NODE", count: 0...1000),
-        default: [:], help: "Then give nodes other weights.", reach: .flag)
+        default: [:], help: "Change the weights of these nodes.", reach: .flag)
 
     static let command = JobCommand(
-        group: "placement", summary: "Plan where chunks are kept.",
+        group: "placement", summary: "Plan chunk placement.",
         commands: [
             Command(
-                "simulate", summary: "Show the placement of an imagined cluster.",
+                "simulate", summary: "Show the placement of a hypothetical cluster.",
                 discussion: "Prints how evenly chunks would be spread and, with --add, --remove or "
-                    + "--weight, how many would move. Asks no cluster and changes nothing. A weight "
-                    + "is any measure of room, such as gigabytes.",
+                    + "--weight, how many would move. It needs no cluster and changes nothing. A "
+                    + "weight is any measure of capacity, such as gigabytes.",
                 examples: [
                     Example(
                         "cairn placement simulate --nodes nodes.txt --add e:4000:attic",
-                        "What a fifth node would take over.")
+                        "Show how much data a fifth node would take over.")
                 ],
                 sections: [
                     Section("Nodes", [nodes]), Section("Changes", [add, remove, weight]),
@@ -116,14 +116,14 @@ struct PlacementCommands {
             || !settings[Self.remove].isEmpty
     }
 
-    // MARK: Showing
+    // MARK: Output
 
     private func show(_ nodes: [Node], _ table: PlacementTable, _ change: PlacementChange?) {
         let names = Dictionary(uniqueKeysWithValues: nodes.map { ($0.member.node, $0.name) })
         let (loads, excesses) = (table.loads, table.excesses)
         let heaviest = Set(
             table.members.sorted { $0.weight > $1.weight }.prefix(Self.lossCountMax).map(\.node))
-        var rows = Table(["node", "zone", "weight", "partitions", "over share", "when it is lost"])
+        var rows = Table(["node", "zone", "weight", "partitions", "over share", "if it fails"])
         var items: [JSONValue] = []
         for (place, member) in table.members.enumerated() {
             let name = names[member.node] ?? ""
@@ -144,12 +144,12 @@ struct PlacementCommands {
         }
         let excess = excesses.max() ?? 0
         var head =
-            "\(table.members.count) nodes, \(table.copyCount) copies of each chunk. The heaviest node "
-            + "is \(percent(excess)) over its share."
+            "\(table.members.count) nodes, \(table.copyCount) replicas of each chunk. The fullest "
+            + "node is \(percent(excess)) over its share."
         if let change {
             let all = PlacementTable.partitionCount * table.copyCount
             head +=
-                "\nThe change moves \(change.moveCount) of \(all) copies of partitions, "
+                "\nThe change moves \(change.moveCount) of \(all) replicas of partitions, "
                 + "\(percent(Double(change.moveCount) / Double(all))) of all data; at least "
                 + "\(change.moveCountLeast) have to move."
         }
@@ -158,7 +158,7 @@ struct PlacementCommands {
                 [("moves", number($0.moveCount)), ("moves_least", number($0.moveCountLeast))]
             } ?? []
         let summary: [(String, JSONValue.Content)] = [
-            ("copies", number(table.copyCount)), ("over_share_percent_max", inPercent(excess)),
+            ("replicas", number(table.copyCount)), ("over_share_percent_max", inPercent(excess)),
         ]
         settings.say(head + "\n\n" + rows.text, object(summary + moves + [("nodes", array(items))]))
     }

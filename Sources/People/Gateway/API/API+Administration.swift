@@ -8,7 +8,7 @@ internal import JSON
 internal import Schema
 internal import World
 
-// For administrators: how the cluster is, its accounts, groups and domains, and all links.
+// Handlers for administrators: cluster status, accounts, groups, domains and all links.
 extension API {
     func showCluster(_ call: Call) async throws -> Response {
         .json(try await clusterStatus())
@@ -27,7 +27,8 @@ extension API {
         return .page(items, cursor: page.cursor.map { "\($0)" })
     }
 
-    /// Nil if the account hasn't used its drive yet.
+    /// Queries a drive with its owner's rights. Returns nil if the account hasn't used its drive
+    /// yet.
     private func askAsOwner(
         _ question: DriveQueryQuestion, in drive: UInt64
     ) async throws -> DriveQueryAnswerAnswer? {
@@ -51,13 +52,13 @@ extension API {
             ("status", .string("\(item.row.status)")),
             ("is_administrator", .boolean(item.row.isAdministrator)),
             ("quota", item.row.byteCountMax.map { number($0) } ?? .null),
-            ("quota_in_force", number(found.byteCountMax)), ("used", number(byteCountUsed)),
+            ("effective_quota", number(found.byteCountMax)), ("used", number(byteCountUsed)),
             ("group_ids", array(found.groups.map { JSONValue(.string("\($0.group)")) })),
             ("created_at", .string(time(item.row.created))),
         ])
     }
 
-    /// Answers with a link for the first log-in, and the password in it.
+    /// Creates an account, and returns its first login link and its temporary password.
     func addAccount(_ call: Call) async throws -> Response {
         let fields = try await call.body()
         let name = try fields.required("name")
@@ -191,8 +192,8 @@ extension API {
 
     // MARK: Links
 
-    /// Goes through the drives of all accounts. The cursor has the last finished account, and perhaps
-    /// the place in the drive of the next.
+    /// Scans the drives of all accounts. The cursor holds the last finished account and,
+    /// optionally, a position in the next account's drive.
     func listLinks(_ call: Call) async throws -> Response {
         let cursor = try (call.query("cursor") ?? "").split(separator: "-").map { part in
             guard let number = UInt64(part) else { throw DriveError(code: .cursorInvalid) }
@@ -222,7 +223,7 @@ extension API {
         let id = try ShareID(call.names[2], call)
         guard case .link(let token) = id.target else { throw DriveError(code: .noLink) }
         var owner = Person(ownerOf: id.node.drive)
-        // For the drive's audit trail.
+        // The drive's audit log records this address.
         owner.actor.address = "administrator \(call.person.account)"
         _ = try await files.change(
             .removeLink(RemoveLink(token: token)), in: id.node.drive, owner, request: call.requestID
@@ -231,7 +232,8 @@ extension API {
     }
 }
 
-/// From `admin/groups/{group_id}/members/{user_id}`. No group and no account has the number 0.
+/// Path parameters of `admin/groups/{group_id}/members/{user_id}`. No group or account has the
+/// number 0.
 extension Call {
     fileprivate var group: UInt64 { UInt64(names[2]) ?? 0 }
     fileprivate var member: AccountNumber { AccountNumber(account: UInt64(names[4]) ?? 0) }

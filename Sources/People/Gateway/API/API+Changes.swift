@@ -10,9 +10,10 @@ internal import Schema
 internal import Synchronization
 internal import World
 
-// What has changed, for clients that keep a copy and for people who want to know.
+// Handlers for the change feed, which sync clients follow, and for the activity log.
 extension API {
-    /// The drive that a request is about: the own one, or that of `?drive=` (the first part of a file's id).
+    /// Returns the drive that a request refers to: the caller's own, or the one in `?drive=` (the
+    /// first part of a file's id).
     private func drive(_ call: Call) throws(HTTPError) -> UInt64 {
         guard let text = try call.query("drive"), !text.isEmpty else { return call.person.drive }
         guard let drive = UInt64(text, radix: 16) else {
@@ -35,7 +36,7 @@ extension API {
         if try await hasChanges(after: cursor, drive, call.person) {
             return .json(try await changes(after: cursor, drive, call))
         }
-        // Clients that were cut off together don't come back together.
+        // Jitter keeps clients that were disconnected together from reconnecting together.
         let time = Duration.seconds(Double(seconds) * Double.random(in: 0.8...1))
         let listenerCount = watch.listenerCount(of: drive)
         await DriveEvent.next(of: drive, watch, for: time) {
@@ -44,7 +45,8 @@ extension API {
         // The session may have ended meanwhile, or the account may have left a group.
         try requireService()
         let renewed = Call(call.request, try await logins.session(of: call.request), call.names)
-        // A change wakes all clients of the drive together. A hundred of them may come back each second.
+        // A change wakes all clients of the drive together. The backoff spreads their next requests
+        // to a hundred per second.
         let backoff = Int.random(in: 0...min(listenerCount / 100, 60))
         return .json(try await changes(after: cursor, drive, renewed, backoff: backoff))
     }
@@ -72,7 +74,7 @@ extension API {
         return page
     }
 
-    /// Without a cursor, none, and where they go on from now.
+    /// Without a cursor, returns no changes and the current cursor.
     private func changes(
         after cursor: FeedCursor?, _ drive: UInt64, _ call: Call, backoff: Int = 0
     ) async throws -> JSONValue {
@@ -180,7 +182,7 @@ extension API {
             try requireService()
             let person = try await logins.session(of: token, from: address).person
             guard person.drive != drive else { return true }
-            // Others than the owner hear only of changes that they may see.
+            // Callers other than the owner get only the changes that they may see.
             while true {
                 let query = ChangesQuery(after: seen.withLock { $0 }, countMax: 1)
                 let page = try await feed(query, of: drive, person)
@@ -194,10 +196,10 @@ extension API {
     }
 }
 
-/// Waiting for one event.
+/// Waits for the next change of a drive.
 private enum DriveEvent {
-    /// Returns after a change of the drive, or after `time`. `hasCome` is asked after listening has begun, so
-    /// that no change is missed.
+    /// Returns after a change of the drive, or after `time`. `hasCome` is called after subscribing,
+    /// so that no change is missed.
     nonisolated(nonsending) static func next(
         of drive: UInt64, _ watch: DriveWatch, for time: Duration,
         unless hasCome: nonisolated(nonsending) () async -> Bool
@@ -217,8 +219,9 @@ private enum DriveEvent {
     }
 }
 
-/// Sends a message whenever the drive has changed: what has changed is asked for with `sync/changes`.
-/// `mayTell` is asked before each message. The socket closes if it throws, as after a revocation.
+/// A WebSocket that sends a message whenever the drive has changed. The client fetches the changes
+/// with `sync/changes`. `mayTell` is called before each message. The socket closes if it throws, as
+/// after a revocation.
 ///
 /// `@unchecked Sendable`: used on the socket's loop only.
 private final class EventSocket: WebSocketHandler, @unchecked Sendable {
@@ -246,7 +249,7 @@ private final class EventSocket: WebSocketHandler, @unchecked Sendable {
         listening = watch.listen(to: drive) { [weak self] in self?.changed(loop) }
     }
 
-    /// On the lane that applies commands.
+    /// Called on the lane that applies commands.
     private func changed(_ loop: EventLoop) {
         loop.run { [self] in
             hasNews = true

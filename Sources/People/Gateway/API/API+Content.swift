@@ -8,7 +8,7 @@ internal import Schema
 internal import Storage
 internal import World
 
-// The bytes of files, in both directions.
+// Handlers that upload and download file content.
 extension API {
     // MARK: Downloads
 
@@ -22,7 +22,7 @@ extension API {
         var headers = [
             HeaderField("ETag", tag), HeaderField("Accept-Ranges", "bytes"),
             HeaderField("Content-Type", item.entry.type ?? "application/octet-stream"),
-            // What people have uploaded never runs as a page of this server.
+            // Uploaded content must never run as a page of this server.
             HeaderField("X-Content-Type-Options", "nosniff"),
             HeaderField("Content-Security-Policy", "sandbox"),
             HeaderField(
@@ -49,14 +49,15 @@ extension API {
             case .none:
                 let error = HTTPError(
                     status: 416, code: "bad_range",
-                    message: "the file has \(content.byteCount) bytes; ask for some of these")
+                    message: "the file has \(content.byteCount) bytes; request a range within them")
                 var response = error.response
                 response.headers.append(
                     HeaderField("Content-Range", "bytes */\(content.byteCount)"))
                 return response
             }
         }
-        // The status can't be taken back once it is sent, nor can a link's download be.
+        // Read the first bytes early: neither a sent status nor a link's counted download can be
+        // undone.
         var start: ChunkBytes?
         if content.data == nil, call.request.method != "HEAD" {
             start = try await files.readStart(of: content, range, call.person)
@@ -69,7 +70,7 @@ extension API {
         let (files, person) = (files, call.person)
         let rest = range.lowerBound + UInt64(start?.byteCount ?? 0)..<range.upperBound
         return .stream(status: status, headers: headers, byteCount: range.count) { writer in
-            // Its buffer returns to the pool before the rest is sent.
+            // The first piece's buffer returns to the pool before the rest is sent.
             if let piece = start.take() { try await writer.write(piece.buffer, piece.range) }
             try await files.read(content, rest, person) { piece in
                 try await writer.write(piece.buffer, piece.range)
@@ -77,7 +78,7 @@ extension API {
         }
     }
 
-    /// Nil for the current one.
+    /// Returns the requested version, or nil for the current version.
     func version(_ call: Call) throws -> UInt64? {
         try call.query("version").map { (text) throws(DriveError) in
             guard let number = UInt64(text) else { throw DriveError(code: .noVersion) }
@@ -85,7 +86,8 @@ extension API {
         }
     }
 
-    /// Through a link. Players ask for many parts of a file; if there is a limit, each counts.
+    /// Counts a download through a link. Media players request many ranges of a file; if the link
+    /// has a download limit, each request counts.
     func countDownload(_ call: Call, _ drive: UInt64, isBegin: Bool) async throws {
         guard call.isVisitor, call.request.method != "HEAD",
             isBegin || call.session.hasDownloadLimit
@@ -95,14 +97,14 @@ extension API {
 
     // MARK: Uploads
 
-    /// `PUT folders/ID/files/NAME`: a new file, or a new version of the one with that name.
+    /// `PUT folders/ID/files/NAME` creates a file, or a new version of the file with that name.
     func upload(_ call: Call) async throws -> Response {
         let folder = try call.node(call.names[1])
         let target = UploadOrder.Target.name(call.names[3], in: folder.number)
         return try await upload(UploadOrder(drive: folder.drive, target: target), call)
     }
 
-    /// `PUT files/ID/content`: a new version.
+    /// `PUT files/ID/content` saves a new version.
     func replace(_ call: Call) async throws -> Response {
         let id = try call.node(call.names[1])
         return try await upload(UploadOrder(drive: id.drive, target: .file(id.number)), call)
@@ -128,7 +130,7 @@ extension API {
         return try await created(made, order.drive, call)
     }
 
-    /// Downloads send the type as a header, so it has to be fit for one.
+    /// Validates a media type. Downloads send it as a header, so it must be a valid header value.
     static func mediaType(_ text: String?) throws(HTTPError) -> String? {
         guard let text else { return nil }
         guard text.utf8.count <= 127, text.utf8.allSatisfy({ (32...126).contains($0) }) else {
@@ -167,11 +169,12 @@ extension UploadOrder {
     }
 }
 
-/// What a `Range` header asks for. Several ranges count as none, which the standard allows.
+/// The bytes that a `Range` header requests. A header with several ranges is ignored, as the
+/// standard allows.
 enum ByteRange {
     case whole
     case part(Range<UInt64>)
-    /// Outside of the file.
+    /// The range lies outside the file.
     case none
 
     init(_ header: String, of byteCount: UInt64) {

@@ -5,7 +5,7 @@ internal import HTTP
 internal import Schema
 internal import Storage
 
-// Errors of all layers, as HTTP tells them.
+// Translates the errors of all layers into HTTP errors.
 extension API {
     static func explained(_ error: any Error) -> any Error {
         switch error {
@@ -16,7 +16,7 @@ extension API {
             let status = error.code == .requestReused ? 422 : 400
             return HTTPError(status: status, code: error.code.name, message: "\(error)")
         case let error as Schema.Failure where error.reason == .skipped:
-            // Not 503, which invites a retry.
+            // Status 503 would invite a retry.
             return HTTPError(status: 500, code: error.code, message: error.message)
         case let error as Schema.Failure:
             let isTooLong = error.reason == .malformed && error.outcome == .notDone

@@ -7,11 +7,11 @@ internal import JSON
 internal import Schema
 internal import World
 
-// Files and folders.
+// Handlers for files and folders.
 extension API {
     // MARK: Looking
 
-    /// `GET files?path=/a/b`: by its path in the own drive.
+    /// `GET files?path=/a/b` looks up an item by its path in the caller's drive.
     func find(_ call: Call) async throws -> Response {
         guard let path = try call.query("path") else {
             throw HTTPError(
@@ -45,7 +45,7 @@ extension API {
         }
         var folders: [JSONValue] = []
         var next = answer.item.parent
-        // As far as the caller sees.
+        // The list of ancestors ends at the first folder that the caller can't see.
         while next != 0, let folder = try? await files.stat(next, in: id.drive, call.person).item {
             folders.append(
                 object([
@@ -83,7 +83,8 @@ extension API {
             folder: folder.number, order: order, isDescending: try call.query("order") == "desc",
             countMax: countMax)
         if let cursor = try call.query("cursor") {
-            // With both, a viewer could find out the names of closed children by bisection.
+            // With both a cursor and a page number, a viewer could find the names of hidden
+            // children by bisection.
             guard let bytes = Base64URL.decode(cursor), try page(call) == 1 else {
                 throw DriveError(code: .cursorInvalid)
             }
@@ -197,15 +198,15 @@ extension API {
         return JSONValue(.object(members))
     }
 
-    /// The node as a change has left it, even if it has changed or gone since. With a later version's
-    /// ETag, the client's next save would replace bytes that it has never seen.
+    /// Describes the item as a change left it, even if it has been changed or deleted since. With a
+    /// later version's ETag, the client's next save would replace bytes that it has never seen.
     private func described(
         _ result: DriveResult, _ drive: UInt64, _ call: Call
     ) async throws -> JSONValue {
         guard let stat = result.stat,
             case .object(let members) = try await described(stat, drive, call).content
         else {
-            // The change has put the node out of the caller's sight.
+            // After the change, the caller can no longer see the item.
             let id = NodeID(drive: drive, number: result.node ?? 0)
             return object([("file_id", .string(id.text)), ("name", .string(result.name ?? ""))])
         }
@@ -226,7 +227,7 @@ extension API {
 
     func created(_ made: DriveResult, _ drive: UInt64, _ call: Call) async throws -> Response {
         if call.session.isUploadOnly {
-            // Even the name would tell whether a file of that name was there before.
+            // Even the name would reveal whether a file of that name existed before.
             return .json(object([]), status: 201)
         }
         var headers: [HeaderField] = []
@@ -240,7 +241,7 @@ extension API {
         made.isConflict == true ? [JSONMember("is_conflict", JSONValue(.boolean(true)))] : []
     }
 
-    /// All named changes, or none.
+    /// Applies all requested changes atomically.
     func change(_ call: Call) async throws -> Response {
         let id = try call.node(call.names[1])
         let fields = try await call.body()
@@ -259,7 +260,7 @@ extension API {
         let parent = try fields.text("parent_folder_id").map(call.node)
         if let parent, parent.drive != id.drive {
             throw HTTPError(
-                status: 400, code: "other_drive",
+                status: 400, code: "cross_drive",
                 message: "files can't move to another drive; copy them, and delete the original")
         }
         let name = try fields.text("name")
@@ -289,7 +290,7 @@ extension API {
             operations.append(DriveOperation(action: .setStar(set)))
         }
         guard !operations.isEmpty else {
-            // Only callers who see the node get as far as a command.
+            // No command is proposed unless the caller can see the item.
             _ = try await files.stat(id.number, in: id.drive, call.person)
             return []
         }
@@ -298,18 +299,19 @@ extension API {
         return operations
     }
 
-    /// From `If-Match` and `If-None-Match`.
+    /// Returns the checks that `If-Match` and `If-None-Match` require.
     func expectations(_ call: Call, _ id: NodeID) throws -> [Expectation] {
         let conditions = try Preconditions(call).conditions
         guard !conditions.isEmpty else { return [] }
         return [Expectation(node: NodeReference(number: id.number), conditions: conditions)]
     }
 
-    /// To the trash. Only `for_good` deletes what is there: a request that is repeated by mistake must not.
+    /// Moves an item to the trash. Only `permanent` deletes a trashed item, so that a request
+    /// repeated by mistake destroys nothing.
     func delete(_ call: Call) async throws -> Response {
         let id = try call.node(call.names[1])
         let node = NodeReference(number: id.number)
-        let isForGood = try call.query("for_good") == "true"
+        let isForGood = try call.query("permanent") == "true"
         _ = try await files.change(in: id.drive, call.person, request: call.requestID) {
             // A command without operations still records the key, so a retry can't undo a restore.
             var operations: [DriveOperation] = []
@@ -353,7 +355,7 @@ extension API {
         let parent = try call.node(fields.text("parent_folder_id") ?? "root")
         guard parent.drive == id.drive else {
             throw HTTPError(
-                status: 400, code: "other_drive",
+                status: 400, code: "cross_drive",
                 message: "a copy stays in the same drive; download the file to take it to another")
         }
         let copy = CopyNode(
@@ -378,7 +380,8 @@ extension API {
                 ("version_id", .string("\(version.number)")),
                 ("modified_at", .string(time(version.version.created))),
                 ("modified_by", .string("\(version.version.user)")),
-                ("size", number(version.version.byteCount)), ("is_kept", .boolean(version.isKept)),
+                ("size", number(version.version.byteCount)),
+                ("keep_forever", .boolean(version.isKept)),
                 ("client_modified_at", .string(preciseTime(version.version.modified))),
                 ("etag", .string(tag.etag)),
                 ("checksum", version.version.checksum.map { .string($0.hex) } ?? .null),
@@ -404,7 +407,7 @@ extension API {
 }
 
 extension Item {
-    /// The file as a save has left it; nil for the results of other operations.
+    /// Describes the file as a save left it. Returns nil for the results of other operations.
     init?(written result: DriveResult, by person: Person) {
         guard let file = result.written, let node = result.node, let name = result.name else {
             return nil
@@ -418,12 +421,12 @@ extension Item {
     }
 }
 
-/// To the nanosecond, for times that clients have stated.
+/// Formats a time with nanosecond precision, for times that clients have stated.
 private func preciseTime(_ nanoseconds: UInt64) -> String {
     WallTime(nanosecondsSince1970: Int64(clamping: nanoseconds)).preciseText
 }
 
-/// To the millisecond.
+/// Formats a time with millisecond precision.
 func time(_ nanoseconds: UInt64) -> String {
     preciseTime(nanoseconds - nanoseconds % 1_000_000)
 }

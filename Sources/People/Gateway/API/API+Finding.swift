@@ -6,7 +6,7 @@ internal import JSON
 internal import Schema
 internal import World
 
-// Finding files again: search, stars, and what was used last.
+// Handlers for search, starred items and recent files.
 extension API {
     func search(_ call: Call) async throws -> Response {
         var query = SearchQuery(countMax: try call.limit(50))
@@ -35,7 +35,7 @@ extension API {
         if query == SearchQuery(countMax: query.countMax, folder: query.folder) {
             throw HTTPError(
                 status: 400, code: "search_empty",
-                message: "say what to search for, such as `?q=NAME`")
+                message: "give a search term, such as `?q=NAME`")
         }
         guard case .found(let found) = try await files.ask(.search(query), in: drive, call.person)
         else { throw DriveError(code: .malformed) }
@@ -58,7 +58,7 @@ extension API {
         ])
     }
 
-    /// Files that the caller has saved last.
+    /// Lists the files that the caller saved most recently.
     func listRecent(_ call: Call) async throws -> Response {
         let countMax = Int(try call.limit(20))
         let drive = call.person.drive
@@ -114,7 +114,7 @@ extension Call {
         return count
     }
 
-    /// In nanoseconds since 1970.
+    /// Parses a date parameter into nanoseconds since 1970.
     func time(_ name: String) throws(HTTPError) -> UInt64? {
         guard let text = try query(name), !text.isEmpty else { return nil }
         guard let time = WallTime(text: text) else {

@@ -4,16 +4,17 @@ internal import HTTP
 internal import JSON
 internal import Schema
 
-// The notices of a person's own drive: shares, comments, conflicts, the quota, and requests for access.
+// Handlers for a user's notifications: shares, comments, conflicts, quota warnings and access
+// requests.
 extension API {
     static let notificationRoutes = [
         Route(
             "GET", "notifications",
-            "What others have done for you or ask of you, the latest first.",
+            "List your notifications, newest first.",
             query: [Field("limit", .integer(1...1_000))],
             gives: .json(.fields([.required("items", .list(notification))])), API.listNotifications),
         Route(
-            "POST", "notifications/seen", "Mark this notification and all earlier ones as seen.",
+            "POST", "notifications/read", "Mark this notification and all earlier ones as read.",
             takes: .json(.fields([.required("notification_id", .text)])), API.seeNotifications),
         Route(
             "POST", "access-requests",
@@ -25,7 +26,7 @@ extension API {
         .required("notification_id", .text),
         .required(
             "type", .oneOf(["shared", "commented", "conflict", "quota", "access_requested"])),
-        .required("time", .date), .required("is_seen", .flag), Field("user_name", .text),
+        .required("time", .date), .required("is_read", .flag), Field("user_name", .text),
         Field("share_with", .text, "Of a request for access: the name to share with."),
         Field("file_id", .text), Field("name", .text),
     ])
@@ -54,7 +55,7 @@ extension API {
         var members: [(String, JSONValue.Content)] = [
             ("notification_id", .string(id)),
             ("type", .string(row.kind == .accessRequested ? "access_requested" : "\(row.kind)")),
-            ("time", .string(time(row.time))), ("is_seen", .boolean(isSeen)),
+            ("time", .string(time(row.time))), ("is_read", .boolean(isSeen)),
         ]
         if let node = row.node {
             let id = NodeID(drive: row.drive ?? call.person.drive, number: node)

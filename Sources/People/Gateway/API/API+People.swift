@@ -6,7 +6,7 @@ internal import JSON
 internal import Schema
 internal import World
 
-// Logging in and out, and one's own account.
+// Handlers for login, logout and the caller's account.
 extension API {
     func logIn(_ call: Call) async throws -> Response {
         let fields = try await call.body()
@@ -15,7 +15,7 @@ extension API {
         let login = try await logins.logIn(
             fields.required("name"), fields.required("password"), code: fields.text("code"),
             newPassword: fields.text("new_password"), shownName: fields.text("display_name"),
-            as: fields.text("program") ?? "unnamed", from: call.request.remote.host)
+            as: fields.text("client_name") ?? "unnamed", from: call.request.remote.host)
         return .json(
             object([
                 ("token", isBrowser ? .null : .string(login.token.text)),
@@ -58,9 +58,9 @@ extension API {
         else { throw Logins.unauthorized }
         members.append(JSONMember("display_name", JSONValue(.string(account.shownName))))
         members.append(
-            JSONMember("has_second_factor", JSONValue(.boolean(account.hasSecondFactor))))
+            JSONMember("has_two_factor", JSONValue(.boolean(account.hasSecondFactor))))
         let unseenCount = (found.drive.noticeNext ?? 1) - 1 - (found.drive.noticeSeen ?? 0)
-        members.append(JSONMember("unseen_count", JSONValue(number(unseenCount))))
+        members.append(JSONMember("unread_count", JSONValue(number(unseenCount))))
         let title = try await logins.settings()[.clusterTitle].text ?? ""
         members.append(JSONMember("cluster_title", JSONValue(.string(title))))
         members.append(JSONMember("quota", quota))
@@ -85,7 +85,7 @@ extension API {
 
     func drawSecondFactor(_ call: Call) async throws -> Response {
         let (secret, address) = try logins.drawSecret(for: call.session)
-        return .json(object([("secret", .string(secret)), ("address", .string(address))]))
+        return .json(object([("secret", .string(secret)), ("uri", .string(address))]))
     }
 
     func setSecondFactor(_ call: Call) async throws -> Response {

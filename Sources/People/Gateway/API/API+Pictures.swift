@@ -4,7 +4,7 @@ internal import Schema
 internal import Storage
 
 extension API {
-    /// Who may read a file may see its picture.
+    /// Any caller who may read a file may see its thumbnail.
     func thumbnail(_ call: Call) async throws -> Response {
         let id = try call.node(call.names[1])
         guard let size = Thumbnails.Size(rawValue: try call.query("size") ?? "medium") else {
@@ -20,20 +20,20 @@ extension API {
             throw HTTPError(
                 status: 404, code: "no_thumbnail",
                 message:
-                    "there are pictures of videos, and of images and PDF documents up to 200 MB")
+                    "thumbnails exist only for videos, and for images and PDFs up to 200 MB")
         }
         guard Thumbnails.hasPrograms(for: kind) else {
             throw HTTPError(
                 status: 404, code: "no_thumbnail",
                 message:
-                    "this server draws no pictures; the packages bubblewrap, libvips-tools and, for "
-                    + "videos, ffmpeg are needed for it")
+                    "thumbnails are off; the packages bubblewrap, libvips-tools and, for "
+                    + "videos, ffmpeg are needed for them")
         }
         let name = "\(id.drive)-\(id.number)-\(content.version)-\(content.tag.saved)"
         let tag = "\"\(name)-\(size)\""
         let headers = [
             HeaderField("ETag", tag), HeaderField("Content-Type", "image/webp"),
-            // Browsers keep it for this session only.
+            // Browsers cache the thumbnail for this session only.
             HeaderField("Cache-Control", "private, max-age=86400"), HeaderField("Vary", "Cookie"),
             HeaderField("X-Content-Type-Options", "nosniff"),
         ]
@@ -56,13 +56,13 @@ extension API {
         guard let picture else {
             throw HTTPError(
                 status: 404, code: "no_thumbnail",
-                message: "this file can't be drawn; it may be damaged")
+                message: "can't create a thumbnail; the file may be damaged")
         }
         if let blurHash = picture.blurHash {
             let set = SetBlurHash(
                 node: NodeReference(number: id.number), version: content.version,
                 blurHash: blurHash)
-            // The next picture of another size says it again.
+            // A failure is harmless: rendering another size stores the BlurHash again.
             Task { try? await files.change(.setBlurHash(set), in: id.drive, person) }
         }
         return Response(status: 200, headers: headers, body: .bytes(picture.bytes))

@@ -9,9 +9,9 @@ internal import JSON
 internal import Schema
 internal import World
 
-// Who may see a file or folder. A share is a grant to somebody, or a link.
+// Handlers for sharing. A share is either a grant to a user, group or domain, or a link.
 extension API {
-    /// `GET shares?resource_id=ID`: those on the node itself and those that come from above.
+    /// `GET shares?resource_id=ID` lists an item's own shares and its inherited shares.
     func listShares(_ call: Call) async throws -> Response {
         let id = try call.node(call.query("resource_id") ?? "root")
         let stat = try await files.stat(id.number, in: id.drive, call.person)
@@ -42,7 +42,7 @@ extension API {
         ])
     }
 
-    /// Of what is shared: the node that was asked for, and folders above it.
+    /// Returns the names of the shared items: the requested item and its ancestors.
     private func names(
         in access: AccessAnswer, _ drive: UInt64, _ call: Call
     ) async -> [UInt64: String] {
@@ -65,7 +65,7 @@ extension API {
                 ("kind", .string(grant.principal.kind.name)),
                 ("name", .string(await directory.name(of: grant.principal))),
                 ("permission", .string(grant.role.permission)),
-                ("permission_here", .string((item.role ?? .denied).permission)),
+                ("effective_permission", .string((item.role ?? .denied).permission)),
             ]
             if grant.principal.kind == .user, let number = grant.principal.number {
                 members.append(("user_id", .string("\(number)")))
@@ -123,7 +123,7 @@ extension API {
         return share
     }
 
-    /// The shares as a command has left them, one for each operation. The list is never empty.
+    /// Returns the shares as a command left them, one for each operation. The list is never empty.
     private func shares(madeBy answer: DriveAnswer, _ drive: UInt64) async throws -> [JSONValue] {
         var items: [JSONValue] = []
         for result in answer.results {
@@ -214,7 +214,7 @@ extension API {
             guard let link = access.links.first(where: { $0.token == token })?.link else {
                 throw DriveError(code: .noLink)
             }
-            // The stored form of its password isn't shown to anybody, so the link is looked up.
+            // Answers never contain a link's password hash, so the link is looked up.
             let stored = try await logins.row(ofLink: token, in: id.node.drive).password
             return .putLink(
                 try await putLink(link, token, password: stored, changedBy: fields))
@@ -233,7 +233,7 @@ extension API {
                 throw HTTPError(
                     status: 403, code: "links_disabled",
                     message:
-                        "the administrators of this cluster don't allow links; share with people")
+                        "public links are disabled in this cluster; share with users instead")
             }
             let empty = LinkRow(
                 node: id.number, role: .viewer, downloadCount: 0, isDisabled: false, grantedBy: 0,
@@ -276,7 +276,7 @@ extension API {
         return put
     }
 
-    /// `GET links/CODE`, without an account.
+    /// `GET links/CODE` describes a link. It needs no account.
     func showLink(_ call: Call) async throws -> Response {
         let (code, row) = try await logins.link(call.names[1], from: call.request.remote.host)
         var members: [(String, JSONValue.Content)] = [
@@ -284,7 +284,7 @@ extension API {
             ("permission", .string(row.isUploadOnly == true ? "upload" : row.role.permission)),
             ("expires_at", row.expires.map { .string(time($0)) } ?? .null),
         ]
-        // Names are for those who know the password.
+        // Names are revealed only to guests who know the password.
         let link = try await logins.link(code, row, for: call.request)
         if let link {
             let item = try await linkedItem(link, from: call.request.remote.host)
@@ -305,7 +305,8 @@ extension API {
             reader.actor.link = link.actor
             return try await files.stat(node, in: drive, reader).item
         }
-        // Such a link can't read, so its folder is looked up with the rights that back the link.
+        // An upload-only link can't read, so its folder is looked up with the rights that back the
+        // link.
         reader.actor = Schema.Actor(
             user: link.row.isFirm == true ? OwnDrives.account(ofDrive: drive) : link.row.grantedBy,
             groups: link.actor.groups, domain: link.actor.domain)
@@ -403,13 +404,14 @@ extension API {
 }
 
 extension Person {
-    /// For the gateway's own questions to a drive. It never creates the drive, whose quota isn't known.
+    /// Acts as the drive's owner, for the gateway's own queries. It never creates the drive, whose
+    /// quota isn't known.
     init(ownerOf drive: UInt64) {
         self.init(account: OwnDrives.account(ofDrive: drive), name: "", drive: 0, byteCountMax: 0)
     }
 }
 
-/// Names a share: the node, and who has access to it.
+/// Identifies a share by its item and its recipient.
 struct ShareID {
     enum Target: Equatable {
         case person(Principal)
@@ -467,7 +469,7 @@ private func hexDigits(_ byte: UInt8) -> String {
 }
 
 extension AccessRole {
-    /// As the requirements name them.
+    /// The role's name in the REST API.
     var permission: String {
         switch self {
         case .denied: "none"

@@ -6,13 +6,14 @@ internal import JSON
 internal import Schema
 internal import World
 
-// Uploads in several requests, and several files in one.
+// Handlers for form, chunked and batch uploads.
 extension API {
     private static let chunkByteCount = 4 << 20
-    /// Bounds the answer, which describes each file.
+    /// Limits the size of the response, which describes each file.
     private static let batchFileCountMax = 10_000
 
-    /// The fields that describe a file are the same in a form, a batch and an upload in chunks.
+    /// Parses the fields that describe a file. They are the same in a form, a batch and a chunked
+    /// upload.
     private func order(_ fields: Fields, _ call: Call) throws -> UploadOrder {
         var order: UploadOrder
         if let id = try fields.text("file_id").map(call.node) {
@@ -25,7 +26,8 @@ extension API {
         } else {
             let folder = try call.node(fields.text("parent_folder_id") ?? "root")
             let name = try fields.required("name")
-            // No command holds a longer name, so it would spoil the other files of a batch.
+            // A longer name can't be encoded in a command, so it would fail the other files of a
+            // batch.
             guard name.utf8.count <= 1 << 10 else {
                 throw DriveError(
                     code: .nameTooLong, value: UInt64(name.utf8.count),
@@ -48,8 +50,8 @@ extension API {
         "mode", "checksum", "if_match", "if_none_match", "on_conflict",
     ]
 
-    /// A form with a file; or JSON that names its chunks. The fields may come in any order, because
-    /// the file is saved only after the last one.
+    /// Accepts a form with a file, or JSON that lists the file's chunks. The fields may come in any
+    /// order, because the file is saved only after the last field.
     func uploadForm(_ call: Call) async throws -> Response {
         let type = call.request.header("Content-Type") ?? ""
         guard !type.hasPrefix("application/json") else { return try await beginUpload(call) }
@@ -78,7 +80,7 @@ extension API {
         return try await created(made, drive, call)
     }
 
-    /// Reads fields up to the next file, and returns that. Returns nil at the end of the form.
+    /// Reads fields up to the next file, and returns that file. Returns nil at the end of the form.
     private func read(
         _ form: FormReader, into fields: inout Fields
     ) async throws -> FormReader.Part? {
@@ -165,7 +167,7 @@ extension API {
         return Array(zip(ids, sizes))
     }
 
-    /// Longer files have several chunks, which `files/upload/init` compares.
+    /// Finds only files of one chunk. `files/upload/init` deduplicates larger files chunk by chunk.
     func checkHash(_ call: Call) async throws -> Response {
         let id = try Digest(stated: await call.body().required("checksum"))
         let query = KnownChunksQuery(chunks: (0..<32).map { id.bytes[$0] })
@@ -209,7 +211,8 @@ extension API {
         if let stated = try call.bodyChecksum() {
             guard unsafe SHA256.digest(of: body.span.bytes) == stated else {
                 throw FilesError(
-                    .otherContent, "the batch has another SHA-256 than announced; send it again")
+                    .otherContent,
+                    "the batch's SHA-256 differs from the declared one; send it again")
             }
         }
         let entries = try entries(in: body, call)
@@ -226,7 +229,7 @@ extension API {
                 guard let made = try saved.popFirst()?.get(),
                     let written = Item(written: made, by: call.person)
                 else { throw DriveError(code: .malformed) }
-                // The saved name would tell whether a file of that name was there before.
+                // The saved name would reveal whether a file of that name existed before.
                 if call.session.isUploadOnly { return object([("name", name)]) }
                 return JSONValue(.object(item(written, drive) + Self.conflictMark(made)))
             } catch {
@@ -247,7 +250,8 @@ extension API {
         let file: Result<BatchFile, any Error>
     }
 
-    /// Throws only if it is unclear where an entry ends. Any other mistake fails its own entry.
+    /// Parses a batch. Throws only if it is unclear where an entry ends; any other error fails only
+    /// its own entry.
     private func entries(in body: [UInt8], _ call: Call) throws -> [BatchEntry] {
         let known = Self.fileFields.map(\.name) + ["size"]
         var entries: [BatchEntry] = []

@@ -6,9 +6,9 @@ internal import Schema
 internal import Storage
 internal import World
 
-// Folders and several files as one download.
+// Downloads folders and several files as one zip archive.
 extension API {
-    /// `GET files/zip?ids=ID,ID`.
+    /// Handles `GET files/zip?ids=ID,ID`.
     func downloadZip(_ call: Call) async throws -> Response {
         let ids = (try call.query("ids") ?? "").split(separator: ",")
         guard !ids.isEmpty, ids.count <= 1_000 else {
@@ -41,8 +41,8 @@ extension API {
         }
     }
 
-    /// Checks the first files of an archive while the answer can still be an error. A later failure
-    /// ends the connection before the archive's directory.
+    /// Checks the first files of an archive while the response can still be an error. A later
+    /// failure ends the connection before the archive's central directory.
     nonisolated(nonsending) private func checkReadable(
         _ roots: [(drive: UInt64, item: Item)], _ person: Person
     ) async throws {

@@ -14,11 +14,11 @@ internal import World
 package struct API: Sendable {
     package static let prefix = "/api/v1/"
 
-    /// Differs between a cluster and every cluster that is restored from its backups.
+    /// The cluster's epoch, which changes when the cluster is restored from a backup.
     let epoch: UInt64
     let files: Files
     let logins: Logins
-    /// Addresses of the other gateways, for clients whose gateway has died.
+    /// Returns the addresses of the other gateways, so that clients can fail over.
     let gateways: @Sendable () async -> [String]
     let watch: DriveWatch
     let thumbnails: Thumbnails
@@ -52,7 +52,7 @@ package struct API: Sendable {
         } catch { throw Self.explained(error) }
     }
 
-    /// Lists shrink to a tenth.
+    /// Compresses a response. Listings shrink to about a tenth.
     private func compressed(_ response: Response, for request: Request) -> Response {
         guard case .bytes(let bytes) = response.body, bytes.count >= 4_096,
             response.headers.contains(where: { $0.value == "application/json" }),
@@ -70,7 +70,7 @@ package struct API: Sendable {
         let names = Array(try request.target.names().dropFirst(2))
         let method = request.method == "HEAD" ? "GET" : request.method
         let routes = Self.routes.filter { $0.matches(names) }
-        // `files/upload` before `files/{file_id}`, as they stand.
+        // The first matching route wins, so `files/upload` is declared before `files/{file_id}`.
         guard let route = routes.first(where: { $0.method == method }) else {
             guard routes.isEmpty else {
                 throw HTTPError(
@@ -81,7 +81,7 @@ package struct API: Sendable {
             throw HTTPError(
                 status: 404, code: "not_found",
                 message: "there is no \(request.target.path); "
-                    + "\(Self.prefix)openapi.json lists what there is")
+                    + "\(Self.prefix)openapi.json lists all routes")
         }
         if let refusal = Self.refusal(ofBodyOf: request) { return refusal }
         try requireService()
@@ -91,9 +91,9 @@ package struct API: Sendable {
         }
         if session?.needsSecondFactor == true, !["me", "logout"].contains(route.names.first) {
             throw HTTPError(
-                status: 403, code: "second_factor_required",
+                status: 403, code: "two_factor_required",
                 message:
-                    "everybody has a second factor here; set up yours first, in the settings of the "
+                    "two-factor authentication is required; set it up in the settings of the "
                     + "web page")
         }
         if route.names.first == "admin", session?.person.isAdministrator != true {
@@ -108,7 +108,8 @@ package struct API: Sendable {
         return try await route.run(self)(call)
     }
 
-    /// No route decodes a body or takes a part of one. Such a body would be mistaken for the content.
+    /// Rejects an encoded or partial body. No route supports these, so the body would be mistaken
+    /// for the content.
     private static func refusal(ofBodyOf request: Request) -> Response? {
         let codings = request.list("Content-Encoding")?.split { $0 == "," || $0 == " " } ?? []
         if let coding = codings.first(where: { $0.lowercased() != "identity" }) {
@@ -134,7 +135,8 @@ package struct API: Sendable {
             message: "this server is out of service; use another server of the cluster")
     }
 
-    /// Finds out who sends the request, and counts it. Wrong tokens and links count for the address.
+    /// Authenticates the request and applies the rate limit. Invalid tokens and links count against
+    /// the client's address.
     private func admit(_ request: Request, to route: Route) async throws -> Logins.Session? {
         let address = RequestLimits.Caller.address(request.remote.host)
         let session: Logins.Session?
@@ -185,12 +187,12 @@ package struct API: Sendable {
     }
 }
 
-/// One request, with who sent it.
+/// A request together with its authenticated caller.
 struct Call {
     let request: Request
-    /// Nil for routes that need no token.
+    /// The caller's session. Nil for routes that need no token.
     private let known: Logins.Session?
-    /// Of the path, behind the prefix.
+    /// The path's components after the API prefix.
     let names: [String]
     private(set) var idempotency: Idempotency?
     /// The JSON body, if it was read for the digest.
@@ -199,12 +201,12 @@ struct Call {
     fileprivate var knownFields: [Field]?
 
     var session: Logins.Session {
-        guard let known else { preconditionFailure("a route without log-in has no session") }
+        guard let known else { preconditionFailure("a route without login has no session") }
         return known
     }
 
     var person: Person { session.person }
-    /// Comes with a link.
+    /// Whether the caller is a guest who uses a link.
     var isVisitor: Bool { person.actor.link != nil }
 
     init(_ request: Request, _ session: Logins.Session?, _ names: [String]) {
@@ -217,7 +219,8 @@ struct Call {
         self.names = names
     }
 
-    /// A node by its id: `root`, or the drive and the number in it, as in `9e3779b97f4a7c15-17`.
+    /// Parses an item's id: `root`, or the drive and the item's number, as in
+    /// `9e3779b97f4a7c15-17`.
     func node(_ id: String) throws(HTTPError) -> NodeID {
         if id == "root" { return NodeID(drive: person.drive, number: WellKnown.root) }
         let parts = id.split(separator: "-")
@@ -225,7 +228,7 @@ struct Call {
             let number = UInt64(parts[1])
         else {
             throw HTTPError(
-                status: 404, code: "no_node", message: "\(id) is no id of a file or folder")
+                status: 404, code: "no_item", message: "\(id) is not a file or folder id")
         }
         return NodeID(drive: drive, number: number)
     }
@@ -238,7 +241,7 @@ struct Call {
         idempotency = Idempotency(text, request, body: bodyRead ?? [], known)
     }
 
-    /// Where the caller finds the web page.
+    /// The base URL at which the caller reaches the web page.
     var page: String {
         "\(request.isSecure ? "https" : "http")://\(request.header("Host") ?? "")"
     }
@@ -247,7 +250,7 @@ struct Call {
         try request.target.queryItem(name)
     }
 
-    /// The JSON object in the body.
+    /// Reads the body as a JSON object.
     nonisolated(nonsending) func body() async throws -> Fields {
         let fields = try Fields(await bodyBytes())
         if let knownFields { try fields.allowOnly(knownFields.map(\.name)) }
@@ -291,12 +294,13 @@ struct Fields {
         }
     }
 
-    /// Adds members, which take the place of those with the same name.
+    /// Adds members, replacing existing members of the same name.
     mutating func merge(_ other: Fields) { members.merge(other.members) { _, new in new } }
 
     mutating func set(_ name: String, to text: String) { members[name] = JSONValue(.string(text)) }
 
-    /// Refuses other members, since a misspelled condition, expiry or password must not be ignored.
+    /// Rejects unknown members, since a misspelled condition, expiry or password must not be
+    /// ignored.
     func allowOnly(_ known: [String]) throws(HTTPError) {
         guard let name = members.keys.filter({ !known.contains($0) }).min() else { return }
         let list = known.map { "`\($0)`" }.joined(separator: ", ")
@@ -306,7 +310,7 @@ struct Fields {
             details: ["field": name])
     }
 
-    /// Also if it is null.
+    /// Whether the member is present, even if it is null.
     func has(_ name: String) -> Bool { members[name] != nil }
 
     func text(_ name: String) throws(HTTPError) -> String? {
@@ -340,7 +344,7 @@ struct Fields {
         }
     }
 
-    /// In nanoseconds since 1970.
+    /// Parses a date member into nanoseconds since 1970.
     func time(_ name: String) throws(HTTPError) -> UInt64? {
         guard let text = try text(name) else { return nil }
         guard let time = WallTime(text: text) else { throw wrong(name, "an RFC 3339 date") }

@@ -3,7 +3,7 @@ internal import Crypto
 internal import HTTP
 internal import Schema
 
-// Checksums in requests and answers. Headers follow RFC 9530.
+// Checksums in requests and responses. Headers follow RFC 9530.
 extension FixedBytes where byteCount == 32 {
     var hex: String { Digest(bytes: .init { self[$0] }).hex }
 

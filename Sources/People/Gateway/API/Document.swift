@@ -1,6 +1,6 @@
 internal import JSON
 
-// The OpenAPI document, made from the routes.
+// Generates the OpenAPI document from the routes.
 extension API {
     private static let retries = """
         A request that changes something may carry an `Idempotency-Key`. If it is sent again with \
@@ -71,7 +71,7 @@ extension Route {
             return ("\(status)", object(members).content)
         }
         let failure = object([
-            ("description", .string("Refused, with the reason.")),
+            ("description", .string("An error, with its reason.")),
             ("content", Body.json(.named("Error")).content ?? .null),
         ])
         responses.append(("default", failure.content))

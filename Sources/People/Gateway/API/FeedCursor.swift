@@ -4,12 +4,13 @@ internal import Schema
 
 /// A position in a drive's change feed or notifications, in the form that clients keep.
 ///
-/// A sequence alone would mean another position after the cluster has gone back in time, and the
+/// A sequence number alone would mean a different position after a rollback of the cluster, and the
 /// client would skip changes. So a cursor also has the time of its row, which the shard compares,
 /// and the cluster's epoch, which a restore renews.
 struct FeedCursor {
     var sequence: UInt64
-    /// Nil for the start of the feed, which is the same in every history.
+    /// The time of the cursor's row. Nil for the start of the feed, which is the same in every
+    /// history.
     var time: UInt64?
 
     init(sequence: UInt64, time: UInt64?) {

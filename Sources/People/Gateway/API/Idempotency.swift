@@ -4,7 +4,8 @@ internal import HTTP
 internal import KeyValue
 internal import Schema
 
-/// What a gateway derives from a request's `Idempotency-Key`. Every gateway derives the same.
+/// The request id and keys that a gateway derives from a request's `Idempotency-Key`. Every gateway
+/// derives the same values.
 ///
 /// A handler is safe to retry if it follows these rules:
 ///
@@ -14,8 +15,8 @@ internal import Schema
 /// 4. A random value in the response travels with `call.requestID(keeping:)`, and is taken from the
 ///    answer with `call.secret(in:)`.
 ///
-/// The digest and the encryption are keyed with the caller's token, which the cluster doesn't store.
-/// So stored rows reveal neither the passwords in a request nor the secrets in its response.
+/// The digest and the encryption are keyed with the caller's token, which the cluster doesn't
+/// store. So stored rows reveal neither the passwords in a request nor the secrets in its response.
 struct Idempotency {
     let key: IdempotencyKey
     private let credential: SecretBytes
@@ -24,7 +25,7 @@ struct Idempotency {
     init(_ text: String, _ request: Request, body: [UInt8], _ session: Logins.Session) {
         let secret = Array(session.credential.utf8)
         let credential = unsafe SecretBytes(copying: secret.span.bytes)
-        // Visitors have no account, so their link separates their keys.
+        // Guests have no account, so their keys are scoped by their link.
         let link = session.person.actor.link.map { [UInt8]($0.token) } ?? []
         let scope = Self.joined([[UInt8](fixed: session.person.account), link, Array(text.utf8)])
         let id = unsafe SHA256.digest(of: scope.span.bytes)
@@ -79,7 +80,7 @@ struct Idempotency {
         return unsafe hmac.code(of: bytes.span.bytes)
     }
 
-    /// Each part has its length in front, so that different parts never give the same bytes.
+    /// Prefixes each part with its length, so that different parts never give the same bytes.
     private static func joined(_ parts: [[UInt8]]) -> [UInt8] {
         var bytes: [UInt8] = []
         for part in parts { bytes += [UInt8](fixed: UInt64(part.count)) + part }
@@ -105,18 +106,19 @@ extension Call {
 }
 
 extension Route {
-    /// What a retry does, for routes that ignore the `Idempotency-Key`. Nil for all others.
+    /// Describes the effect of a retry, for routes that ignore the `Idempotency-Key`. Nil for all
+    /// other routes.
     var retryWithoutKey: String? { Self.retriesWithoutKey["\(method) \(path)"] }
 
     private static let readsOnly = "It changes nothing, so it can be repeated."
     private static let retriesWithoutKey = [
         "POST login":
-            "Each log-in starts a new session. A code and a temporary password count once: if the "
-            + "answer is lost, log in with the next code, or with the new password.",
+            "Each login starts a new session. A code and a temporary password work once: if the "
+            + "response is lost, log in with the next code, or with the new password.",
         "POST logout": "A retry gets 401, because the session has ended.",
         "POST login/link": readsOnly, "POST links/{code}/open": readsOnly,
         "POST files/check-hash": readsOnly,
-        "POST me/second-factor": "It changes nothing. Each request returns a new secret.",
+        "POST me/two-factor": "It changes nothing. Each request returns a new secret.",
         "POST files/upload/init":
             "A retry finds the same upload, and lists the chunks that are still missing.",
         "PUT files/upload/{upload_id}/chunks/{hash}":

@@ -1,12 +1,12 @@
 internal import HTTP
 internal import Schema
 
-// The text of ETags is made and parsed only here. Clients treat it as opaque.
+// ETags are formatted and parsed only here. Clients treat them as opaque.
 extension FileTag {
-    /// With its quotes. It changes with the content, and not with the name.
+    /// The ETag, including its quotes. It changes with the content, but not with the name.
     var etag: String { "\"\(node)-\(version)-\(saved)\"" }
 
-    /// Nil for a tag that this server never gives out.
+    /// Parses an ETag. Returns nil for a tag that this server never issues.
     fileprivate init?(etag: String) {
         let numbers = etag.dropFirst().dropLast().split(separator: "-").compactMap { UInt64($0) }
         guard numbers.count == 3 else { return nil }
@@ -23,7 +23,7 @@ struct Preconditions {
 
     private static let tagCountMax = 16
 
-    /// From the headers and the query, or from the fields that stand in for them.
+    /// Reads the conditions from the headers and the query, or from the equivalent body fields.
     init(_ call: Call, _ fields: Fields? = nil) throws(HTTPError) {
         let request = call.request
         // HTTP lets `If-Match` take the place of this header.

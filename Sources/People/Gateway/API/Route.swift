@@ -5,7 +5,7 @@ struct Route: Sendable {
     typealias Answer = @Sendable (API) -> (Call) async throws -> Response
 
     let method: String
-    /// Behind the prefix, with parameters in braces.
+    /// The path after the API prefix, with parameters in braces.
     let path: String
     let names: [Substring]
     let summary: String
@@ -13,7 +13,7 @@ struct Route: Sendable {
     var headers: [Field] = []
     var body: Body = .none
     var answer: Body = .none
-    /// The status of success, and others besides errors.
+    /// The success status, followed by any other statuses that aren't errors.
     var statuses: [Int]
     let run: Answer
 
@@ -22,7 +22,7 @@ struct Route: Sendable {
         case json(Shape)
         /// The bytes of a file.
         case bytes
-        /// `multipart/form-data`.
+        /// A `multipart/form-data` body.
         case form(Shape)
     }
 
@@ -60,9 +60,10 @@ struct Route: Sendable {
         return fields
     }
 
-    /// Refuses parameters that the handler would ignore, so that it can't do less than was asked.
+    /// Rejects query parameters that the handler would silently ignore.
     func checkQuery(of request: Request) throws(HTTPError) {
-        // A link's parameters go with any request, and `on_conflict` with any way to save.
+        // Every request may have a link's parameters, and every kind of save may have
+        // `on_conflict`.
         let known = query.map(\.name) + ["link", "key", "on_conflict"]
         for item in (request.target.query ?? "").split(separator: "&") {
             let name = String(item.prefix { $0 != "=" })
@@ -103,7 +104,7 @@ struct Field: Sendable {
     }
 }
 
-/// What a JSON value looks like.
+/// The schema of a JSON value.
 indirect enum Shape: Sendable {
     case text
     case oneOf([String])
@@ -114,7 +115,7 @@ indirect enum Shape: Sendable {
     case list(Shape)
     case fields([Field])
     case optional(Shape)
-    /// By its name in `API.shapes`.
+    /// A reference to a schema in `API.shapes`.
     case named(String)
 
     static let count = Shape.integer(0...Int.max)

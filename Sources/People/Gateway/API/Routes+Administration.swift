@@ -4,13 +4,14 @@ extension API {
         Route(
             "GET", "admin/status",
             "The cluster's health: nodes with disk usage and led groups, replicas, and repair.",
-            gives: .json(.fields([.required("is_well", .flag)])), API.showCluster),
+            gives: .json(.fields([.required("healthy", .flag)])), API.showCluster),
         Route(
-            "GET", "admin/users", "All accounts.", query: [Field("q", .text)] + paging, gives: page,
+            "GET", "admin/users", "List all accounts.", query: [Field("q", .text)] + paging,
+            gives: page,
             API.listAccounts),
         Route(
             "POST", "admin/users",
-            "Make an account. The link for its first log-in is shown once.",
+            "Create an account. Its first login link is shown only once.",
             takes: .json(
                 .fields([
                     .required("name", .text), Field("display_name", .text), Field("email", .text),
@@ -19,16 +20,16 @@ extension API {
             gives: .json(.fields(firstLogin.map { .required($0.name, $0.shape, $0.meaning) })),
             statuses: [201], API.addAccount),
         Route(
-            "PATCH", "admin/users/{user_id}", "Disable it, change its quota or reset its password.",
+            "PATCH", "admin/users/{user_id}", "Disable a user, or set quota or password.",
             takes: .json(
                 .fields([
                     Field("status", .oneOf(["active", "disabled"])), Field("email", .text),
                     Field("quota", .optional(.count), "Null for the default."),
                     Field("reset_password", .flag),
                 ])), gives: .json(.fields(firstLogin)), API.changeAccount),
-        Route("GET", "admin/groups", "Groups of people.", gives: page, API.listGroups),
+        Route("GET", "admin/groups", "List groups.", gives: page, API.listGroups),
         Route(
-            "POST", "admin/groups", "Make a group.",
+            "POST", "admin/groups", "Create a group.",
             takes: .json(.fields([.required("name", .text)])),
             gives: .json(.fields([.required("group_id", .text)])), statuses: [201], API.addGroup),
         Route(
@@ -39,23 +40,24 @@ extension API {
             "DELETE", "admin/groups/{group_id}/members/{user_id}", "Remove a member.",
             API.removeMember),
         Route(
-            "GET", "admin/domains", "Mail domains that people may share with.", gives: page,
+            "GET", "admin/domains", "List the email domains allowed for sharing.", gives: page,
             API.listDomains),
         Route(
             "PUT", "admin/domains/{name}", "Allow sharing with all accounts of a domain.",
             API.addDomain),
         Route(
-            "DELETE", "admin/domains/{name}", "End that, also for existing shares.",
+            "DELETE", "admin/domains/{name}", "Remove a domain. Its shares stop working.",
             API.removeDomain),
         Route(
             "GET", "admin/links",
-            "Links of all accounts, without their secrets. A page may be empty and have a cursor.",
+            "List all links, without their secrets. A page may be empty and have a cursor.",
             query: paging, gives: page, API.listLinks),
-        Route("DELETE", "admin/links/{share_id}", "Revoke anybody's link.", API.removeLink),
+        Route("DELETE", "admin/links/{share_id}", "Revoke any user's link.", API.removeLink),
     ]
 
     private static let paging = [
-        Field("limit", .integer(1...1_000)), Field("cursor", .text, "Of the last page."),
+        Field("limit", .integer(1...1_000)),
+        Field("cursor", .text, "The cursor from the previous page."),
     ]
     private static let page = Route.Body.json(
         .fields([
@@ -63,8 +65,8 @@ extension API {
             .required("cursor", .optional(.text)),
         ]))
     private static let firstLogin = [
-        Field("login_link", .text, "Opens the page where its owner chooses a password."),
-        Field("password", .text, "The same without a browser; has to be replaced."),
-        Field("expires_at", .date, "Of both."),
+        Field("login_link", .text, "Opens the page where the user chooses a password."),
+        Field("password", .text, "A temporary password, for use without a browser."),
+        Field("expires_at", .date, "The expiry of the link and the password."),
     ]
 }

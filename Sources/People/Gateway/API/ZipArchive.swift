@@ -14,15 +14,15 @@ struct ZipArchive {
     }
 
     private static let version: UInt16 = 45
-    /// The checksum follows the content, and names are in UTF-8.
+    /// These flags say that the checksum follows the content, and that names are in UTF-8.
     private static let flags: UInt16 = 0x0808
 
     private var entries: [Entry] = []
     private var offset: UInt64 = 0
 
-    /// What stands before a file's content. `path` has slashes between its names.
+    /// Returns the header that precedes a file's content. `path` is separated by slashes.
     mutating func begin(_ path: String, modified: UInt64, isFolder: Bool = false) -> [UInt8] {
-        // Windows takes these for separators.
+        // Windows treats backslashes as path separators.
         let name = Array((path.replacing("\\", with: "_") + (isFolder ? "/" : "")).utf8)
         let entry = Entry(
             name: name, time: Self.time(modified), start: offset, isFolder: isFolder)
@@ -45,7 +45,7 @@ struct ZipArchive {
         return bytes
     }
 
-    /// What follows a file's content.
+    /// Returns the data descriptor that follows a file's content.
     mutating func end(_ checksum: UInt32, byteCount: UInt64) -> [UInt8] {
         entries[entries.count - 1].checksum = checksum
         entries[entries.count - 1].byteCount = byteCount
@@ -58,7 +58,7 @@ struct ZipArchive {
         return bytes
     }
 
-    /// The directory at the end of the archive.
+    /// Returns the central directory, which ends the archive.
     func finish() -> [UInt8] {
         var bytes: [UInt8] = []
         for entry in entries {
@@ -104,7 +104,7 @@ struct ZipArchive {
         return bytes
     }
 
-    /// As MS-DOS wrote it, in UTC.
+    /// Converts a time to the MS-DOS format, in UTC.
     private static func time(_ nanoseconds: UInt64) -> (UInt16, UInt16) {
         let text = WallTime(nanosecondsSince1970: Int64(clamping: nanoseconds)).text
         let parts = text.split { !$0.isNumber }.compactMap { UInt16($0) }
@@ -117,14 +117,14 @@ struct ZipArchive {
 }
 
 extension [UInt8] {
-    /// Little-endian.
+    /// Appends a number in little-endian order.
     fileprivate mutating func append(_ number: some FixedWidthInteger) {
         for shift in stride(from: 0, to: number.bitWidth, by: 8) {
             append(UInt8(truncatingIfNeeded: number >> shift))
         }
     }
 
-    /// The extra field with numbers of 64 bits.
+    /// Appends the ZIP64 extra field.
     fileprivate mutating func append64(_ numbers: [UInt64]) {
         append(1 as UInt16)
         append(UInt16(8 * numbers.count))

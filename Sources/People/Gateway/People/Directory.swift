@@ -5,7 +5,7 @@ internal import Schema
 internal import Synchronization
 internal import World
 
-/// Accounts and groups by the names that people use. Names that are shown may be a minute old.
+/// Looks up accounts and groups by name. Display names are cached for up to a minute.
 final class Directory: ControlAsking {
     private struct Known {
         let name: String
@@ -18,7 +18,7 @@ final class Directory: ControlAsking {
 
     private static let keptTime = Duration.seconds(60)
     private static let countMax = 10_000
-    /// Accounts that a search for a name looks at.
+    /// Limits how many pages of accounts a search by name scans.
     private static let searchedPageCountMax = 10
 
     init(_ groups: LocalClient, clock: any Clock) {
@@ -34,12 +34,12 @@ final class Directory: ControlAsking {
 
     func name(of account: UInt64) async -> String {
         account == 0
-            ? "somebody with a link" : await name(of: Principal(kind: .user, number: account))
+            ? "a guest with a link" : await name(of: Principal(kind: .user, number: account))
     }
 
     func name(of principal: Principal) async -> String {
         if principal.kind == .link { return "anyone with the link" }
-        if let domain = principal.domain { return "everybody at \(domain)" }
+        if let domain = principal.domain { return "everyone at \(domain)" }
         let (now, key) = (clock.now(), "\(principal.kind) \(principal.number ?? 0)")
         if let known = names.withLock({ $0[key] }), now - known.at < Self.keptTime {
             return known.name
@@ -86,8 +86,8 @@ final class Directory: ControlAsking {
         return (found, last)
     }
 
-    /// Whom a share names: an account by its name, address or `user:ID`, `group:NAME` or
-    /// `domain:NAME`; and the drive that lists what is shared with them.
+    /// Resolves a share's recipient: an account's name, email address or `user:ID`, `group:NAME` or
+    /// `domain:NAME`. Also returns the drive that lists the items shared with that recipient.
     func principal(_ text: String) async throws -> (Principal, drive: UInt64) {
         let parts = text.split(separator: ":", maxSplits: 1)
         if parts.count == 2, parts[0] == "domain" {
@@ -116,7 +116,7 @@ final class Directory: ControlAsking {
         }
         guard case .account(let found) = try await ask(.account(query)),
             found.account.row.status == .active
-        else { throw Self.unknown("there is nobody named \(text) here") }
+        else { throw Self.unknown("there is no user named \(text)") }
         return (Principal(kind: .user, number: found.account.account), found.drive)
     }
 

@@ -2,7 +2,7 @@ internal import Coding
 internal import Crypto
 internal import Schema
 
-/// The secret at the end of a link's address: 8 bytes that say which drive it leads to, and 16 random ones.
+/// The secret at the end of a link's URL: 8 bytes that identify the drive, and 16 random bytes.
 /// Only its hash is stored.
 struct LinkCode {
     let text: String
@@ -19,15 +19,15 @@ struct LinkCode {
         drive = bytes[..<8].reduce(0) { $0 << 8 | UInt64($1) }
     }
 
-    /// A new one.
+    /// Generates a new code.
     init(for drive: UInt64) throws {
         let start = (0..<8).map { UInt8(truncatingIfNeeded: drive >> (56 - 8 * UInt64($0))) }
         text = Base64URL.encode(start + (try Random.bytes(count: 16)))
         self.drive = drive
     }
 
-    /// What a visitor shows after the password was right, until it is changed. Nobody can compute it who
-    /// doesn't know how the password is stored.
+    /// Returns the key that a guest presents after entering the correct password. The key is valid
+    /// until the password changes, and can't be computed without the stored password hash.
     func key(forPassword stored: [UInt8]) -> String {
         let bytes = Array("cairn link \(text) ".utf8) + stored
         return unsafe SHA256.digest(of: bytes.span.bytes).description

@@ -6,17 +6,18 @@ internal import HTTP
 internal import Schema
 internal import World
 
-// Visitors without an account, who come with a link.
+// Authenticates guests, who have a link instead of an account.
 //
-// 1. A link is looked up for each request. A revoked one gives nothing from then on.
-// 2. A link that an editor has made is good as long as the editor could still make it. The drive decides
-//    that, and needs to know the editor's groups.
-// 3. Unknown links and wrong passwords count like failed log-ins, which makes trying them out slow.
+// 1. A link is looked up for each request, so revoking it takes effect at once.
+// 2. A link that an editor created is valid as long as the editor could still create it. The drive
+//    decides that, and needs to know the editor's groups.
+// 3. Unknown links and wrong passwords count as failed logins, which slows down guessing.
 extension Logins {
     struct Link {
         let code: LinkCode
         let row: LinkRow
-        /// With its password, if the request has shown the key.
+        /// The link as the drive sees it. It includes the password if the request presented the
+        /// key.
         var actor: ActorLink
     }
 
@@ -33,7 +34,7 @@ extension Logins {
         return link
     }
 
-    /// Nil unless the request shows the key of the link's password, if there is one.
+    /// Returns nil if the link has a password and the request doesn't present its key.
     func link(_ code: LinkCode, _ row: LinkRow, for request: Request) async throws -> Link? {
         var link = ActorLink(token: code.token)
         if let password = row.password {
@@ -50,7 +51,7 @@ extension Logins {
         return Link(code: code, row: row, actor: link)
     }
 
-    /// (1).
+    /// Invariant 1: the link is looked up for each request.
     func link(_ text: String, from address: String) async throws -> (LinkCode, LinkRow) {
         try checkThrottle(of: address)
         guard let code = LinkCode(text) else { throw Self.noLink }
@@ -64,7 +65,7 @@ extension Logins {
         return (code, found.link)
     }
 
-    /// As it is stored, with its password.
+    /// Returns the link's stored row, including its password hash.
     func row(ofLink token: FixedBytes<32>, in drive: UInt64) async throws -> LinkRow {
         let query = DriveQueryQuestion.link(LinkQuery(token: token))
         let answer = try await groups.query(
@@ -73,12 +74,12 @@ extension Logins {
         return found.link
     }
 
-    /// A setting of the cluster.
+    /// Whether the cluster's settings allow links.
     var allowsLinks: Bool {
         get async throws { try await settings()[.linksAllowed].flag ?? true }
     }
 
-    /// What the visitor shows from now on.
+    /// Checks a link's password, and returns the key that the guest presents from then on.
     func openLink(_ text: String, password: String, from address: String) async throws -> String {
         let (code, row) = try await link(text, from: address)
         guard let stored = row.password else { return "" }

@@ -4,21 +4,22 @@ internal import Files
 internal import HTTP
 internal import Schema
 
-// Codes of an authenticator app, which log-ins ask for besides the password. Tokens of programs don't need them.
+// Two-factor authentication: logins need a one-time code besides the password. API tokens don't.
 //
-// 1. Each code counts once. An observed code is useless.
-// 2. A wrong code is a failed log-in, like a wrong password.
-// 3. Setting and removing need the password, so that a stolen token can't lock the owner out.
+// 1. Each code is accepted only once, so an observed code is useless.
+// 2. A wrong code is a failed login, like a wrong password.
+// 3. Enabling and disabling need the password, so that a stolen token can't lock the owner out.
 extension Logins {
     static let recoveryCodeCount = 10
 
-    /// For the app. The account changes only when somebody shows that the app has it.
+    /// Generates a secret for an authenticator app. The account changes only after the user
+    /// confirms the secret with a code.
     func drawSecret(for session: Session) throws -> (text: String, address: String) {
         let text = OneTimeCode.text(of: try Secrets.draw(byteCount: OneTimeCode.secretByteCount))
         return (text, "otpauth://totp/\(session.person.name)?secret=\(text)&issuer=Cairn")
     }
 
-    /// Each recovery code replaces the app once.
+    /// Generates recovery codes. Each can be used once in place of a one-time code.
     func drawRecoveryCodes() throws -> [String] {
         try (0..<Self.recoveryCodeCount).map { _ in try PasswordHash.draw(groupCount: 3) }
     }
@@ -59,7 +60,8 @@ extension Logins {
         }
     }
 
-    /// Whether the code is that of the app now, or a recovery code; it is used up then. (1)
+    /// Returns whether the code is the current one-time code or a recovery code, and consumes it
+    /// (invariant 1).
     func use(
         _ code: String, _ factor: SecondFactor, of account: UInt64, from address: String
     ) async throws -> Bool {
@@ -77,12 +79,12 @@ extension Logins {
     }
 
     static let codeMissing = HTTPError(
-        status: 403, code: "second_factor",
+        status: 403, code: "code_required",
         message: "send the code that the authenticator app shows, or a recovery code, as `code`")
 
     private var seconds: UInt64 { now / 1_000_000_000 }
 
-    /// Without what people put in to read it better.
+    /// Removes the separators that users type for readability.
     private static func plain(_ code: String) -> String {
         code.lowercased().filter { $0 != " " && $0 != "-" }
     }

@@ -9,13 +9,13 @@ package import Schema
 internal import Synchronization
 package import World
 
-/// Finds out who sends a request, and lets people log in and out.
+/// Authenticates requests, and handles login and logout.
 ///
-/// 1. A token is looked up for each request. So a revoked token, a disabled account and a changed group
-///    count at once, on every gateway.
-/// 2. A wrong password and an unknown name get the same answer, after the same time.
+/// 1. A token is looked up for each request. So revoking a token, disabling an account and changing
+///    a group take effect at once, on every gateway.
+/// 2. A wrong password and an unknown name get the same response, after the same time.
 /// 3. An address with many failures has to wait before its passwords are checked again. After
-///    `account.login-failures` in a row the account is locked for everybody.
+///    `account.login-failures` failures in a row, the account is locked for all addresses.
 package final class Logins: Sendable {
     let groups: LocalClient
     let checker: PasswordChecker
@@ -28,14 +28,15 @@ package final class Logins: Sendable {
         var last: Instant
     }
 
-    /// Failures of an address after which each further one costs a wait.
+    /// The number of failed logins after which an address is throttled.
     private static let failureCountFree = 10
     private static let forgetTime = Duration.seconds(60)
-    /// Longer than the control group takes to count a failure, which it does only for known names.
+    /// The minimum duration of a failed login. It exceeds the time that the control group takes to
+    /// count a failure, which it does only for known names.
     private static let failureTime = Duration.milliseconds(200)
     private static let addressCountMax = 10_000
 
-    /// `lane` may block: a password takes some 20 ms.
+    /// `lane` must allow blocking, because checking a password takes about 20 ms.
     package init(_ groups: LocalClient, clock: any Clock, on lane: any Lane) {
         self.groups = groups
         self.clock = clock
@@ -52,11 +53,11 @@ package final class Logins: Sendable {
         /// The number of the token.
         package let token: UInt64
         package let kind: AccountTokenKind
-        /// Until there is one, this session is good for nothing but to set it up.
+        /// Whether the session can only be used to set up two-factor authentication.
         var needsSecondFactor = false
-        /// The token, or the code of a visitor's link. The cluster stores neither.
+        /// The token, or the code of a guest's link. The cluster stores neither.
         var credential = ""
-        /// By a link.
+        /// Whether the caller uses a link that only allows uploads.
         var isUploadOnly = false
         var hasDownloadLimit = false
 
@@ -66,7 +67,7 @@ package final class Logins: Sendable {
             self.kind = kind
         }
 
-        /// Somebody without an account.
+        /// Creates the session of a guest, who has no account.
         init(visitorFrom address: String) {
             self.init(person: Person(visitorFrom: address), token: 0, kind: .session)
         }
@@ -76,7 +77,7 @@ package final class Logins: Sendable {
         try await session(of: Self.token(of: request), from: request.remote.host)
     }
 
-    /// From `Authorization`, or from the cookie that browsers keep.
+    /// Returns the token from the `Authorization` header or the session cookie.
     static func token(of request: Request) throws -> PersonalToken {
         guard let header = request.header("Authorization") else {
             return PersonalToken(text: try SessionCookie.token(of: request))
@@ -85,7 +86,7 @@ package final class Logins: Sendable {
         return PersonalToken(text: text)
     }
 
-    /// (1).
+    /// Invariant 1: the token is looked up for each request.
     func session(of token: PersonalToken, from address: String) async throws -> Session {
         let found = try await account(AccountQuery(token: token.hash))
         guard let found, let item = found.token, found.account.row.status == .active,
@@ -98,7 +99,7 @@ package final class Logins: Sendable {
         return session
     }
 
-    /// As Bearer, or as the password of Basic.
+    /// Extracts a Bearer token, or the password of Basic authentication.
     private static func token(in header: String) -> String? {
         let words = header.split(separator: " ", maxSplits: 1)
         guard words.count == 2 else { return nil }
@@ -147,8 +148,9 @@ package final class Logins: Sendable {
         package let person: Person
     }
 
-    /// `newPassword` replaces the password, which a temporary one demands; then `shownName` may replace the
-    /// name that others see. `code` is of the second factor.
+    /// `newPassword` replaces the password, and is required if that is temporary. With it,
+    /// `shownName` may replace the display name. `code` is the one-time code for two-factor
+    /// authentication.
     package func logIn(
         _ name: String, _ password: String, code: String?, newPassword: String?,
         shownName: String?, as program: String, from address: String
@@ -174,7 +176,7 @@ package final class Logins: Sendable {
         do { _ = try await command(.changeAccount(change), address) } catch let error
             as ControlError where error.code == .changed
         {
-            // Somebody else was faster with the same temporary password.
+            // Another request used the same temporary password first.
             throw failed(from: address)
         }
         guard let found = try await self.account(AccountQuery(token: token.hash)) else {
@@ -185,7 +187,7 @@ package final class Logins: Sendable {
             person: Person(found, isReadOnly: false, address: address))
     }
 
-    /// Other sessions of the account end.
+    /// Changes the password, and ends the account's other sessions.
     package func changePassword(
         of session: Session, _ password: String, to newPassword: String, from address: String,
         request: IdempotencyKey?
@@ -199,7 +201,8 @@ package final class Logins: Sendable {
         }
     }
 
-    /// `isReplaced` if the password is about to be, as a temporary one has to. Returns the account.
+    /// Checks a password and returns the account. `isReplaced` means that the password is about to
+    /// be replaced, which a temporary password requires.
     func check(
         _ name: String, _ password: String, code: String? = nil, asksForCode: Bool = true,
         isReplaced: Bool, from address: String
@@ -212,14 +215,15 @@ package final class Logins: Sendable {
             try? await Task.sleep(for: compared + Self.failureTime - clock.now())  // (2)
             return error
         }
-        // The lock comes first, or the other errors would tell whether the password is right.
+        // The lock is checked first, or the other errors would reveal whether the password is
+        // correct.
         guard let found, let verifier = found.credentials.password,
             found.account.row.status == .active, found.login?.lockedUntil ?? 0 <= now
         else { throw await refusal() }
         if isRight, verifier.isTemporary == true, !isReplaced {
             throw HTTPError(
                 status: 403, code: "password_expired",
-                message: "this password has to be changed at the first log-in; send a new one")
+                message: "this password has to be changed at the first login; send a new one")
         }
         if isRight, asksForCode, let factor = found.credentials.secondFactor {
             guard let code else { throw Self.codeMissing }
@@ -233,7 +237,7 @@ package final class Logins: Sendable {
         return found.account
     }
 
-    /// (2).
+    /// Invariant 2: an unknown name takes as long as a wrong password.
     private func compare(
         _ password: String, of account: AccountQuery
     ) async throws -> (found: CredentialsAnswer?, isRight: Bool) {
@@ -247,7 +251,7 @@ package final class Logins: Sendable {
         return (found, isRight && !isOver)
     }
 
-    /// Whose the link is, if it still lets them choose a password. Whatever is wrong, the answer is the same.
+    /// Returns the account of a login link that is still valid. All failures give the same error.
     func account(ofLink code: String, from address: String) async throws -> AccountItem {
         try checkThrottle(of: address)
         let link = LoginLink(code: code)
@@ -258,9 +262,9 @@ package final class Logins: Sendable {
         else {
             _ = failed(from: address)
             throw HTTPError(
-                status: 401, code: "login_link_over",
+                status: 401, code: "login_link_expired",
                 message:
-                    "this link was used, or has ended; log in with the password that you chose, "
+                    "this link was used or has expired; log in with the password that you chose, "
                     + "or ask an administrator for a new link")
         }
         return found.account
@@ -275,8 +279,8 @@ package final class Logins: Sendable {
         }
     }
 
-    /// Refused if the account has changed since its password was checked. So a temporary password counts
-    /// once, even if two people use it at the same time.
+    /// Builds the password change, which is refused if the account has changed since its password
+    /// was checked. So a temporary password works only once, even for concurrent requests.
     private func replacement(
         _ password: String, of account: AccountItem, keeping session: UInt64?
     ) async throws -> SetPassword {
@@ -285,7 +289,7 @@ package final class Logins: Sendable {
             password: try await checker.make(password), session: session)
     }
 
-    /// Adds a token for a program, which doesn't expire.
+    /// Adds an API token, which doesn't expire.
     func add(
         _ token: PersonalToken, _ name: String, isReadOnly: Bool, for session: Session,
         _ address: String, request: IdempotencyKey?
@@ -310,7 +314,7 @@ package final class Logins: Sendable {
         _ = try await command(.revokeAccountToken(revoke), address, request: request)
     }
 
-    /// For a first log-in.
+    /// Generates a temporary password for a first login.
     func drawPassword() async throws -> (String, PasswordVerifier) {
         let password = try TemporaryPassword.draw(at: now)
         var verifier = try await checker.make(password)
@@ -333,7 +337,7 @@ package final class Logins: Sendable {
     }
 
     /// Runs a command that has to check something first. A retry gets the first answer without
-    /// these checks, so a password that the first attempt replaced counts as no failed log-in.
+    /// these checks, so a password that the first attempt replaced doesn't count as a failed login.
     func command(
         by actor: UInt64 = 0, from address: String, request: IdempotencyKey?,
         preparing prepare: () async throws -> ControlCommandBody
@@ -374,7 +378,7 @@ package final class Logins: Sendable {
             message: "the name or the password is wrong, or the account is locked for a while")
     }
 
-    /// (3).
+    /// Invariant 3: an address with many failures has to wait.
     func checkThrottle(of address: String) throws {
         let now = clock.now()
         let isTooMany = throttle.withLock { throttle in
@@ -388,7 +392,7 @@ package final class Logins: Sendable {
         if isTooMany {
             throw HTTPError(
                 status: 429, code: "too_many_attempts",
-                message: "too many failed log-ins from \(address); try again in a few seconds")
+                message: "too many failed logins from \(address); try again in a few seconds")
         }
     }
 }
@@ -403,7 +407,7 @@ extension ControlRequest {
 actor PasswordChecker {
     private let lane: any Lane
     private var waitingCount = 0
-    /// For names that don't exist.
+    /// A dummy hash, which is checked for names that don't exist.
     private var nobodys: PasswordVerifier?
 
     nonisolated var unownedExecutor: UnownedSerialExecutor {

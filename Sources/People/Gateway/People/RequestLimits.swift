@@ -4,7 +4,8 @@ internal import Schema
 internal import Synchronization
 internal import World
 
-/// Limits how many requests an account, or an address without one, sends to this gateway.
+/// Limits the rate of requests to this gateway for each account, or for each address if there is no
+/// account.
 ///
 /// Each caller has a token bucket that holds the requests of one minute and refills evenly.
 final class RequestLimits: Sendable {
@@ -14,15 +15,15 @@ final class RequestLimits: Sendable {
     }
 
     private struct State {
-        /// Requests a minute; 0 for no limit.
+        /// The limits in requests per minute; 0 means unlimited.
         var limits: (account: UInt64, address: UInt64) = (0, 0)
         var readAt: Instant?
-        /// When each bucket is full again.
+        /// The time at which each bucket is full again.
         var fullAt: [Caller: Instant] = [:]
     }
 
     private static let period = Duration.seconds(60)
-    /// How long the settings are used before they are read again.
+    /// The time for which the settings are cached.
     private static let settingsTime = Duration.seconds(1)
     /// With more callers, the buckets of addresses are dropped.
     private static let callerCountMax = 100_000
@@ -55,7 +56,7 @@ final class RequestLimits: Sendable {
         }
     }
 
-    /// One request reads the settings, and the others go on with the old ones.
+    /// One request reloads the settings, while other requests continue with the cached values.
     private func readSettingsIfOld() async throws {
         let now = logins.clock.now()
         let isOld = state.withLock { state in

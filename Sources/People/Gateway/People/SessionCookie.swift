@@ -19,7 +19,8 @@ enum SessionCookie {
         throw Logins.unauthorized
     }
 
-    /// Also of log-ins: another website could log a browser in to its own account, and get what is uploaded.
+    /// Rejects cross-site requests. This includes logins: another website could log a browser in to
+    /// the attacker's account, and receive the user's uploads.
     static func requireOwnPage(_ request: Request) throws(HTTPError) {
         guard isSafe(request) else {
             throw HTTPError(
@@ -35,7 +36,7 @@ enum SessionCookie {
         return request.header("Origin")?.hasSuffix("://" + host) ?? false
     }
 
-    /// Without a token, the browser forgets the cookie.
+    /// Returns the `Set-Cookie` header. Without a token, the header deletes the cookie.
     static func header(_ token: PersonalToken?, for request: Request) -> HeaderField {
         let seconds = token == nil ? 0 : 7 * 86_400
         return HeaderField(

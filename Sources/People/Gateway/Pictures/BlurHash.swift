@@ -1,12 +1,12 @@
 internal import Glibc
 
-/// A picture's colours in thirty characters, as https://blurha.sh describes them. A page draws them until the
-/// picture itself has come.
+/// Encodes an image's colours in about thirty characters (https://blurha.sh). The web page shows
+/// them as a placeholder until the thumbnail has loaded.
 enum BlurHash {
-    /// Of the longer and the shorter side.
+    /// The number of cosine components along the image's longer and shorter side.
     private static let waveCounts = (longer: 4, shorter: 3)
 
-    /// Nil if `picture` isn't in the format that netpbm calls PPM.
+    /// Returns nil if `picture` isn't in netpbm's PPM format.
     static func text(of picture: [UInt8]) -> String? {
         guard let picture = PixelMap(picture) else { return nil }
         let isWide = picture.width >= picture.height
@@ -64,13 +64,14 @@ private func abs(_ vector: SIMD3<Double>) -> SIMD3<Double> {
     vector.replacing(with: -vector, where: vector .< 0)
 }
 
-/// A small picture, in light rather than in bytes.
+/// A small image with linear-light values instead of sRGB bytes.
 private struct PixelMap {
     let width: Int
     let height: Int
     private let pixels: [SIMD3<Double>]
 
-    /// `P6`, width, height and the largest value, each with white space behind it, and three bytes for each pixel.
+    /// Parses PPM: `P6`, width, height and the maximum value, each followed by white space, and
+    /// then three bytes per pixel.
     init?(_ bytes: [UInt8]) {
         var place = 0
         func word() -> String {
@@ -90,7 +91,8 @@ private struct PixelMap {
         }
     }
 
-    /// Of the wave that has so many halves from left to right and from top to bottom.
+    /// Returns the amplitudes of the cosine component with `column` horizontal and `row` vertical
+    /// half-periods.
     func amplitudes(_ column: Int, _ row: Int) -> SIMD3<Double> {
         var sum = SIMD3<Double>()
         for y in 0..<height {

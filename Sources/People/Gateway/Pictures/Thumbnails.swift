@@ -3,12 +3,14 @@ internal import Platform
 internal import Synchronization
 package import World
 
-/// Small pictures of images, videos and PDF documents.
+/// Thumbnails of images, videos and PDF documents.
 ///
-/// 1. Other programs draw them. Files come from anybody, and such programs have had many holes. So each runs in
-///    a box (bubblewrap) without network, and sees nothing but the file and the system's libraries.
-/// 2. What was drawn is kept on this node, apart from the files, and can be drawn again at any time.
-/// 3. Where the programs are missing, there are no pictures, and the page shows symbols.
+/// 1. External programs render them. Files are untrusted, and such programs have had many
+///    vulnerabilities. So each runs in a sandbox (bubblewrap) without network, and sees only the
+///    file and the system's libraries.
+/// 2. Thumbnails are cached on this node, apart from the files, and can be rendered again at any
+///    time.
+/// 3. If the programs aren't installed, there are no thumbnails, and the page shows icons.
 package final class Thumbnails: Sendable {
     enum Size: String, CaseIterable {
         case small, medium, large
@@ -25,7 +27,7 @@ package final class Thumbnails: Sendable {
     enum Kind {
         case image, video
 
-        /// Nil for types without pictures.
+        /// Returns nil for media types without thumbnails.
         init?(_ type: String?) {
             guard let type else { return nil }
             if type.hasPrefix("image/") || type == "application/pdf" {
@@ -40,9 +42,9 @@ package final class Thumbnails: Sendable {
         var program: String { self == .image ? "/usr/bin/vipsthumbnail" : "/usr/bin/ffmpeg" }
     }
 
-    /// Of images and documents, which are read whole.
+    /// The size limit for images and documents, which are read in full.
     private static let byteCountMax: UInt64 = 200 << 20
-    /// Of a video, the beginning, and the end, where many have their table of contents.
+    /// Only a video's beginning and end are read. Many videos have their index at the end.
     private static let beginningByteCount: UInt64 = 32 << 20
     private static let endByteCount: UInt64 = 16 << 20
     private static let box = "/usr/bin/bwrap"
@@ -50,7 +52,7 @@ package final class Thumbnails: Sendable {
     private let makers: [PictureMaker]
     private let next = Atomic<Int>(0)
 
-    /// Each lane draws one picture at a time.
+    /// Each lane renders one thumbnail at a time.
     package init(in folder: String, on lanes: [any Lane]) {
         let cache = PictureCache(in: folder)
         makers = lanes.map { PictureMaker(in: folder, cache, on: $0) }
@@ -61,7 +63,8 @@ package final class Thumbnails: Sendable {
         return programs.allSatisfy { unsafe access($0, X_OK) == 0 }
     }
 
-    /// What a picture is drawn from. Nil for a file without a picture.
+    /// Returns the byte ranges that a thumbnail is rendered from, or nil if the file can't have a
+    /// thumbnail.
     static func parts(of type: String?, byteCount: UInt64) -> (Kind, [Range<UInt64>])? {
         guard let kind = Kind(type), byteCount > 0 else { return nil }
         if kind == .image, byteCount > byteCountMax { return nil }
@@ -73,11 +76,11 @@ package final class Thumbnails: Sendable {
 
     struct Picture {
         let bytes: [UInt8]
-        /// If that was asked for, and the picture was drawn just now.
+        /// The BlurHash, if it was requested and the thumbnail didn't come from the cache.
         var blurHash: String?
     }
 
-    /// Nil if nothing can be drawn. `name` stands for the file's version.
+    /// Returns nil if no thumbnail can be rendered. `name` identifies the file's version.
     func picture(
         _ name: String, _ kind: Kind, _ size: Size, wantsBlurHash: Bool,
         _ source: @escaping @Sendable (PictureSource) async throws -> Void
@@ -87,7 +90,7 @@ package final class Thumbnails: Sendable {
             "\(name)-\(size)", kind, size, wantsBlurHash: wantsBlurHash, source)
     }
 
-    /// (1). `folder` is the only one that the program can write to.
+    /// Wraps a command in the sandbox (invariant 1). The program can write only to `folder`.
     ///
     /// The sandbox has no `/proc`: the kernel refuses that mount under a hardened systemd unit.
     private static func boxed(_ words: [String], in folder: String) -> [String] {
@@ -101,7 +104,7 @@ package final class Thumbnails: Sendable {
         ] + words
     }
 
-    /// From `file`, `picture.webp`.
+    /// Returns the command that renders `file` to `picture.webp`.
     static func words(for kind: Kind, _ size: Size, in folder: String) -> [String] {
         let pixels = size.pixelCount
         let tool =
@@ -112,7 +115,8 @@ package final class Thumbnails: Sendable {
                     "picture.webp[Q=75,strip]",
                 ]
             case .video:
-                // The most usual of the first frames that need no others: the very first is often black.
+                // Pick the most representative of the first key frames, since the very first frame
+                // is often black.
                 [
                     kind.program, "-nostdin", "-loglevel", "error", "-threads", "2", "-skip_frame",
                     "nokey", "-t", "20", "-i", "file", "-frames:v", "1", "-vf",
@@ -123,7 +127,7 @@ package final class Thumbnails: Sendable {
         return boxed(tool, in: folder)
     }
 
-    /// From `picture.webp`, `colours.ppm`.
+    /// Returns the command that converts `picture.webp` to `colours.ppm`.
     static func wordsForColours(in folder: String) -> [String] {
         boxed(
             [
@@ -132,7 +136,7 @@ package final class Thumbnails: Sendable {
     }
 }
 
-/// Takes the bytes of a file that is to be drawn.
+/// Receives the bytes of the file that a thumbnail is rendered from.
 actor PictureSource {
     private let file: any File
     private let lane: any Lane
@@ -147,7 +151,7 @@ actor PictureSource {
         self.lane = lane
     }
 
-    /// Leaves a hole up to there.
+    /// Leaves a hole in the file up to `position`.
     func skip(to position: UInt64) { byteCount = Int(position) }
 
     func write(_ buffer: AlignedBuffer, _ range: Range<Int>) throws {
@@ -166,7 +170,7 @@ actor PictureSource {
     }
 }
 
-/// Draws one picture at a time, on a blocking lane.
+/// Renders one thumbnail at a time, on a blocking lane.
 private actor PictureMaker {
     private let folder: String
     private let cache: PictureCache
@@ -208,18 +212,19 @@ private actor PictureMaker {
     }
 }
 
-/// Pictures in two folders: new ones go into the first. When that is full, the second is emptied, and they change
-/// places. What somebody asks for in the second goes into the first again.
+/// A disk cache of thumbnails with two generations, each in a folder. New entries go into the young
+/// generation. When that is full, the old generation is emptied and the two swap. A hit in the old
+/// generation is promoted.
 private final class PictureCache: Sendable {
     private static let byteCountMaxOfEach = 512 << 20
     private let folders: [String]
     private let byteCount = Mutex(0)
 
-    /// On a full disk there are no pictures, and all else works.
+    /// A full disk disables thumbnails, but nothing else.
     init(in folder: String) {
         folders = ["\(folder)/new", "\(folder)/old"]
         for path in [folder] + folders { try? SmallFile.makeFolder(path) }
-        // What a crash has left.
+        // Remove leftovers from a crash.
         for name in (try? SmallFile.names(in: folder)) ?? [] where name.hasPrefix("work-") {
             Self.remove("\(folder)/\(name)")
         }
@@ -238,7 +243,7 @@ private final class PictureCache: Sendable {
         return bytes
     }
 
-    /// A full disk only means that it is drawn again.
+    /// Stores a thumbnail. If the disk is full, the thumbnail is rendered again next time.
     func put(_ bytes: [UInt8], _ name: String) {
         let isFull = byteCount.withLock { count in
             count += bytes.count
@@ -259,7 +264,7 @@ private final class PictureCache: Sendable {
         if count == bytes.count { _ = unsafe rename(path + ".part", path) }
     }
 
-    /// With the files in it.
+    /// Removes a folder and the files in it.
     static func remove(_ folder: String) {
         for name in (try? SmallFile.names(in: folder)) ?? [] {
             _ = unsafe unlink("\(folder)/\(name)")

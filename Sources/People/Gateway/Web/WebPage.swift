@@ -80,7 +80,7 @@ package struct WebPage: Sendable {
         }
     }
 
-    /// Whether an unknown address gets the "Page not found" page. Programs and the API get JSON.
+    /// Whether an unknown address gets the "Page not found" page. Scripts and the API get JSON.
     package static func wantsHTML(_ request: Request) -> Bool {
         (request.method == "GET" || request.method == "HEAD")
             && request.header("Accept")?.contains("text/html") == true

@@ -9,10 +9,10 @@ internal import Storage
 internal import Synchronization
 internal import World
 
-/// One client's link. The requests of one frame go to the replicas as a batch, and the answers
-/// return in batches too.
+/// One client's connection. The requests of one frame go to the replicas as a batch, and the
+/// answers return in batches too.
 ///
-/// `@unchecked Sendable`: all but `inbox` is touched on the loop only.
+/// `@unchecked Sendable`: everything except `inbox` is only used on the loop.
 final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
     private enum State {
         case greeting
@@ -26,8 +26,8 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
     }
 
     private static let byteCountFrameMax = 1 << 20
-    /// The time limit for a link without an account. It is longer than any node takes to join. The
-    /// link is then closed to make room for others.
+    /// The time limit for a connection without an account. It is longer than any node takes to
+    /// join. The connection is then closed to free its slot for other clients.
     private static let strangerTimeMax = Duration.seconds(60)
 
     private let service: NativeService
@@ -58,7 +58,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
         service.closed(self)
     }
 
-    /// Closes the link because its credentials are no longer valid. Callable from any thread.
+    /// Closes the connection because its credentials are no longer valid. Callable from any thread.
     func end() {
         loop.run { [self] in
             state = .over
@@ -88,7 +88,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
         }
     }
 
-    // MARK: Greeting
+    // MARK: Handshake
 
     private func greet(_ hello: ClientHello) {
         guard hello.versionMin <= NativeService.version, hello.versionMax >= NativeService.version
@@ -96,13 +96,14 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
             return refuse(
                 .notDone(
                     .version,
-                    "this node speaks version \(NativeService.version) only; use the "
-                        + "program of its release"))
+                    "this node only supports protocol version \(NativeService.version); use a "
+                        + "client from the same release"))
         }
         guard let secret = hello.secret else { return accept(.joining) }
         state = .checking
         let (service, isRecovering) = (service, hello.isRecovering ?? false)
-        // Register before the lookup, so that a concurrent account change also reaches this link.
+        // Register before the lookup, so that a concurrent account change also reaches this
+        // connection.
         service.opened(self, by: secret)
         Task { [self] in
             let refusal = await service.refusal(of: secret, byItself: isRecovering)
@@ -132,7 +133,8 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
         link.close()
     }
 
-    /// Keeps invariant (3) of `NativeService`.
+    /// Sends a message, and disconnects a client that doesn't read its answers (invariant 3 of
+    /// `NativeService`).
     private func send(_ message: some Schema.Message) {
         frame.removeAll(keepingCapacity: true)
         do throws(SchemaError) { try coder.encode(message, into: &frame) } catch {
@@ -154,7 +156,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
                     .refused(
                         .notDone(
                             .overloaded,
-                            "\(waitingCount) requests of this link are waiting; try "
+                            "\(waitingCount) requests are pending on this connection; try "
                                 + "again a little later", retryAfter: .milliseconds(100))))
                 continue
             }
@@ -202,7 +204,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
         }
     }
 
-    /// On the host's lane.
+    /// Passes a request to the replicas. Runs on the host's lane.
     private func ask(
         _ body: ClientRequestBody, _ ticket: UInt64, _ service: NativeService,
         _ host: isolated ReplicaHost
@@ -230,7 +232,8 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
         }
     }
 
-    /// Keeps invariant (2) of `NativeService`.
+    /// Authorises a request, and makes it run as the connection's account (invariant 2 of
+    /// `NativeService`).
     private func allow(
         _ body: ClientRequestBody, to account: UInt64
     ) -> Result<ClientRequestBody, Schema.Failure> {
@@ -238,7 +241,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
             group == GroupMachines.control || group == GroupMachines.map
         }
         let refusal = Schema.Failure.notDone(
-            .noAccess, "this group is not reached this way; its gateways serve it")
+            .noAccess, "this group can't be accessed directly; use a gateway")
         do throws(SchemaError) {
             switch body {
             case .open(let open):
@@ -265,12 +268,12 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
                 return .success(body)
             case .recoveryReports, .recover, .skipEntry:
                 return .failure(
-                    .notDone(.noAccess, "say that you are recovering when you connect"))
+                    .notDone(.noAccess, "this request needs a connection in recovery mode"))
             case .join, .renew, .standing:
-                return .failure(.notDone(.noAccess, "only for nodes, by their own word"))
+                return .failure(.notDone(.noAccess, "this request is only for nodes"))
             }
         } catch {
-            return .failure(.notDone(.malformed, "not a request of this version"))
+            return .failure(.notDone(.malformed, "the request is not valid in this version"))
         }
     }
 
@@ -284,8 +287,8 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
                 .refused(
                     .notDone(
                         .overloaded,
-                        "\(NativeService.strangerRequestCountMax) nodes are being let in, or ask "
-                            + "for certificates; try again a little later",
+                        "\(NativeService.strangerRequestCountMax) nodes are joining or renewing "
+                            + "their certificates; try again a little later",
                         retryAfter: .milliseconds(500))))
         }
         let (service, origin) = (service, origin)
@@ -302,13 +305,13 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
                 case .standing(let standing):
                     let state = try await service.admission.registry.standing(of: standing.node)
                     body = .stood(ClientStood(state: state))
-                default: body = .refused(.notDone(.noAccess, "only for accounts"))
+                default: body = .refused(.notDone(.noAccess, "this request needs an account"))
                 }
             } catch is Admission.NoSigner {
                 body = .refused(
                     .notDone(
                         .noSigner,
-                        "this node signs no certificates; ask one with the metadata role"))
+                        "this node can't sign certificates; use a node with the metadata role"))
             } catch let error as NodeRegistry.AddressTaken {
                 body = .refused(.notDone(.addressTaken, "\(error)"))
             } catch let error as ControlError {
@@ -322,7 +325,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
         }
     }
 
-    /// Handles a request that inspects this node alone or recovers its groups. A person sends
+    /// Handles a request that inspects this node alone or recovers its groups. An operator sends
     /// these, so only one is allowed at a time.
     private func takeAlone(_ request: ClientRequest, _ secret: AccountSecret) {
         guard waitingCount == 0 else { return link.abort() }
@@ -370,7 +373,7 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
                     .refused(
                         .notDone(
                             .noAccess,
-                            "who is known to this node only may look at it, and recover its groups")
+                            "recovery mode only allows inspecting the node and recovering groups")
                     ))
             }
         }
@@ -388,12 +391,12 @@ final class NativeLink: LinkHandler, RequestClient, @unchecked Sendable {
         }
     }
 
-    /// On the host's lane.
+    /// Called on the host's lane.
     func answered(_ ticket: UInt64, _ answer: Answer) {
         self.answer(ticket, answer.body)
     }
 
-    /// Callable from any thread.
+    /// Queues an answer. Callable from any thread.
     private func answer(_ ticket: UInt64, _ body: ClientAnswerBody) {
         let isFirst = inbox.withLock { inbox in
             inbox.append(ClientAnswer(ticket: ticket, body: body))

@@ -12,15 +12,16 @@ package import World
 
 /// Serves the command line and joining nodes. Requests arrive in frames over TLS.
 ///
-/// 1. A link first presents an account's secret, or else is limited to the requests that nodes
-///    make. The account has to be an active administrator for as long as the link is open:
-///    `recheck` closes the links of all other accounts. Account 0 is the cluster itself, and the
-///    owner of this node's folder may act as it.
-/// 2. A request to the control group runs as the link's account, whichever actor it names.
+/// 1. A connection first presents an account's secret, or else is limited to the requests that
+///    nodes make. The account has to be an active administrator for as long as the connection is
+///    open: `recheck` closes the connections of all other accounts. Account 0 is the cluster
+///    itself, and the owner of this node's folder may act as it.
+/// 2. A request to the control group runs as the connection's account, whichever actor it names.
 /// 3. A client that doesn't read its answers is disconnected. A client with more than `waitingMax`
 ///    pending requests gets a refusal.
 /// 4. An unauthenticated request may become a command of the control group, and continues after its
-///    link closes. So all links together have at most `strangerRequestCountMax` of them pending.
+///    connection closes. So all connections together have at most `strangerRequestCountMax` of them
+///    pending.
 package final class NativeService: Sendable {
     static let version: UInt32 = 1
     static let waitingMax = 4096
@@ -30,7 +31,7 @@ package final class NativeService: Sendable {
     let replicas: Replicas
     let control: ControlGroup
     let admission: Admission
-    /// Nil in tests of links.
+    /// The node's chunk storage. Nil in tests of connections.
     let storage: NodeStorage?
     let record: NodeRecord
     let metrics: NodeMetrics
@@ -39,7 +40,7 @@ package final class NativeService: Sendable {
     let look: @Sendable () async -> NodeLook
     private let registry: Registry
     private let listener = Mutex<(any Listener)?>(nil)
-    /// The authenticated links, including those checked only against this node's local data.
+    /// The authenticated connections, including those checked only against this node's local data.
     private let links = Mutex<[ObjectIdentifier: (link: NativeLink, secret: AccountSecret)]>([:])
     private let strangerRequestCount = Mutex(0)
 
@@ -88,7 +89,8 @@ package final class NativeService: Sendable {
         _ = links.withLock { $0.removeValue(forKey: ObjectIdentifier(link)) }
     }
 
-    /// Reserves room for an unauthenticated request (4). After true, call `strangerRequestEnded`.
+    /// Reserves capacity for an unauthenticated request (invariant 4). If this returns true, call
+    /// `strangerRequestEnded`.
     func beginsStrangerRequest() -> Bool {
         strangerRequestCount.withLock { count in
             guard count < Self.strangerRequestCountMax else { return false }
@@ -101,8 +103,8 @@ package final class NativeService: Sendable {
         strangerRequestCount.withLock { $0 -= 1 }
     }
 
-    /// Checks the accounts of open links again (1). Call it when the control group has changed.
-    /// Returns false if a lookup failed for lack of a leader and has to be repeated.
+    /// Checks the accounts of open connections again (invariant 1). Call it when the control group
+    /// has changed. Returns false if a lookup failed for lack of a leader and has to be repeated.
     package func recheck() async -> Bool {
         let open = links.withLock { Array($0.values) }
         var looks: [Login: Schema.Failure?] = [:]
@@ -121,17 +123,18 @@ package final class NativeService: Sendable {
         let secret: FixedBytes<32>
     }
 
-    /// Returns nil if the secret belongs to an active administrator (1).
+    /// Returns nil if the secret belongs to an active administrator (invariant 1).
     func refusal(of secret: AccountSecret, byItself: Bool = false) async -> Schema.Failure? {
         let refusal = Schema.Failure.notDone(
             .unauthorized,
-            "this token was revoked, or its account is no active administrator any more; use "
-                + "another one")
+            "this token was revoked, or its account is no longer an active administrator; use "
+                + "another token")
         let shown = (0..<32).map { secret.secret[$0] }
         let query = AccountQuery(token: fixed(Secrets.hash(shown)))
         if secret.account == 0 { return admission.isOwners(shown) ? nil : refusal }
         do {
-            // Longer than an election, and shorter than a client waits to be admitted.
+            // The timeout is longer than an election, and shorter than a client waits to be
+            // admitted.
             let answer =
                 byItself
                 ? try await control.askHere(.account(query))
@@ -146,9 +149,9 @@ package final class NativeService: Sendable {
         } catch  where byItself {
             return .notDone(
                 .noCopy,
-                "this node has no copy of the control group to know anybody by (\(error))")
+                "this node has no replica of the control group to check the token (\(error))")
         } catch let failure as Schema.Failure where failure.reason == .halted {
-            // With this code the client tries other nodes, and then asks each node by itself.
+            // With this code the client tries other nodes, and then queries each node's local data.
             return .notDone(.noLeader, failure.message, retryAfter: .milliseconds(200))
         } catch {
             if let reason = await absence() {
@@ -156,7 +159,7 @@ package final class NativeService: Sendable {
             }
             let cause = (error as? Schema.Failure)?.message ?? "\(error)"
             return .notDone(
-                .noLeader, "the control group has no leader that answers (\(cause))",
+                .noLeader, "the control group has no reachable leader (\(cause))",
                 retryAfter: .milliseconds(200))
         }
     }
@@ -166,8 +169,8 @@ package final class NativeService: Sendable {
         return token.expires.map { $0 > UInt64(clamping: now) } ?? true
     }
 
-    /// Why this node can't ask the control group, even a healthy one. Nil if the node takes part in
-    /// it.
+    /// The reason why this node can't query the control group, even a healthy one. Nil if the node
+    /// is a member of it.
     private func absence() async -> String? {
         let own = record.node
         let isThere = await replicas.look { host in
@@ -183,11 +186,11 @@ package final class NativeService: Sendable {
             ?? record.clientAddresses.sorted { $0.key < $1.key }.first { $0.key != record.node }?
             .value
         return
-            "node \(record.node) has no part in the control group: it is drained, or has only just "
-            + "joined; ask another one" + (other.map { ", such as \($0)" } ?? "")
+            "node \(record.node) is not in the control group: it is drained, or has only just "
+            + "joined; try another node" + (other.map { ", such as \($0)" } ?? "")
     }
 
-    /// Don't call this on the loop: it reads files.
+    /// Builds the node's report. Don't call this on the loop: it reads files.
     func report(withMetrics: Bool) async -> NodeReport {
         let look = await look()
         var metrics: [UInt8]?

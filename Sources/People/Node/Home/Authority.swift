@@ -4,9 +4,10 @@ package import Raft
 package import Replication
 package import World
 
-/// The cluster's own certificate authority, which signs the nodes' certificates.
+/// The cluster's own certificate authority (CA), which signs the nodes' certificates.
 package struct Authority: Sendable {
-    /// Longer than any cluster lives, because every node and every token trusts this certificate.
+    /// The lifetime of the CA certificate. It is longer than any cluster lives, because every node
+    /// and every token trusts this certificate.
     private static let authorityDays: Int64 = 20 * 365
     package static let nodeLife: Duration = .seconds(365 * 86_400)
     /// Certificates are backdated by this much, because clocks differ.
@@ -15,7 +16,7 @@ package struct Authority: Sendable {
     private let signer: CertificateAuthority
     private let cluster: ClusterID
 
-    /// Loads the authority from the PEM texts in `Certificates`.
+    /// Loads the CA from the PEM texts in `Certificates`.
     package init(certificate: String, key: String, of cluster: ClusterID) throws {
         signer = try unsafe CertificateAuthority(
             certificate: Certificate(pem: Array(certificate.utf8).span.bytes),
@@ -23,7 +24,7 @@ package struct Authority: Sendable {
         self.cluster = cluster
     }
 
-    /// Creates an authority for a new cluster, and returns its key too.
+    /// Creates a CA for a new cluster, and returns its key too.
     package static func make(
         for cluster: ClusterID, at now: WallTime
     ) throws -> (Authority, key: String) {
@@ -50,7 +51,7 @@ package struct Authority: Sendable {
     package struct Issued: Sendable {
         package let pem: String
         package let fingerprint: [UInt8]
-        /// Nanoseconds since 1970.
+        /// The expiry time, in nanoseconds since 1970.
         package let expires: UInt64
     }
 
@@ -128,7 +129,7 @@ package struct KeyRequest: Sendable {
         self.request = request
     }
 
-    /// Refuses a request that is not signed with its key.
+    /// Parses a request. Throws if it is not signed with its own key.
     package init(der: [UInt8]) throws {
         request = try unsafe CertificateRequest(der: der.span.bytes)
     }

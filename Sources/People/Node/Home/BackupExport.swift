@@ -93,7 +93,7 @@ package struct BackupExport {
             guard case .stat(let answer) = try drive.ask(.stat(query), applier) else { return }
             start = answer.item
         } catch let error as DriveError where error.code == .noDrive {
-            return  // The person has never used it.
+            return  // The user has never used the drive.
         } catch let error as DriveError where error.code == .noNode {
             return counts.failures.append(
                 "\(name): there was no \(path) at that time; try an earlier one")
@@ -133,7 +133,7 @@ package struct BackupExport {
         if unsafe lstat("\(folder)/\(path)", &known) == 0 {
             guard known.st_size == byteCount, known.st_mtim.tv_sec == modified.tv_sec else {
                 return counts.failures.append(
-                    "\(path): another file is there already; export into an empty folder")
+                    "\(path): a different file already exists; export into an empty folder")
             }
             return counts.skippedCount += 1
         }

@@ -4,9 +4,8 @@ internal import Replication
 internal import World
 
 extension DataFolder {
-    /// A certificate for HTTPS and its key, both in PEM. The cluster's authority signs it, so
-    /// clients that know the authority trust every gateway. Nil on nodes without the authority's
-    /// key.
+    /// A certificate for HTTPS and its key, both in PEM. The cluster's CA signs it, so clients that
+    /// know the CA trust every gateway. Nil on nodes without the CA's key.
     package func makeClientCertificate(
         for hosts: [String]
     ) throws -> (chain: String, key: String)? {

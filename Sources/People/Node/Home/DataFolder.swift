@@ -9,23 +9,23 @@ package import World
 /// The files of a node. One process uses them at a time.
 ///
 ///     node.json        the node's identity (`NodeRecord`)
-///     tls/             its certificate and key, the authority's certificate and perhaps its key
+///     tls/             its certificate and key, the CA's certificate and perhaps the CA's key
 ///     admin-token      on the first node: the token for `cairn admin --data` (`LocalAdminAccess`)
 ///     admin-address    the address for those commands
 ///     setup-pending    present until the first password is set (`SetupLink`)
 ///     replicas/        journal, states and snapshots of its groups
-///     chunks/          the bytes of files, if it stores any
-///     pictures/        small pictures of files, which can be drawn again
+///     chunks/          file contents, if the node stores any
+///     pictures/        cached thumbnails, which can be rendered again
 ///
-/// Only the user that runs the node can read them. Nodes with the metadata role have the
-/// authority's key, so that each of them can admit nodes and renew certificates. They hold all
-/// metadata and credentials of the cluster anyway, so the key gives an intruder nothing more. Other
-/// nodes never get it.
+/// Only the user that runs the node can read them. Nodes with the metadata role have the CA's key,
+/// so that each of them can admit nodes and renew certificates. They hold all metadata and
+/// credentials of the cluster anyway, so the key gives an intruder nothing more. Other nodes never
+/// get it.
 package struct DataFolder: Sendable {
     package let path: String
     private let lock: FolderLock?
 
-    /// Makes the folder if it is missing. Blocks.
+    /// Opens and locks the folder, and creates it if it is missing. This call blocks.
     package init(_ path: String) throws(FileError) {
         self.path = path
         lock = try FolderLock(folder: path)
@@ -41,7 +41,7 @@ package struct DataFolder: Sendable {
     private var record: String { path + "/node.json" }
     private func tls(_ name: String) -> String { "\(path)/tls/\(name)" }
 
-    /// Why a folder can't be used.
+    /// The reason why a data folder can't be used.
     package enum Unfit: Error, CustomStringConvertible {
         case inUse(String, [String])
         case noNode(String)
@@ -64,33 +64,33 @@ package struct DataFolder: Sendable {
                 "\(path) belongs to no cluster yet; if a disk belongs there, mount it. "
                     + "`cairn init --data \(path)` creates a cluster, and "
                     + "`cairn server --data \(path) --join ADDRESS --token TOKEN` joins one. A node "
-                    + "whose folder is lost can't come back as what it was: let it join anew, and "
-                    + "then `cairn admin node remove NODE --dead` for what it was"
+                    + "whose folder is lost can't return under its old ID: join it as a new node, "
+                    + "then run `cairn admin node remove NODE --dead` for the old one"
             case .halfMade(let path):
                 "\(path) has no node.json. If creating or joining a cluster was interrupted, "
                     + "delete the folder and try again"
             case .damaged(let path):
-                "\(path) says nothing that can be read; restore it, or let this node join anew "
+                "\(path) can't be parsed; restore it, or join this node to the cluster again "
                     + "with an empty folder"
             case .belongsTo(let path):
-                "\(path) is a node's already; `cairn server --data \(path)` starts it"
+                "\(path) already belongs to a node; `cairn server --data \(path)` starts it"
             case .removed(let path, let node):
-                "\(path) is of node \(node), which was removed from its cluster; delete the "
-                    + "folder, and to come back join anew with `--join ADDRESS --token TOKEN`"
+                "\(path) belongs to node \(node), which was removed from its cluster; delete the "
+                    + "folder; to return, join as a new node with `--join ADDRESS --token TOKEN`"
             case .lostAlone(let path, let node):
-                "\(path) has nothing of node \(node)'s groups, and the node knows no other that has; "
+                "\(path) has no data of node \(node)'s groups, and no other node is known to; "
                     + "if a disk belongs there, mount it and start again; if it is lost, restore a "
                     + "backup into a new cluster: `cairn admin backup restore`"
             case .signsNothing(let path, let node):
-                "\(path) is of node \(node), which has no key of the cluster's authority; do this "
-                    + "where a node with the metadata role runs"
+                "\(path) belongs to node \(node), which lacks the cluster's CA key; run this "
+                    + "on a node with the metadata role"
             }
         }
     }
 
     package func requireEmpty() throws { try Self.requireEmpty(path) }
 
-    /// Only checks. A missing folder counts as empty and isn't created.
+    /// Throws unless the folder is empty. A missing folder counts as empty and isn't created.
     package static func requireEmpty(_ path: String) throws {
         var names: [String] = []
         do throws(FileError) { names = try SmallFile.names(in: path) } catch {
@@ -144,10 +144,10 @@ package struct DataFolder: Sendable {
     }
 
     /// Gives the node a new incarnation, after its replicas were lost. It remembers no vote and no
-    /// acknowledgement, so the others must not rely on those of the lost store. The remains beside
-    /// the journal are set aside.
+    /// acknowledgement, so other nodes must not rely on those of the lost store. Leftover files
+    /// beside the journal are moved aside.
     ///
-    /// Refused if no other node could have the groups: the disk may only be unmounted.
+    /// Throws if no other node could have the groups: the disk may only be unmounted.
     package func beginAnew(_ record: NodeRecord) throws -> NodeRecord {
         guard record.clientAddresses.keys.contains(where: { $0 != record.node }) else {
             throw Unfit.lostAlone(replicas, record.node)
@@ -202,12 +202,12 @@ package struct DataFolder: Sendable {
 
     // MARK: Certificates
 
-    /// All in PEM.
+    /// The node's certificates and keys, all in PEM.
     package struct Certificates: Sendable {
         package var certificate: String
         package var key: String
         package var authority: String
-        /// Nil at nodes that sign nothing.
+        /// The CA's private key. Nil on nodes that don't sign certificates.
         package var authorityKey: String?
 
         package init(certificate: String, key: String, authority: String, authorityKey: String?) {
@@ -221,8 +221,7 @@ package struct DataFolder: Sendable {
             TLSCredentials(authority: authority, chain: certificate, key: key)
         }
 
-        /// The chain ends with the authority's certificate, for clients that know only its
-        /// fingerprint.
+        /// The chain ends with the CA's certificate, for clients that know only its fingerprint.
         package var credentialsForClients: TLSCredentials {
             TLSCredentials(authority: authority, chain: certificate + authority, key: key)
         }

@@ -88,7 +88,7 @@ package struct Founding {
                 CreateAccount(
                     name: Self.administrator, displayName: "Administrator", isAdministrator: true)))
         guard let number = account.number else {
-            preconditionFailure("an account that was made has a number")
+            preconditionFailure("a created account has an ID")
         }
         try await control.command(.administratorToken(secret, of: number, "cairn init"))
         try await replicas.stop()

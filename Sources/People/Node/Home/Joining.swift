@@ -10,10 +10,10 @@ package import World
 
 /// Sets up an empty folder as a new node of an existing cluster.
 ///
-/// The node's key never leaves the node. Answers are trusted only from a node whose authority has
-/// the fingerprint in the token.
+/// The node's key never leaves the node. Answers are trusted only from a node whose CA has the
+/// fingerprint in the token.
 package struct Joining {
-    /// If nil, a name is generated.
+    /// The node's name. If nil, a name is generated.
     package var nodeName: String?
     /// The addresses for other nodes and for clients.
     package var addresses: [Endpoint]
@@ -30,8 +30,8 @@ package struct Joining {
         try folder.requireEmpty()
         let (request, key) = try KeyRequest.make()
         let incarnation = Incarnation(try Secrets.word() | 1)
-        // Allow a long silence: the node may be waiting for a leader, and a retry would make it
-        // sign another certificate.
+        // Allow a long wait: the node may be waiting for a leader, and a retry would make it sign
+        // another certificate.
         let client = try ClusterClient(
             seeds, token: token, timeout: .seconds(60), silenceMax: .seconds(20), on: loop)
         let answer = try await client.ask(

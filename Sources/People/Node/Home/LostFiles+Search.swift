@@ -7,7 +7,7 @@ internal import Storage
 
 extension LostFiles {
     /// Finds the versions that need one of the chunks, also in the trash. Chunks of unfinished
-    /// uploads belong to no version, and so are no loss.
+    /// uploads belong to no version, and so don't count as lost.
     init(
         lacking missing: Set<Digest>, in drives: [RestoredDrive], _ applier: isolated Applier
     ) throws {
@@ -17,7 +17,7 @@ extension LostFiles {
                 do {
                     try search(root, of: drive, for: missing, applier)
                 } catch let error as DriveError where error.code == .noDrive {
-                    break  // The person has never used it.
+                    break  // The user has never used the drive.
                 } catch let error as DriveError {
                     unsearched.append("\(drive.ownerName): \(error)")
                 }

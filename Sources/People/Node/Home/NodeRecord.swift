@@ -11,15 +11,17 @@ package struct NodeRecord: Equatable, Sendable {
     package var node: NodeID
     package var incarnation: Incarnation
     package var store: StoreID
-    /// The cluster was made on this node, which therefore has the first replicas.
+    /// Whether the cluster was created on this node, which therefore has the first replicas.
     package var isFounder: Bool
-    /// The node has run before. So a missing file was lost, rather than not yet created.
+    /// Whether the node has run before. If so, a missing file was lost, rather than not yet
+    /// created.
     package var hasStarted: Bool
-    /// The node was removed from its cluster: it serves no more.
+    /// Whether the node was removed from its cluster, and so must no longer serve.
     package var isRemoved = false
     /// The cluster's format version, as this node last learned it.
     package var clusterVersion = FormatVersions.program.min
-    /// See `ReplicaHost.nodeLast`. Always written together with the matching `peers`.
+    /// The highest assigned node number; see `ReplicaHost.nodeLast`. Always written together with
+    /// the matching `peers`.
     package var nodeLast: NodeID
     /// The last known addresses of the other nodes.
     package var peers: [NodeID: Endpoint]
@@ -67,7 +69,7 @@ package struct NodeRecord: Equatable, Sendable {
     package struct NoNumber: Error, CustomStringConvertible {
         let name: String
         package var description: String {
-            "--peers \(name): nodes are named by their numbers, as in 2=10.0.0.2:7401"
+            "--peers \(name): specify nodes by number, as in 2=10.0.0.2:7401"
         }
     }
 
@@ -118,7 +120,7 @@ package struct NodeRecord: Equatable, Sendable {
             store: StoreID(high: store.high, low: store.low), isFounder: isFounder, peers: peers)
         self.hasStarted = hasStarted
         self.isRemoved = isRemoved
-        // The field is absent in records from before the first rise of a cluster's version.
+        // The field is absent in records from before a cluster's first version upgrade.
         clusterVersion = value["clusterVersion"]?.integer.flatMap { UInt32(exactly: $0) } ?? 1
         self.clientAddresses = clientAddresses
         // The field is absent in older records.
@@ -142,7 +144,7 @@ package struct NodeRecord: Equatable, Sendable {
 }
 
 extension ClusterID {
-    /// 32 digits.
+    /// The ID as 32 hexadecimal digits.
     package var hex: String { hexDigits(high) + hexDigits(low) }
 
     package init?(hex text: String) {

@@ -14,7 +14,7 @@ package import World
 
 /// Restores a backup into an empty folder, as a single-node cluster.
 ///
-/// The result is a new cluster with its own authority and nodes, and with all accounts, drives and
+/// The result is a new cluster with its own CA and nodes, and with all accounts, drives and
 /// settings. As after `Founding`, it is complete and stopped, and more nodes can join it.
 package struct Restoration {
     package var nodeName: String
@@ -94,7 +94,7 @@ package struct Restoration {
                 secret: secret), lost: lost)
     }
 
-    /// Restores groups into `store`.
+    /// Creates an applier that restores groups into `store`.
     static func applier(
         on store: any Store, _ files: any FileSystem, folder: String = Node.snapshotFolder,
         _ lane: any Lane
@@ -105,15 +105,15 @@ package struct Restoration {
             byteCountMaxAtOnce: HostSettings().snapshotByteCountPerTick, lane: lane)
     }
 
-    /// Restores nothing but the control group, in memory, to see whether the backup has all shards
-    /// that it names at its cut.
+    /// Restores only the control group, in memory, to check that the backup has all shards that
+    /// existed at its point in time.
     package static func requireShards(
         of manifest: BackupManifest, in archive: BackupArchive, _ files: any FileSystem
     ) async throws {
         let lane = try EventLoop(name: "verify", mayBlock: true)
         defer { lane.stop() }
         try await onLane(lane) {
-            // Without snapshots there are no files.
+            // Without snapshots, the applier creates no files.
             let applier = Self.applier(on: MemoryStore(on: MemoryDevice()), files, lane)
             try applier.assumeIsolated { applier in
                 for group in manifest.groups where group.group == GroupMachines.control {
@@ -185,7 +185,7 @@ package struct Restoration {
         return answer
     }
 
-    /// The first administrator found.
+    /// The first active administrator account.
     private func administrator(_ applier: isolated Applier) throws -> AccountItem {
         var after: UInt64 = 0
         while true {

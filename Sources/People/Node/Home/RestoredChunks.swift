@@ -9,7 +9,7 @@ internal import Schema
 internal import Storage
 internal import World
 
-/// Puts the bytes of restored files on the node's own disk.
+/// Writes the chunks of restored files to the node's own disk.
 struct RestoredChunks {
     private let store: ChunkStore
     private let archive: BackupArchive
@@ -26,7 +26,7 @@ struct RestoredChunks {
         self.archive = archive
     }
 
-    /// Restores all chunks that the states refer to. Notes missing chunks instead of failing,
+    /// Restores all chunks that the states refer to. Records missing chunks instead of failing,
     /// because the other files are intact.
     mutating func restore(_ manifest: BackupManifest, in state: some StoreReader) throws {
         var chunks: Set<Digest> = []

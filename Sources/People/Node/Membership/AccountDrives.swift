@@ -9,9 +9,9 @@ internal import World
 /// Applies accounts' quotas to their drives, and deletes the drives of deleted accounts. Runs on
 /// the leader of the control group.
 ///
-/// 1. Each account change adds a row to the audit trail, which is read every two seconds.
-/// 2. A new leader checks all accounts, and again every hour. So a change that (1) missed is only
-///    delayed.
+/// 1. Each account change adds a row to the audit log, which is read every two seconds.
+/// 2. A new leader checks all accounts, and again every hour. So a change that was missed in the
+///    audit log is only delayed.
 actor AccountDrives {
     private static let interval = Duration.seconds(2)
     private static let intervalOfAll = Duration.seconds(3_600)

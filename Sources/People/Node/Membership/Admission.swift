@@ -9,7 +9,7 @@ package import Schema
 internal import World
 
 /// Signs certificates for nodes that join or renew, by the rules of `NodeRegistry`. Every node with
-/// the authority's key can do it.
+/// the CA's key can do it.
 package struct Admission: Sendable {
     private let authority: Authority?
     private let certificates: DataFolder.Certificates
@@ -28,10 +28,10 @@ package struct Admission: Sendable {
         registry = NodeRegistry(ControlGroup(replicas))
     }
 
-    /// This node doesn't have the authority's key. Another node does.
+    /// Thrown if this node doesn't have the CA's key. The caller should try another node.
     struct NoSigner: Error {}
 
-    /// `remote` is for the audit trail.
+    /// Registers a joining node and signs its certificate. `remote` is for the audit log.
     package func admit(_ join: ClientJoin, from remote: String) async throws -> JoinAccepted {
         guard let authority else { throw NoSigner() }
         let request = try read(join.request)
@@ -70,7 +70,7 @@ package struct Admission: Sendable {
         do { return try KeyRequest(der: request) } catch { throw ControlError(code: .malformed) }
     }
 
-    /// Signs this node's own certificate. Returns nil without the authority's key.
+    /// Signs this node's own certificate. Returns nil without the CA's key.
     func sign(_ request: KeyRequest, for node: NodeID) throws -> NodeRegistry.Signed? {
         try authority.map { try sign(request, for: node, by: $0) }
     }

@@ -9,7 +9,7 @@ package import World
 /// The periodic tasks of a node's process. They track the peers' addresses, renew the certificate,
 /// report readiness, and stop a removed node. `GroupReconciler` does the same for groups.
 ///
-/// Runs a few times a second.
+/// The tasks run a few times a second.
 package actor NodeMaintenance {
     /// The dependencies that the node's process provides.
     package struct Surroundings: Sendable {
@@ -19,8 +19,8 @@ package actor NodeMaintenance {
         var loop: EventLoop
         /// Called each time the node becomes ready.
         var whenReady: @Sendable () -> Void
-        /// Checks the credentials of open links after the control group has changed. Returns false
-        /// if the check failed and has to be repeated.
+        /// Checks the credentials of open connections after the control group has changed. Returns
+        /// false if the check failed and has to be repeated.
         var recheckLinks: @Sendable () async -> Bool
         /// Called when the folder has new certificates.
         var reload: @Sendable () throws -> Void
@@ -81,8 +81,8 @@ package actor NodeMaintenance {
     package func begin(_ addresses: [Endpoint]) {
         self.addresses = addresses
         task = Task {
-            // A task of its own, because the duties wait for answers from other nodes, which may
-            // take long while this node is cut off.
+            // Readiness has its own task, because the other jobs wait for answers from other nodes,
+            // which may take long while this node is cut off.
             async let isWatched: Void = self.watchReadiness()
             async let isAsked: Void = self.askWhetherRemoved()
             async let areDrivesSettled: Void = AccountDrives(self.replicas).run()
@@ -108,7 +108,7 @@ package actor NodeMaintenance {
     private func work() async {
         var failedLast: [Int: String] = [:]
         while !Task.isCancelled {
-            // Renew the certificate first: the other duties fail with an expired one.
+            // Renew the certificate first: the other jobs fail with an expired one.
             let duties = [lookAtCertificate, lookAround]
             for (place, duty) in duties.enumerated() where !record.isRemoved {
                 do {
@@ -153,9 +153,9 @@ package actor NodeMaintenance {
         }
         switch map?.node(record.node)?.state {
         case nil: obstacle = obstacle ?? "the cluster's nodes are not known yet; wait a moment"
-        case .joining: obstacle = obstacle ?? "the node is about to be let in; wait a moment"
+        case .joining: obstacle = obstacle ?? "the node is about to be admitted; wait a moment"
         case _ where !isKnown:
-            obstacle = obstacle ?? "the cluster has yet to hear where this node is; wait a moment"
+            obstacle = obstacle ?? "the cluster doesn't know this node's address yet; wait a moment"
         default: break
         }
         if obstacle != nil, await control.hasLetGo(of: record.node.rawValue) {
@@ -165,18 +165,18 @@ package actor NodeMaintenance {
         if record.isRemoved { obstacle = "the node was removed from its cluster" }
         let wasDrained = surroundings.readiness.obstacle == Readiness.drained
         if surroundings.readiness.set(obstacle), obstacle == nil { surroundings.whenReady() }
-        // Waiting clients ask again, and are sent to other nodes.
+        // Waiting clients retry, and are sent to other nodes.
         if obstacle == Readiness.drained, !wasDrained { replicas.watch.tellAllListeners() }
         let here = links.union([record.node])
         for text in quorums.look(watched, reached: here, at: now) { surroundings.warn(text) }
     }
 
-    /// The obstacle that is reported while the node waits for `leaveFormer`.
+    /// The not-ready reason that is reported while the node waits for `leaveFormer`.
     private var missing: String {
-        "what this node had of its groups is missing: if a disk belongs at \(folder.replicas), stop "
+        "this node's replica data is missing: if a disk belongs at \(folder.replicas), stop "
             + "the node, mount it, and start again; if it is lost, start other nodes, since each of "
-            + "its groups has to go on without this one. Where one can't, `cairn admin "
-            + "recover-quorum` shows what is left; or empty the node's folder, and let it join anew"
+            + "its groups has to continue without this node. If a group can't, `cairn admin "
+            + "recover-quorum` shows what is left; or empty the node's folder, and join it again"
     }
 
     private func lookAround() async throws {
@@ -197,7 +197,7 @@ package actor NodeMaintenance {
         }
         guard let applied, applied > .zero, let latest else { return }
         map = latest
-        // New peers come first: one of them may lead the groups that are asked below.
+        // New peers come first: one of them may lead the groups that are queried below.
         try await meetPeers(latest.nodes)
         let failed = surroundings.storage.failedDisks
         if applied != seen || leadsControl && (lost != lostNodes || failed != failedDisks) {
@@ -229,15 +229,16 @@ package actor NodeMaintenance {
         try folder.write(record)
     }
 
-    // MARK: Itself
+    // MARK: This node
 
     private func lookAtCertificate() async throws {
         guard try await renewal.look(asking: otherClientAddresses) else { return }
         surroundings.note("the certificate was renewed")
     }
 
-    /// Removed nodes may only have links to each other, and may even form a majority. So this asks
-    /// nodes without a link to this one, one after the other, most often after the start.
+    /// Checks periodically whether the cluster has removed this node. Removed nodes may be
+    /// connected only to each other, and may even form a majority. So this asks the nodes that
+    /// aren't connected to this one, in turn, most often after startup.
     private func askWhetherRemoved() async {
         var last = NodeID(0)
         while !Task.isCancelled, !record.isRemoved {
@@ -258,7 +259,7 @@ package actor NodeMaintenance {
         }
     }
 
-    /// Silence proves nothing: the other nodes may have no leader, or be down.
+    /// A missing answer proves nothing: the other nodes may have no leader, or be down.
     private func isRemoved(by others: [Endpoint]) async -> Bool {
         await withTaskGroup(of: Bool.self) { [peerCalls] tasks in
             for other in others {
@@ -273,7 +274,7 @@ package actor NodeMaintenance {
             \.value)
     }
 
-    // MARK: Others
+    // MARK: Other nodes
 
     private func meetPeers(_ nodes: [ClusterNodeItem]) async throws {
         let keys = Dictionary(
@@ -320,17 +321,17 @@ package actor NodeMaintenance {
     private func lookAtVersion() async throws {
         let version = try await control.cluster().formatVersion
         guard version > record.clusterVersion else { return }
-        // Persist the version first: a program that doesn't support it exits, and must not start
+        // Persist the version first: a release that doesn't support it exits, and must not start
         // again.
         record.clusterVersion = version
         try folder.write(record)
         await replicas.look { $0.clusterWorks(at: version) }
-        surroundings.note("the cluster works at format version \(version)")
+        surroundings.note("the cluster is at format version \(version)")
     }
 
-    /// Raises the format version, at the leader of the control group. It happens by itself, so that
-    /// upgrades need no further step. The setting `upgrade.by-hand` is for operators who want to be
-    /// able to go back for a while.
+    /// Raises the format version, at the leader of the control group. This happens automatically,
+    /// so that upgrades need no further step. The setting `upgrade.manual` is for operators who
+    /// want to be able to roll back for a while.
     private func raiseVersion(_ nodes: [ClusterNodeItem]) async throws {
         let speaking = nodes.filter { $0.row.state != .removed }.map { FormatVersions($0.row) }
         guard !isUpgradedByHand, let agreed = FormatVersions.agreed(by: speaking),

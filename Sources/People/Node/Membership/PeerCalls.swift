@@ -4,7 +4,7 @@ internal import Raft
 internal import Schema
 internal import World
 
-/// Requests to other nodes at the address for clients. This node shows no certificate, and checks
+/// Requests to other nodes at their client addresses. This node presents no certificate, and checks
 /// the certificate of the other node. So it works with an expired certificate, and with peers that
 /// have dropped this node.
 struct PeerCalls: Sendable {
@@ -30,7 +30,7 @@ struct PeerCalls: Sendable {
         return try result.get()
     }
 
-    /// A certificate in PEM, for the key that the request is signed with.
+    /// Requests a certificate, in PEM, for the key that the request is signed with.
     func renew(_ request: KeyRequest, at addresses: [Endpoint]) async throws -> String {
         guard !addresses.isEmpty else { throw NobodyKnown() }
         let renew = ClientRenew(node: node.rawValue, request: try request.der)

@@ -4,7 +4,7 @@ package import World
 /// Reports groups that have had no leader for a while, with the nodes that they need, and reports
 /// when they have one again. Each is reported once.
 package struct QuorumWatch {
-    /// A replica of this node.
+    /// One of this node's replicas.
     package struct Group {
         let number: UInt64
         let isLed: Bool
@@ -17,7 +17,7 @@ package struct QuorumWatch {
         }
     }
 
-    /// Long enough for several elections.
+    /// How long a group may have no leader before it is reported. It spans several elections.
     package static let patience: Duration = .seconds(5)
 
     private var since: [UInt64: Instant] = [:]
@@ -25,7 +25,8 @@ package struct QuorumWatch {
 
     package init() {}
 
-    /// `reached` contains this node and the nodes that have a link to it.
+    /// Returns the messages to log. `reached` contains this node and the nodes that are connected
+    /// to it.
     package mutating func look(
         _ groups: [Group], reached: NodeSet, at now: Instant
     ) -> [String] {
@@ -45,7 +46,7 @@ package struct QuorumWatch {
             notes.append(
                 "group \(group.number) has no leader: it needs \(group.voters.count / 2 + 1) of its "
                     + "nodes \(group.voters), of which "
-                    + (missing.isEmpty ? "all are" : "\(missing) are not") + " reached from here")
+                    + (missing.isEmpty ? "all are" : "\(missing) are not") + " reachable from here")
         }
         return notes
     }

@@ -5,12 +5,13 @@ internal import World
 
 /// Keeps a node's certificate valid, with the same key. `CertificateRenewal` says when to renew it.
 ///
-/// 1. A node with the authority's key signs its own certificate, even if no other node can be
-///    reached. After a year without power, no two nodes could connect otherwise. These nodes have
-///    the control group, which can then admit the other nodes.
-/// 2. A new certificate is tested before it replaces the old one. Open links keep the old one.
+/// 1. A node with the CA's key signs its own certificate, even if no other node can be reached.
+///    After a year without power, no two nodes could connect otherwise. These nodes have the
+///    control group, which can then admit the other nodes.
+/// 2. A new certificate is tested before it replaces the old one. Open connections keep the old
+///    one.
 /// 3. A node with an expired certificate starts and renews it first. It needs no valid certificate
-///    to ask (`PeerCalls`): the request is signed with its key.
+///    for the request (`PeerCalls`): it is signed with the node's key.
 actor Renewal {
     private let folder: DataFolder
     private let node: NodeID
@@ -47,13 +48,13 @@ actor Renewal {
         // An operator may have replaced the certificate already.
         guard plan.age.isDue(at: clock.wallTime()) else { return false }
         let request = try KeyRequest(key: certificates.key)
-        let issued = try admission.sign(request, for: node)  // (1)
+        let issued = try admission.sign(request, for: node)  // Invariant 1: sign locally.
         if let issued {
             certificates.certificate = issued.text
         } else {
             certificates.certificate = try await peerCalls.renew(request, at: addresses)
         }
-        _ = try TLS(certificates.credentials)  // (2)
+        _ = try TLS(certificates.credentials)  // Invariant 2: test before replacing.
         try folder.write(certificate: certificates.certificate)
         try reload()
         plan.age = try CertificateAge(certificate: certificates.certificate)

@@ -26,15 +26,15 @@ extension NodeServer {
                 $0.row.state == .drained || problems[$0.node]?.sentences == []
             }
             return object([
-                ("is_well", .boolean(areNodesWell && !nodes.isEmpty && summary.state == .healthy)),
-                ("may_fail", number(max(-1, spareCounts.min() ?? 0))),
+                ("healthy", .boolean(areNodesWell && !nodes.isEmpty && summary.state == .healthy)),
+                ("failure_tolerance", number(max(-1, spareCounts.min() ?? 0))),
                 ("nodes", array(nodes.map { Self.json(of: $0, problems[$0.node]) })),
                 ("storage", Self.json(of: summary).content),
             ])
         }
     }
 
-    /// `report` is nil if the node doesn't answer.
+    /// One node's entry in the status. `report` is nil if the node doesn't answer.
     private static func json(of item: ClusterNodeItem, _ report: NodeProblems?) -> JSONValue {
         let groups = (report?.ledGroups ?? []).map { led in
             let kind =
@@ -48,7 +48,7 @@ extension NodeServer {
         let storage = report?.storage
         return object([
             ("node", number(item.node)), ("name", .string(item.row.name)),
-            ("state", .string("\(item.row.state)")), ("is_reached", .boolean(report != nil)),
+            ("state", .string("\(item.row.state)")), ("reachable", .boolean(report != nil)),
             ("problems", array((report?.sentences ?? []).map { JSONValue(.string($0)) })),
             ("led_groups", array(groups)), ("led_group_count", number(report?.ledGroupCount ?? 0)),
             ("chunks", storage.map { number($0.chunkCount) } ?? .null),
@@ -65,8 +65,8 @@ extension NodeServer {
             ("checked_at", summary.checked == 0 ? .null : .string(checked.text)),
             ("chunks_below_target", number(summary.belowTargetCount)),
             ("chunks_lost", number(summary.lost.count)),
-            ("partitions_awaited", number(summary.awaitedCount)),
-            ("copies_left", number(summary.missingCount)),
+            ("partitions_pending", number(summary.awaitedCount)),
+            ("replicas_missing", number(summary.missingCount)),
             ("seconds_left", summary.secondsLeft.map { number($0) } ?? .null),
         ])
     }

@@ -4,7 +4,7 @@ internal import Platform
 internal import Raft
 internal import World
 
-/// The health of each part of a node, in sentences for people.
+/// The health of each part of a node, with human-readable descriptions.
 package struct Health: Sendable {
     package enum Severity: Int, Comparable, Sendable {
         case info, warning, high, critical
@@ -31,7 +31,7 @@ package struct Health: Sendable {
 
     package enum State: String, Sendable {
         case well
-        /// The part works, but somebody should look at it.
+        /// The part works, but an operator should check it.
         case degraded
         /// The part shouldn't receive requests.
         case failing
@@ -71,7 +71,7 @@ package struct Health: Sendable {
             let days = max(0, left.nanoseconds / 86_400_000_000_000)
             add(
                 "certificate", left < .seconds(86_400) ? .high : .warning,
-                "the node's certificate ends in \(days) days, and should have been renewed; look "
+                "the node's certificate expires in \(days) days, and is overdue for renewal; look "
                     + "for \"certificate\" in the node's log")
         }
         if look.host.entryByteCount > look.host.entryByteCountMax / 10 * 9,
@@ -88,8 +88,8 @@ package struct Health: Sendable {
         if !look.host.fenced.isEmpty {
             add(
                 "replicas", .high,
-                "replicas of groups \(look.host.fenced) are damaged here, and made anew from the "
-                    + "others, where there are any; check the disk, and look for \"group\" in the log"
+                "replicas of groups \(look.host.fenced) are damaged here, and are rebuilt from "
+                    + "other nodes if possible; check the disk, and search the log for \"group\""
             )
         }
         for status in look.host.groups {
@@ -102,15 +102,15 @@ package struct Health: Sendable {
         if !leaderless.isEmpty {
             add(
                 "replicas", .high,
-                "groups \(leaderless.prefix(8).map(\.group)) have no leader that this node knows; "
-                    + "look whether a majority of their nodes runs")
+                "groups \(leaderless.prefix(8).map(\.group)) have no known leader; "
+                    + "check that a majority of their nodes is running")
         }
         if let worst = look.host.groups.max(by: { $0.followerLag < $1.followerLag }),
             worst.followerLag > Self.lagMax
         {
             add(
                 "replicas", .warning,
-                "a member of group \(worst.group) is \(worst.followerLag) entries behind; look at "
+                "a member of group \(worst.group) is \(worst.followerLag) entries behind; check "
                     + "its node's disk and network")
         }
         if !look.host.installing.isEmpty {
@@ -120,7 +120,7 @@ package struct Health: Sendable {
         }
     }
 
-    /// In entries. This is a few seconds of work.
+    /// The follower lag above which a warning is raised, in entries. This is a few seconds of work.
     private static let lagMax = 100_000
 
     private mutating func lookAtDisk(_ look: NodeLook) {
@@ -135,10 +135,10 @@ package struct Health: Sendable {
                 "the disk with the chunks is out of service, and its replicas don't count "
                     + "(\(failure)); repair or replace it, and restart the node")
         }
-        lookAtRoom(look.room, needed: 0, where: "the data folder lies")
+        lookAtRoom(look.room, needed: 0, where: "data folder")
         if look.chunkRoom?.byteCount != look.room?.byteCount {
             // The last part of the disk is reserved for metadata.
-            lookAtRoom(look.chunkRoom, needed: 512 << 20, where: "the chunks lie")
+            lookAtRoom(look.chunkRoom, needed: 512 << 20, where: "chunks")
         }
         if let journal = look.host.journal, journal.segmentCountMax > 0 {
             if journal.segmentCount > journal.segmentCountMax / 10 * 9 {
@@ -150,18 +150,18 @@ package struct Health: Sendable {
             if journal.rottenCount > 0 {
                 add(
                     "journal", .high,
-                    "\(journal.rottenCount) entries were damaged when they were read again; replace "
+                    "\(journal.rottenCount) entries were found damaged when read back; replace "
                         + "the disk")
             }
         }
         if look.store["rocksdb.background-errors"] ?? 0 > 0 {
             add(
                 "state", .high,
-                "the store has failed to write in the background; look at the disk's room and "
+                "a background write of the store has failed; check the disk's free space and "
                     + "errors")
         }
         if look.store["rocksdb.is-write-stopped"] ?? 0 > 0 {
-            add("state", .high, "the store takes no writes until it has compacted; give it time")
+            add("state", .high, "the store accepts no writes until compaction catches up; wait")
         }
     }
 
@@ -173,8 +173,8 @@ package struct Health: Sendable {
         else { return }
         add(
             "disk", room.byteCountFree < max(room.byteCount / 50, byteCount) ? .high : .warning,
-            "\(room.byteCountFree >> 20) MiB of \(room.byteCount >> 20) are free where \(place); "
-                + "make room before writes are refused")
+            "\(room.byteCountFree >> 20) of \(room.byteCount >> 20) MiB are free for the \(place); "
+                + "free up space before writes are refused")
     }
 
     private mutating func lookAtLinks(_ look: NodeLook) {
@@ -186,7 +186,7 @@ package struct Health: Sendable {
         let isMost = down.count > look.host.peers.count / 2
         add(
             "links", isMost ? .high : .warning,
-            "no connection with nodes \(down.prefix(16).map(\.node)); look whether they run, and "
-                + "whether this machine reaches their addresses")
+            "no connection to nodes \(down.prefix(16).map(\.node)); check that they are running, "
+                + "and that this machine can reach their addresses")
     }
 }

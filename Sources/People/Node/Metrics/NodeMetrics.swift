@@ -53,30 +53,30 @@ package final class NodeMetrics: ReplicaMeter {
         queryCount = registry.counter(
             "cairn_state_queries_total", "Queries answered by state machines.")
         commandTime = registry.histogram(
-            "cairn_command_seconds", "Time from a command's coming to its answer, by batch.",
+            "cairn_command_seconds", "Time from a command's arrival to its answer, by batch.",
             .latency)
         commandCount = registry.counter(
             "cairn_commands_total", "Commands answered after they were applied.")
         readTime = registry.histogram(
-            "cairn_read_seconds", "Time until a linearizable read may be done, by batch.", .latency)
+            "cairn_read_seconds", "Time until a linearizable read is ready, by batch.", .latency)
         readCount = registry.counter(
-            "cairn_reads_total", "Linearizable reads that were let through or refused.")
+            "cairn_reads_total", "Linearizable reads that were served or refused.")
         let stages = registry.histogram(
             "cairn_command_stage_seconds",
-            "Time from one stage of a batch of commands to the next; the stage is what ends it.",
+            "Time that a batch of commands took to reach each stage from the previous one.",
             .latency, labels: ["stage"])
         self.stages = CommandTimes.stageNames.map { stages.child($0) }
         roles = registry.counter(
             "cairn_raft_role_changes_total", "Replicas that took a role in a new term.",
             labels: ["role"])
         giveUps = registry.counter(
-            "cairn_raft_leaderships_given_up_total", "Leaderships given up, by reason.",
+            "cairn_raft_step_downs_total", "Leaderships given up, by reason.",
             labels: ["reason"])
         transfers = registry.counter(
             "cairn_raft_transfers_total", "Leaderships handed over, by outcome.",
             labels: ["outcome"])
         alarms = registry.counter(
-            "cairn_alarms_total", "Notices that somebody should look at, by kind.",
+            "cairn_alarms_total", "Events that need an operator's attention, by kind.",
             labels: ["kind"])
         nativeRequests = registry.counter(
             "cairn_native_requests_total", "Requests of native clients, by kind.",
@@ -84,17 +84,17 @@ package final class NodeMetrics: ReplicaMeter {
         nativeCommands = nativeRequests.child("command")
         nativeReads = nativeRequests.child("read")
         nativeAnswers = registry.counter(
-            "cairn_native_answers_total", "Answers to native clients: done, or why not.",
+            "cairn_native_responses_total", "Responses to native clients, by outcome.",
             labels: ["outcome"])
         nativeDone = nativeAnswers.child("done")
-        // Created at the start, so that rates have a first value.
+        // The series are created at startup, so that rates have a first value.
         for role in ["leader", "candidate", "follower"] { _ = roles.child(role) }
         for kind in NodeNotice.alarmKinds { _ = alarms.child(kind) }
         for reason in Raft.Notice.GiveUp.kinds { _ = giveUps.child(reason) }
         for outcome in ["succeeded", "failed"] { _ = transfers.child(outcome) }
     }
 
-    // MARK: What happens
+    // MARK: Events
 
     package func logWorked(_ work: LogWork) {
         journalWrite.observe(work.time)
@@ -222,11 +222,11 @@ extension Raft.Notice.GiveUp {
 
 extension NodeNotice {
     static let alarmKinds = [
-        "journal", "rolled_back", "store", "fenced", "clock", "no_room", "disk", "distrusted",
+        "journal", "rolled_back", "store", "fenced", "clock", "no_space", "disk", "distrusted",
         "rebuild", "version", "inconsistent", "halted",
     ]
 
-    /// Nil unless the notice needs an operator's attention.
+    /// The metric label for this event. Nil unless the event needs an operator's attention.
     var alarmKind: String? {
         guard isAlarming else { return nil }
         return switch self {
@@ -237,7 +237,7 @@ extension NodeNotice {
         case .inconsistent: "inconsistent"
         case .halted: "halted"
         case .clockDiffers: "clock"
-        case .waitsForRoom: "no_room"
+        case .waitsForRoom: "no_space"
         case .versionsDiffer: "version"
         case .diskIs: "disk"
         case .core(_, .memberDistrusted): "distrusted"

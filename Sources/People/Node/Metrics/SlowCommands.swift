@@ -4,7 +4,7 @@ internal import Synchronization
 package import Telemetry
 internal import World
 
-/// Logs commands that took long, with the time that each stage of them took.
+/// Logs slow commands, with the time that each of their stages took.
 package final class SlowCommands: Sendable {
     private struct State {
         var lastSecond: UInt64 = 0
@@ -16,7 +16,7 @@ package final class SlowCommands: Sendable {
     private let threshold: Duration
     private let count: Counter
     private let state = Mutex(State())
-    /// Lines per second. When everything is slow, a few lines are enough.
+    /// The limit for log lines per second. When everything is slow, a few lines are enough.
     private static let lineCountMax = 5
 
     package init(_ logger: Logger, threshold: Duration, _ registry: Registry) {

@@ -8,14 +8,14 @@ internal import World
 /// The node's own client of the control group. It acts as the cluster itself.
 package struct ControlGroup: ControlCommanding {
     private let replicas: Replicas
-    /// Long enough for several elections.
+    /// The timeout for requests. It spans several elections.
     private static let patience = Duration.seconds(5)
 
     package init(_ replicas: Replicas) {
         self.replicas = replicas
     }
 
-    /// Throws a `ControlError`, which is the group's refusal, or a `Failure`.
+    /// Executes a command. Throws the group's refusal as a `ControlError`, or else a `Failure`.
     @discardableResult
     package func command(
         _ body: ControlCommandBody, origin: String? = nil

@@ -10,11 +10,11 @@ internal import Schema
 internal import Synchronization
 package import World
 
-/// The replicas of a running node, for the rest of its process.
+/// The replicas of a running node, as the rest of the process accesses them.
 package final class Replicas: Sendable {
     /// Sends commands and reads to groups.
     package let client: LocalClient
-    /// On the host's lane.
+    /// The background tasks, which run on the host's lane.
     package let tasks: ClusterTasks
     package var host: ReplicaHost { client.host }
     /// Reports changes to drives.
@@ -40,7 +40,7 @@ package final class Replicas: Sendable {
     package static let cacheByteCount = RocksStore.Settings().byteCountCached
 
     /// Loads the replicas in the folder, and returns when the host runs. After that, `whenFailed`
-    /// is called if the process has to end. Pending and later requests then fail with the reason.
+    /// is called if the process has to exit. Pending and later requests then fail with the reason.
     package static func start(
         _ folder: DataFolder, _ record: NodeRecord, founding groups: [UInt64] = firstGroups,
         speaking versions: FormatVersions = .program, at endpoint: Endpoint, tls: TLS,
@@ -52,7 +52,7 @@ package final class Replicas: Sendable {
                 cluster: record.cluster, node: record.node, incarnation: record.incarnation),
             endpoint: endpoint, groups: record.isFounder ? try founding(groups, record) : [:],
             store: record.store, isNew: !record.hasStarted)
-        // `cairn init` doesn't wait for room on the disk, because the operator can run it again.
+        // `cairn init` doesn't wait for space on the disk, because the operator can run it again.
         setup.waitsForRoom = !record.isFounder || record.hasStarted
         setup.versions = versions
         setup.clusterVersion = record.clusterVersion
@@ -126,7 +126,7 @@ package final class Replicas: Sendable {
         return Dictionary(uniqueKeysWithValues: groups.map { ($0, membership) })
     }
 
-    /// A clean stop: leaderships are handed over, and all is flushed.
+    /// Stops gracefully: hands over leadership, and flushes all data.
     package func stop() async throws(NotDone) {
         let answer = await waiting.ask(host) { host, ticket, client in
             host.stop { client.answered(ticket, .done([])) }
@@ -134,7 +134,7 @@ package final class Replicas: Sendable {
         if case .refused(let reason) = answer { throw reason }
     }
 
-    // MARK: Asking
+    // MARK: Requests
 
     /// Waits up to a minute for leaders. A new cluster elects them as fast as its disk allows.
     func waitForLeaders(of groups: [UInt64]) async throws(Failure) {
@@ -161,7 +161,7 @@ package final class Replicas: Sendable {
             }
             if case .done(let bytes) = answer { return bytes }
         }
-        throw .refused(reason: "no node that is reached from here answers for group \(group)")
+        throw .refused(reason: "no reachable node answers for group \(group)")
     }
 
     /// Runs `body` on the host's lane.
@@ -179,7 +179,7 @@ extension Answer {
         switch self {
         case .refused(let reason): reason
         case .forgotten(let reason): .refused(reason: "\(reason)")
-        case .unknown, .done, .opened: .refused(reason: "nobody has answered in time")
+        case .unknown, .done, .opened: .refused(reason: "no node has answered in time")
         }
     }
 }

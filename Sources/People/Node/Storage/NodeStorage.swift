@@ -13,8 +13,8 @@ package import Storage
 internal import Synchronization
 package import World
 
-/// A node's part in storing chunks: its own disk, and a client for the other nodes. Without the
-/// storage role the disk stays empty.
+/// A node's chunk storage: its own disk, and a client for the other nodes. Without the storage role
+/// the disk stays empty.
 package final class NodeStorage: Sendable {
     package let client: StorageClient
     package let endpoint: Endpoint
@@ -23,11 +23,11 @@ package final class NodeStorage: Sendable {
     private let control: ControlGroup
     private let groups: StorageUpkeep.Groups
     private let node: UInt64
-    /// Keys of the cluster's nodes. Others may not ask for chunks.
+    /// The public keys of the cluster's nodes. No other peer may request chunks.
     private let members: Members
     private let knownFailedDisks = Mutex<Set<UInt64>>([])
 
-    /// Where a node keeps its chunks.
+    /// Creates the folders in which a node stores its chunks.
     static func place(in folder: DataFolder) throws -> StorageNode.Disk {
         let path = folder.path + "/chunks"
         try SmallFile.makeFolder(path)
@@ -48,7 +48,7 @@ package final class NodeStorage: Sendable {
         }
     }
 
-    /// Memory for chunks that go through a gateway.
+    /// The memory budget for chunks that pass through a gateway.
     private static let byteCountMax = 96 << 20
     private static let byteCountMaxForUpkeep = 32 << 20
 
@@ -72,7 +72,8 @@ package final class NodeStorage: Sendable {
         let client = StorageClient(
             node, local: disk, on: lane, over: network, byteCountMax: byteCountMax,
             peerName: peerName)
-        // Upkeep has its own thread and links, so that people's chunks never queue behind repairs.
+        // Maintenance has its own thread and connections, so that users' chunks never queue behind
+        // repairs.
         let upkeepClient = StorageClient(
             node, local: disk, on: try EventLoop(name: "upkeep", isBackground: true), over: network,
             byteCountMax: byteCountMaxForUpkeep, isForUpkeep: true, peerName: peerName)
@@ -141,7 +142,7 @@ package final class NodeStorage: Sendable {
         }
     }
 
-    /// Where a chunk is, and whether a file refers to it.
+    /// Finds where a chunk is stored, and whether a file refers to it.
     func locate(_ chunk: FixedBytes<32>) async -> LocatedChunk {
         let id = Digest(bytes: .init { chunk[$0] })
         let view = await client.view
@@ -173,10 +174,10 @@ package final class NodeStorage: Sendable {
         self.cluster = cluster
     }
 
-    /// A person has sent a request to this node. Upkeep gives way when there are many.
+    /// Counts a user's request to this node. Maintenance yields when there are many.
     package func countRequest() { disk.demand.countRequest() }
 
-    /// Starts verifying all chunks of this node.
+    /// Starts a scrub of all chunks on this node.
     func verify() async { await upkeep.verify() }
 
     /// Statistics about this node's chunks.
@@ -217,8 +218,9 @@ package final class NodeStorage: Sendable {
     }
 
     /// Plans a new placement whenever storage nodes join, leave or change. Runs on the leader of
-    /// the control group. Chunks of a node that has been lost for long get another copy elsewhere.
-    /// So do the chunks of a failed disk, if enough other nodes are left for all replicas.
+    /// the control group. Chunks of a node that has been lost for long get another replica
+    /// elsewhere. So do the chunks of a failed disk, if enough other nodes are left for all
+    /// replicas.
     func plan(_ nodes: [ClusterNodeItem], without lost: Set<UInt64>) async throws {
         let present = nodes.placementMembers.filter { !lost.contains($0.node) }
         let failed = failedDisks

@@ -4,7 +4,7 @@ internal import World
 
 /// One request to a collector, over a connection of its own.
 ///
-/// `@unchecked Sendable`: all but the continuation is touched on the loop only.
+/// `@unchecked Sendable`: everything except the continuation is only used on the loop.
 final class CollectorCall: StreamHandler, @unchecked Sendable {
     private let request: [UInt8]
     private let continuation = Mutex<CheckedContinuation<String?, Never>?>(nil)
@@ -16,7 +16,8 @@ final class CollectorCall: StreamHandler, @unchecked Sendable {
         self.request = request
     }
 
-    /// Returns nil if the collector accepted the request, or else the reason.
+    /// Sends the request. Returns nil if the collector accepted it, or else the reason for the
+    /// failure.
     static func post(
         _ body: String, to collector: Endpoint, on loop: EventLoop
     ) async -> String? {
@@ -43,7 +44,7 @@ final class CollectorCall: StreamHandler, @unchecked Sendable {
         let request = request
         let outcome = unsafe stream.write(request.span.bytes)
         if outcome == .refused {
-            end("too much at once")
+            end("the request is too large to send")
             stream.abort()
         }
     }

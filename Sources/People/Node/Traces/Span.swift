@@ -45,9 +45,9 @@ package struct Span: Equatable, Sendable {
     package let entry: Entry
     package let name: String
     package let id: UInt64
-    /// Zero if the span has no parent.
+    /// The parent span's ID, or zero if the span has no parent.
     let parent: UInt64
-    /// Nanoseconds since 1970.
+    /// The span's start and end, in nanoseconds since 1970.
     package let start: UInt64
     package let end: UInt64
     /// The number of commands that went through this stage together.

@@ -46,9 +46,9 @@ package final class SpanExporter: SpanSink {
         self.clock = clock
         self.loop = loop
         self.logger = logger
-        sent = registry.counter("cairn_spans_sent_total", "Spans that the collector has taken.")
+        sent = registry.counter("cairn_spans_sent_total", "Spans that the collector has accepted.")
         dropped = registry.counter(
-            "cairn_spans_dropped_total", "Spans that waited too long, or were not taken.")
+            "cairn_spans_dropped_total", "Spans dropped for a full queue or by the collector.")
     }
 
     package func begin() {
@@ -72,7 +72,7 @@ package final class SpanExporter: SpanSink {
         task.withLock { $0 }?.cancel()
     }
 
-    // MARK: Taking
+    // MARK: Recording
 
     package func take(_ times: CommandTimes) {
         for (index, trace) in times.traced {
@@ -150,11 +150,11 @@ package final class SpanExporter: SpanSink {
     // MARK: Sending
 
     private struct Outcome {
-        /// Nil if the collector accepted the spans.
+        /// The reason for the failure. Nil if the collector accepted the spans.
         let reason: String?
     }
 
-    /// Returns nil if the queue was empty.
+    /// Sends one batch of spans. Returns nil if the queue was empty.
     private func sendSome() async -> Outcome? {
         let spans = queue.withLock { queue in
             let some = Array(queue.prefix(Self.spanCountAtOnce))

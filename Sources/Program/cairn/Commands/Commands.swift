@@ -1,7 +1,7 @@
 internal import Admin
 internal import CommandLine
 
-/// What the commands of `cairn` do.
+/// The action that a `cairn` command performs.
 enum Job: Equatable, Sendable {
     case initCluster
     case server
@@ -13,7 +13,7 @@ enum Job: Equatable, Sendable {
     case completion(Shell)
     case manual
 
-    /// All but the server.
+    /// Runs any job except the server.
     func run(_ settings: Settings) async throws {
         switch self {
         case .server: preconditionFailure("the server runs by itself")

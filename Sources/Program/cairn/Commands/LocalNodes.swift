@@ -7,7 +7,8 @@ internal import World
 
 /// The data folders of this machine's nodes, for administrators' commands.
 struct LocalNodes: NodeFolders {
-    /// For a node that is made here. When it is started, it tells the cluster its own addresses.
+    /// The addresses of a newly created node. When it starts, it reports its real addresses to the
+    /// cluster.
     static let addresses = [7401, 7402].map { Endpoint(host: "127.0.0.1", port: $0) }
 
     func ownersToken(in folder: String) throws -> (node: PeerName, token: AccessToken) {

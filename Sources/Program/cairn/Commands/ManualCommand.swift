@@ -1,7 +1,7 @@
 internal import CommandLine
 internal import Platform
 
-/// Pages for `man`.
+/// The command that writes man pages.
 enum ManualCommand {
     private static let folder = Key(
         required: "folder", .path, help: "The folder to write the pages to.")

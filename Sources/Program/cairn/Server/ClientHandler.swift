@@ -6,8 +6,8 @@ internal import Node
 internal import Telemetry
 internal import World
 
-/// Answers HTTP requests: the web page, health and metrics for everybody who can connect, and the API for
-/// people.
+/// Answers HTTP requests. The web page, health checks and metrics are public, and the API is for
+/// users.
 actor ClientHandler: RequestHandler {
     private let node: NodeServer
     private let api: API
@@ -67,7 +67,7 @@ actor ClientHandler: RequestHandler {
         }
     }
 
-    /// What has to be looked at.
+    /// Handles the requests that need asynchronous work.
     func respond(to request: Request) async throws -> Response {
         if request.target.path.hasPrefix(API.prefix) { return try await api.respond(to: request) }
         guard Self.paths.contains(String(request.target.path)) else {
@@ -88,9 +88,9 @@ actor ClientHandler: RequestHandler {
     }
 }
 
-/// Where the web page comes from: the program itself, or a folder that somebody works in.
+/// Provides the web page: the embedded one, or one from a developer's source folder.
 actor PageSource {
-    /// Nil if it has to be read anew each time.
+    /// The page, or nil if it is reloaded for each request.
     nonisolated let known: WebPage?
     private let folder: String
     private let lane: EventLoop
@@ -99,7 +99,7 @@ actor PageSource {
         unsafe lane.asUnownedSerialExecutor()
     }
 
-    /// `lane` may block.
+    /// `lane` must allow blocking.
     init(folder: String?, on lane: EventLoop) {
         self.folder = folder ?? ""
         self.lane = lane
@@ -110,7 +110,8 @@ actor PageSource {
 }
 
 extension Health {
-    /// `{"status":"degraded","node":1,"parts":{"disk":"warning",…},"problems":[…]}`
+    /// The health report, such as
+    /// `{"status":"degraded","node":1,"parts":{"disk":"warning",…},"problems":[…]}`.
     fileprivate var json: JSONValue {
         object([
             ("status", .string(state.rawValue)), ("node", number(node)),
@@ -119,7 +120,7 @@ extension Health {
                 object(
                     Self.parts.map { part in
                         let worst = problems.filter { $0.part == part }.map(\.severity).max()
-                        return (part, .string(worst?.name ?? "well"))
+                        return (part, .string(worst?.name ?? "healthy"))
                     }
                 ).content
             ),

@@ -8,7 +8,7 @@ internal import Replication
 internal import Telemetry
 internal import World
 
-/// What clients reach: an HTTP server on every loop, all at the same addresses.
+/// The client-facing service: an HTTP server on every event loop, all at the same addresses.
 final class ClientService: Sendable {
     private let settings: Settings
     private let folder: DataFolder
@@ -41,7 +41,7 @@ final class ClientService: Sendable {
                     at: endpoint, settings: serverSettings,
                     handler: ClientHandler(node, api, page, registry: registry, on: loop), on: loop
                 ) { events.note($0) }
-                // Where any port would do, all loops take the one that the first got.
+                // If the system chooses the port, all loops use the port that the first loop got.
                 endpoint = server.endpoint
                 servers.append(server)
             }
@@ -55,7 +55,7 @@ final class ClientService: Sendable {
         }
     }
 
-    /// Certificates that can't be used leave those in use in force.
+    /// Reloads the certificates. If the new ones are unusable, the current ones stay in use.
     func reload() async {
         do {
             guard let certificate = try Self.certificate(settings, folder) else { return }
@@ -94,7 +94,8 @@ final class ClientService: Sendable {
         _ settings: Settings, _ folder: DataFolder, serverCount: Int
     ) throws -> ServerSettings {
         var server = ServerSettings()
-        // Half of the descriptors are for files and other nodes, without which a node ends.
+        // Half of the file descriptors are reserved for files and peers, without which a node
+        // exits.
         let countMax = min(
             settings[ServerKeys.connectionsMax], (ProcessFigures().descriptorCountMax ?? .max) / 2)
         server.connectionCountMax = (countMax + serverCount - 1) / serverCount
@@ -108,7 +109,7 @@ final class ClientService: Sendable {
         return server
     }
 
-    /// Nil for plain HTTP.
+    /// Returns nil for plain HTTP.
     private static func certificate(
         _ settings: Settings, _ folder: DataFolder
     ) throws -> Certificate? {
@@ -135,7 +136,7 @@ final class ClientService: Sendable {
     }
 }
 
-/// Counts what the HTTP servers report, and logs what somebody should look at.
+/// Counts the events of the HTTP servers, and logs those that need an operator's attention.
 private struct ServerEvents: Sendable {
     private let logger: Logger
     private let events: Family<Counter>

@@ -10,16 +10,16 @@ internal import World
 /// `cairn server`: a node's process, from its start to its last log line.
 ///
 /// It runs the node of its data folder, after creating or joining a cluster if needed, and answers
-/// `/health/live`, `/health/ready`, `/health/deep` and `/metrics`, and people's requests below
-/// `/api/v1/`. SIGHUP makes it read its certificates anew;
-/// SIGTERM and SIGINT end it: what it leads is handed over, and requests under way are answered.
+/// `/health/live`, `/health/ready`, `/health/deep` and `/metrics`, and API requests below
+/// `/api/v1/`. SIGHUP makes it reload its certificates; SIGTERM and SIGINT stop it gracefully: it
+/// transfers its leaderships, and answers the requests in progress.
 struct NodeProcess {
     private let settings: Settings
     private let registry = Registry()
     private let log: Log
     private let logger: Logger
 
-    /// How long requests may take to end once the process is asked to stop.
+    /// The time that requests get to finish after the process is asked to stop.
     private static let stopTimeout: Duration = .seconds(10)
 
     init(_ settings: Settings) {
@@ -104,14 +104,14 @@ struct NodeProcess {
         return node
     }
 
-    /// Where the memory can't be told, as on a machine of 2 GiB.
+    /// The cache size. If the amount of memory is unknown, 2 GiB is assumed.
     private var cacheByteCount: Int {
         let memory = ProcessMemory().byteCountMax ?? 2 << 30
         return memory / 10_000 * settings[ServerKeys.cacheShare].hundredths
     }
 
-    /// A node that belongs to a cluster has joined: whoever starts it may leave the flags as they
-    /// were the first time.
+    /// Does nothing if the node already belongs to a cluster, so the join flags may stay in place
+    /// after the first start.
     private func joinIfAsked(_ folder: DataFolder, on loop: EventLoop) async throws {
         guard let seeds = settings[ServerKeys.join], let text = settings[ServerKeys.token],
             try !folder.isNodes
@@ -126,11 +126,11 @@ struct NodeProcess {
         }
         if endpoints.contains(where: { $0.port == 0 }) { throw NoFixedPort() }
         let addresses = endpoints.map(nodeSettings.advertised)
-        // The others would wait for a node that they can't reach.
+        // The other nodes would wait for a node that they can't reach.
         if !seeds.contains(where: \.isLoopback), let own = addresses.first(where: \.isLoopback) {
             throw OutOfReach(address: own)
         }
-        // The node tells the ports that the system has chosen when it has started.
+        // Ports that the system chooses are reported after the node has started.
         let known = further.prefix(2).prefix { $0.port != 0 }.map(nodeSettings.advertised)
         var joining = Joining(addresses: addresses + known)
         joining.nodeName = settings[ServerKeys.name]
@@ -166,7 +166,7 @@ struct NodeProcess {
 }
 
 extension EventLoop {
-    /// For a loop that does nothing else.
+    /// Waits for the next signal. Use this only on a dedicated loop.
     fileprivate func nextRequest() async -> Signals.Request {
         await withCheckedContinuation { continuation in
             run { continuation.resume(returning: Signals.next()) }

@@ -4,7 +4,7 @@ internal import Replication
 internal import Schema
 internal import World
 
-/// Everything that can be configured in a node.
+/// All configuration keys of a node.
 enum ServerKeys {
     enum LogLevel: String, CaseIterable, Sendable {
         case debug, info, warning, error
@@ -30,7 +30,7 @@ enum ServerKeys {
 
     static let rules = [
         Rule.together(clientCertificate, clientKey),
-        // The other way round is well: an administrator's shell may have exported a token.
+        // The reverse is allowed: an administrator's shell may have exported a token.
         Rule(
             [join, token], sentence: "a node that joins needs a token from `cairn token create`",
             holds: { $0[join] == nil || $0[token] != nil }),

@@ -1,5 +1,5 @@
 /// The drives that list shared items. An account's own drive does so, beside its files. Each group
-/// and each domain has a drive only for that list; nobody creates it.
+/// and each domain has a drive only for that list; it is never created.
 ///
 /// The number of such a drive follows from its account, group or domain, so no table of them has to
 /// agree with the shards. Drives with several owners have random numbers.

@@ -1,10 +1,10 @@
 internal import KeyValue
 internal import Schema
 
-// Account tokens: the secrets by which programs act for an account. Each is a row, so it can be
+// Account tokens: the secrets by which clients act for an account. Each is a row, so it can be
 // listed, and stops working everywhere as soon as it is removed.
 //
-// 1. Token numbers grow, and are never given twice.
+// 1. Token numbers grow, and are never reused.
 // 2. An expired token matches no account, and a sweep removes it.
 extension Transaction {
     func createAccountToken(_ create: CreateAccountToken) throws(Failure) -> ControlAnswer {
@@ -82,7 +82,7 @@ extension Transaction {
         remove(key)
     }
 
-    /// The oldest first.
+    /// Returns the account's tokens, oldest first.
     func tokens(of account: UInt64) throws(Failure) -> [AccountTokenItem] {
         let prefix = ControlKeys.accountTokens(of: account)
         var tokens: [AccountTokenItem] = []

@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// Accounts. Passwords and second factors are checked outside the state machine, with data from
+// Accounts. Passwords and one-time codes are checked outside the state machine, with data from
 // separate rows (`Transaction+Logins`).
 //
 // 1. A number is never reused. Names and addresses are unique; those of a deleted account are free
@@ -78,7 +78,7 @@ extension Transaction {
             .accountStatus, set.account, name: account.name, value: UInt64(set.status.rawValue))
     }
 
-    /// Removes the data of a deleted account (4).
+    /// Removes the data of a deleted account (invariant 4).
     private func erase(_ account: inout AccountRow, _ number: UInt64) throws(Failure) {
         account.email = nil
         account.isAdministrator = false
@@ -114,7 +114,7 @@ extension Transaction {
         return account
     }
 
-    /// The account's index rows (1).
+    /// The account's index rows (invariant 1).
     func indexes(of account: AccountRow?, _ number: UInt64) -> [Pair] {
         guard let account, account.status != .deleted else { return [] }
         let value = [UInt8](fixed: number)
@@ -128,7 +128,7 @@ extension Transaction {
         return pairs
     }
 
-    /// Stores an account, and refuses to remove the last active administrator (2).
+    /// Stores an account, and refuses to remove the last active administrator (invariant 2).
     func replace(
         _ before: AccountRow?, with account: AccountRow, _ number: UInt64
     ) throws(Failure) {

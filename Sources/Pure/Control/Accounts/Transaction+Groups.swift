@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// User groups, for sharing with many accounts at once, and the domains of e-mail addresses.
+// User groups, for sharing with many accounts at once, and the domains of email addresses.
 //
 // 1. A membership has two rows, one for each side; a group row counts its members.
 // 2. An account is in at most as many groups as a drive accepts for an actor.
@@ -62,7 +62,7 @@ extension Transaction {
                 throw refusal(
                     .groupFull, add.group, limit: UInt64(limits.memberCountOfGroupMax))
             }
-            // (2)
+            // Invariant 2: an account's groups are limited.
             guard try groups(of: account).count < limits.membershipCountMax else {
                 throw refusal(
                     .tooManyMemberships, account, limit: UInt64(limits.membershipCountMax))

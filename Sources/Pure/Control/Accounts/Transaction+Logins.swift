@@ -1,12 +1,12 @@
 internal import KeyValue
 internal import Schema
 
-// Credentials, and the records of log-ins.
+// Credentials, and the records of logins.
 //
-// 1. Too many failures in a row lock an account for a time. During the lock no log-in succeeds, and
+// 1. Too many failures in a row lock an account for a time. During the lock no login succeeds, and
 //    failures don't count. Failures older than the length of a lock are forgotten.
-// 2. A one-time password or a recovery code can be used only once.
-// 3. A log-in doesn't change the account's revision.
+// 2. A one-time code or a recovery code can be used only once.
+// 3. A login doesn't change the account's revision.
 extension Transaction {
     func setPassword(_ set: SetPassword) throws(Failure) -> ControlAnswer {
         let before = try account(set.account, at: set.revision)
@@ -97,7 +97,7 @@ extension Transaction {
         return answer
     }
 
-    /// Loads an account that may log in now (1).
+    /// Loads an account that may log in now (invariant 1).
     private func usableAccount(_ number: UInt64) throws(Failure) -> AccountRow {
         let account = try account(number)
         guard account.status == .active else { throw refusal(.accountNotActive, number) }

@@ -4,7 +4,7 @@ internal import Schema
 /// Walks all rows of the control group and reports every inconsistency. Needs a few reads per row,
 /// and little memory besides the problems that it finds.
 package final class ControlAuditor {
-    /// More problems than this add no information.
+    /// The report is truncated after this many problems.
     private static let problemCountMax = 100
     /// Index tables: each has exactly one row per indexed item.
     private static let indexes: [ControlKeys.Table] = [

@@ -5,7 +5,7 @@ package struct Setting: Sendable {
     package enum Kind: Sendable {
         case count(ClosedRange<UInt64>, default: UInt64)
         case byteCount(ClosedRange<UInt64>, default: UInt64)
-        /// In nanoseconds.
+        /// A duration in nanoseconds.
         case duration(ClosedRange<UInt64>, default: UInt64)
         case flag(default: Bool)
         /// A text of at most `byteCountMax` bytes.
@@ -52,7 +52,7 @@ package struct Setting: Sendable {
 
     // MARK: The table
 
-    /// In the order of their names.
+    /// All settings, sorted by name.
     package static let all = [
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
         auditTime, clusterTitle, garbageSearchTime, linksAllowed, nodeLostTime, repairRate,
@@ -61,69 +61,69 @@ package struct Setting: Sendable {
     ]
 
     static let lockTime = Setting(
-        "account.lock-time", .duration(second...7 * day, default: 15 * 60 * second),
-        "How long an account stays locked after too many failed log-ins.")
+        "account.lockout-duration", .duration(second...7 * day, default: 15 * 60 * second),
+        "How long an account stays locked after too many failed logins.")
     static let loginFailureCount = Setting(
         "account.login-failures", .count(1...1_000, default: 10),
-        "Failed log-ins in a row that lock an account.")
+        "The number of consecutive failed logins that locks an account.")
     package static let passwordLength = Setting(
         "account.password-length", .count(8...128, default: 10),
-        "Characters that a new password has at least.")
+        "The minimum length of a new password, in characters.")
     package static let quota = Setting(
         "account.quota", .byteCount(0...1 << 60, default: 15_000_000_000),
-        "Bytes that an account's drive may hold where the account says nothing else.")
+        "The default storage quota of an account.")
     static let secondFactor = Setting(
-        "account.second-factor", .flag(default: false),
-        "Whether everybody has to set up a second factor.")
+        "account.require-two-factor", .flag(default: false),
+        "Whether every user must set up two-factor authentication.")
     static let sessionTime = Setting(
-        "account.session-time", .duration(60 * second...365 * day, default: 7 * day),
-        "How long a session lasts without a new log-in.")
+        "account.session-lifetime", .duration(60 * second...365 * day, default: 7 * day),
+        "How long a session lasts before the user must log in again.")
     static let auditCount = Setting(
-        "audit.kept-count", .count(100...10_000_000, default: 100_000),
-        "Rows that the audit trail keeps at most.")
+        "audit.max-entries", .count(100...10_000_000, default: 100_000),
+        "The maximum number of entries in the audit log.")
     static let auditTime = Setting(
-        "audit.kept-time", .duration(hour...36_500 * day, default: 365 * day),
-        "How long the audit trail keeps a row.")
+        "audit.retention", .duration(hour...36_500 * day, default: 365 * day),
+        "How long the audit log keeps an entry.")
     package static let clusterTitle = Setting(
         "cluster.title", .text(byteCountMax: 255, default: "Cairn"),
-        "What the web page calls the cluster.")
+        "The name of the cluster on the web page.")
     package static let linksAllowed = Setting(
         "links.allowed", .flag(default: true),
         "Whether files may be shared with anyone who has a link.")
     package static let nodeLostTime = Setting(
-        "node.lost-time", .duration(60 * second...30 * day, default: 15 * 60 * second),
-        "How long a node is gone before its replicas and chunks are made anew elsewhere.")
+        "node.lost-timeout", .duration(60 * second...30 * day, default: 15 * 60 * second),
+        "How long a node may be down before its replicas and chunks are rebuilt elsewhere.")
     package static let repairRate = Setting(
         "repair.bytes-per-second", .byteCount(1 << 20...1 << 40, default: 64 << 20),
-        "Bytes that a node reads in a second for the sake of repair.")
+        "The maximum repair rate of each node.")
     package static let repairRateBusy = Setting(
         "repair.bytes-per-second-busy", .byteCount(1 << 20...1 << 40, default: 4 << 20),
-        "The same while people keep the nodes busy. Chunks with one copy left don't slow down.")
+        "The maximum repair rate under user load. Chunks with one replica left are exempt.")
     /// No limit by default: one folder of small files takes thousands of requests, and behind a
-    /// proxy all visitors have the same address.
+    /// proxy all guests have the same address.
     package static let requestsOfAccount = Setting(
         "requests.per-minute-account", .count(0...1_000_000, default: 0),
-        "Requests that an account may send to one node in a minute; 0 for no limit.")
+        "The rate limit of each account on each node; 0 for no limit.")
     package static let requestsOfAddress = Setting(
         "requests.per-minute-address", .count(0...1_000_000, default: 0),
-        "The same for requests without an account, from one address.")
+        "The rate limit of unauthenticated requests from each address; 0 for no limit.")
     package static let garbageSearchTime = Setting(
-        "garbage.search-time", .duration(60 * second...30 * day, default: 6 * hour),
-        "How long a node waits between two searches for chunks that no file needs.")
+        "gc.interval", .duration(60 * second...30 * day, default: 6 * hour),
+        "The time between two garbage collection runs.")
     package static let scrubTime = Setting(
-        "scrub.time", .duration(hour...365 * day, default: 30 * day),
-        "How long it takes until every chunk was read again.")
+        "scrub.interval", .duration(hour...365 * day, default: 30 * day),
+        "The time in which the background scrub reads every chunk once.")
     /// Seven survive the loss of three, as the control group does; more would only slow each write.
     package static let replicaCount = Setting(
         "shard.replicas", .count(1...7, default: 7),
-        "Voters that a shard should have, where there are nodes for them.")
+        "The target number of voters in each shard, if there are enough nodes.")
     static let movesAtOnce = Setting(
-        "slot.moves-at-once", .count(1...64, default: 4),
-        "Slots that move to other shards at the same time.")
+        "slot.max-concurrent-moves", .count(1...64, default: 4),
+        "The maximum number of slots that move between shards at the same time.")
     package static let upgradesByHand = Setting(
-        "upgrade.by-hand", .flag(default: false),
-        "Whether the format version waits for `cairn admin upgrade finish` once all nodes speak a "
-            + "later one, instead of rising by itself.")
+        "upgrade.manual", .flag(default: false),
+        "Whether the format version is raised only by `cairn admin upgrade finish`, instead of "
+            + "automatically.")
 }
 
 extension SettingsAnswer {

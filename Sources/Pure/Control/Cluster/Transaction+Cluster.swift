@@ -3,7 +3,7 @@ internal import Schema
 
 // The cluster as a whole: its creation, format version, settings and audit trail.
 //
-// 1. The version never falls, and every node that was not removed supports it.
+// 1. The version never decreases, and every node that was not removed supports it.
 // 2. The audit trail has a row for each sequence from `changeFirst` to before `changeNext`.
 extension Transaction {
     /// Creates the cluster, which must not exist yet.
@@ -22,7 +22,7 @@ extension Transaction {
         return try record(.clusterMade, node, name: identity.name)
     }
 
-    /// Raises the format version if all nodes support it (1).
+    /// Raises the format version if all nodes support it (invariant 1).
     func raiseVersion(_ raise: RaiseVersion) throws(Failure) -> ControlAnswer {
         if raise.version == cluster.formatVersion { return ControlAnswer() }
         guard raise.version > cluster.formatVersion else {
@@ -90,7 +90,7 @@ extension Transaction {
         return number
     }
 
-    // MARK: What is past its time
+    // MARK: Expiry
 
     func sweep() throws(Failure) -> ControlAnswer {
         var expired: [UInt64] = []

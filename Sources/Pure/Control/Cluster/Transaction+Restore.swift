@@ -1,12 +1,12 @@
 internal import KeyValue
 internal import Schema
 
-// Prepares a cluster that was restored from a backup, before anybody uses it.
+// Prepares a cluster that was restored from a backup, before it is used.
 //
 // 1. It has a new name, so nodes, certificates and tokens of the original cluster don't fit it.
 // 2. The restored cluster has one node, which is a member of all shards. The node gets its
 //    certificate once its number is known. The other nodes are removed, and may join again.
-// 3. All earlier tokens are revoked: those of people, administrators and joining nodes. Passwords
+// 3. All earlier tokens are revoked: those of users, administrators and joining nodes. Passwords
 //    stay.
 // 4. It has no placement, because the backup has no chunks.
 extension Transaction {
@@ -47,7 +47,7 @@ extension Transaction {
         return try record(.clusterRestored, node, name: identity.name)
     }
 
-    /// Revokes all tokens (3).
+    /// Revokes all tokens (invariant 3).
     private func voidTokens() throws(Failure) {
         var tokens: [UInt64] = []
         try forEach(in: .token) { (number, _: JoinTokenRow) throws(Failure) in

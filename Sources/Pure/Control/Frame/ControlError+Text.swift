@@ -1,7 +1,7 @@
 package import Schema
 
 extension ControlErrorCode {
-    /// The stable name of the error, for programs.
+    /// The stable, machine-readable error code.
     package var name: String {
         switch self {
         case .malformed: "malformed"
@@ -77,7 +77,7 @@ extension ControlErrorCode {
         case .emailTaken: "email_taken"
         case .verifierMalformed: "verifier_malformed"
         case .recoveryCodesMalformed: "recovery_codes_malformed"
-        case .noSecondFactor: "no_second_factor"
+        case .noSecondFactor: "two_factor_not_enabled"
         case .codeUsed: "code_used"
         case .codeUnknown: "code_unknown"
         case .noGroup: "no_group"
@@ -95,7 +95,7 @@ extension ControlErrorCode {
 }
 
 extension ControlError: CustomStringConvertible {
-    /// What failed, with which values, and what to do.
+    /// A message that explains the failure and says what to do.
     package var description: String {
         let value = value.map { "\($0)" } ?? "?"
         let limit = limit.map { "\($0)" } ?? "?"
@@ -104,41 +104,41 @@ extension ControlError: CustomStringConvertible {
         let node = self.subject.map { "node \($0)" } ?? "the node"
         let account = self.subject.map { "account \($0)" } ?? "the account"
         let it =
-            self.name.map { "'\($0)'" } ?? self.subject.map { "number \($0)" } ?? "what was named"
+            self.name.map { "'\($0)'" } ?? self.subject.map { "number \($0)" } ?? "the object"
         return switch code {
-        case .malformed: "not a request that this version knows; check the client's version"
-        case .noCluster: "there is no cluster here yet; make one with `cairn init`"
+        case .malformed: "this version doesn't support the request; check the client's version"
+        case .noCluster: "there is no cluster here yet; create one with `cairn init`"
         case .clusterExists: "there is a cluster here already; join it with a token"
         case .forbidden: "\(account) may not do this; ask an administrator"
         case .changed:
-            "\(it) is at revision \(value), not at \(limit) any more; read it again and retry"
+            "\(it) is at revision \(value), no longer at \(limit); read it again and retry"
         case .nameMalformed:
-            "\(name) is not a name: 1 to \(limit) letters, digits, '.', '_' and '-', a letter or "
-                + "a digit first; choose another"
-        case .nameTaken: "\(name) is the name of number \(subject); choose another"
+            "\(name) is not a valid name; use 1 to \(limit) letters, digits, '.', '_' and '-', "
+                + "starting with a letter or a digit"
+        case .nameTaken: "the name \(name) is already used by number \(subject); choose another"
         case .versionMalformed:
-            "speaks versions \(value) to \(limit), which is no range; check the node's program"
+            "the version range \(value) to \(limit) is invalid; check the node's binary"
         case .versionUnsupported:
-            "\(node) does not speak version \(value), the nearest it speaks is \(limit); install "
-                + "another program there"
+            "\(node) does not support version \(value), its nearest is \(limit); "
+                + "install a compatible release there"
         case .versionFalls:
-            "version \(value) is below the cluster's \(limit), which never falls; name a higher one"
+            "version \(value) is below the cluster's \(limit), and downgrades aren't supported; "
+                + "choose a higher one"
         case .noSetting: "no setting \(name); list the settings"
         case .settingMalformed:
-            "not a value that \(name) may have; list the settings with their bounds"
+            "invalid value for \(name); list the settings to see the allowed range"
         case .noNode: "no such node: \(it); list the nodes"
         case .nodeRemoved:
             "\(node) was removed; wipe it and let it join under a new key, or forget it"
         case .nodeNotRemoved: "\(node) was not removed; drain and remove it first"
         case .nodeState:
             "\(node) can't go from \(found(NodeState.self)) to \(wanted(NodeState.self)); "
-                + "go step by step, or force the removal of one that is dead"
+                + "follow the states in order, or force the removal of a dead node"
         case .nodeInUse:
             self.value.map { "\(node) has a replica of group \($0); move it away first" }
-                ?? "\(node) is in the placement of chunks; begin a new one without it and wait"
+                ?? "\(node) is in the chunk placement; wait for a new placement without it"
         case .nodeNotReady:
-            "\(node) is \(found(NodeState.self)) and takes nothing new; choose "
-                + "one that is active"
+            "\(node) is \(found(NodeState.self)) and accepts no new data; choose an active node"
         case .tooManyNodes:
             self.value.map {
                 "the cluster has \($0) nodes, and can't have more; first take one out: "
@@ -147,96 +147,101 @@ extension ControlError: CustomStringConvertible {
                 ?? "the cluster knows \(limit) nodes, the most allowed; let it forget some that "
                 + "were removed: `cairn admin node forget NODE`"
         case .addressMalformed:
-            "not an address: \(name), port \(value); give a host without blanks and a port "
-                + "of 1 to 65535"
+            "invalid address: \(name), port \(value); "
+                + "use a host without spaces and a port from 1 to 65535"
         case .noRole: "no role; give at least one of metadata, storage and gateway"
         case .roleMissing:
             "\(node) has no metadata role and can't hold replicas; choose another"
         case .roleNotAllowed:
-            "the token doesn't allow all of these roles; name fewer with --roles, or take "
-                + "another token"
+            "the token doesn't allow all of these roles; "
+                + "request fewer with --roles, or use another token"
         case .weightTooLarge:
-            "a weight of \(value), at most \(limit) is allowed; choose a larger unit for all nodes"
-        case .certificateTaken: "\(node) has this certificate already; make another"
-        case .certificateExpired: "the certificate has expired; check the clocks and make another"
+            "the weight \(value) exceeds the limit of \(limit); use a larger unit for all nodes"
+        case .certificateTaken: "\(node) already has this certificate; issue another"
+        case .certificateExpired: "the certificate has expired; check the clocks and issue another"
         case .noCertificate: "\(node) has no such certificate, or none yet; show the node"
         case .lastCertificate: "\(node) has no other certificate; add the new one first"
         case .tooManyCertificates:
             "\(node) has \(limit) certificates, the most allowed; remove old ones"
-        case .noToken: "no such token, or not any more; create another"
+        case .noToken: "no such token, or it has expired; create another"
         case .tokenRevoked: "token \(subject) was revoked; create another"
         case .tokenExpired: "token \(subject) has expired; create another"
-        case .tokenUsedUp: "token \(subject) has no use left; create another"
-        case .tokenTaken: "there is such a token already; draw another"
-        case .tokenUses: "good for \(value) nodes, 1 to \(limit) are allowed; choose another count"
+        case .tokenUsedUp: "token \(subject) has no uses left; create another"
+        case .tokenTaken: "this token already exists; generate another"
+        case .tokenUses: "a token allows 1 to \(limit) uses, not \(value); choose another count"
         case .tokenTime:
-            "has to expire in the future, and within \((self.limit ?? 0) / 1_000_000_000) "
+            "the expiry must be in the future, and within \((self.limit ?? 0) / 1_000_000_000) "
                 + "s; choose another time"
         case .tooManyTokens: "there are \(limit) tokens, the most allowed; wait until some expire"
-        case .noZone: "no zone \(name); put it first, or list the zones"
-        case .zoneInUse: "\(value) nodes are in zone \(name); put them elsewhere first"
+        case .noZone: "no zone \(name); create it first, or list the zones"
+        case .zoneInUse: "\(value) nodes are in zone \(name); move them to another zone first"
         case .tooManyZones: "there are \(limit) zones, the most allowed; remove some"
         case .noShard: "no shard \(subject); list the shards"
         case .controlShard: "shard 0 is the control group, which holds no drives; choose another"
         case .shardState:
-            "shard \(subject) is \(found(ShardState.self)), not what this takes "
-                + "to be \(wanted(ShardState.self)); list the shards"
+            "shard \(subject) is \(found(ShardState.self)), which conflicts with the state "
+                + "\(wanted(ShardState.self)); list the shards"
         case .shardNotEmpty: "shard \(subject) has \(value) slots; move them away first"
         case .shardBusy: "slot move \(value) concerns shard \(subject); wait for it, or abort it"
         case .shardTooSmall:
-            "shard \(subject) has \(value) slots that stay, a split takes 2; choose a larger one"
+            "shard \(subject) has \(value) slots that aren't moving, and a split needs 2; "
+                + "choose a larger shard"
         case .tooManyShards: "there are \(limit) shards, the most allowed; remove empty ones"
         case .membersMalformed:
-            "\(value) members; name 1 to \(limit) different nodes, one of them a voter"
-        case .slotsMalformed: "not a range of slots, of which there are \(limit); check it"
+            "invalid list of \(value) members; "
+                + "specify 1 to \(limit) different nodes, including a voter"
+        case .slotsMalformed: "invalid slot range; use slots below \(limit)"
         case .slotMoving: "slot \(value) is moving already; wait for its move, or abort it"
         case .slotThere: "slot \(value) is in shard \(subject) already; leave it out"
         case .noMove: "no slot move \(subject); list the moves"
         case .moveStep:
-            "slot move \(subject) is \(found(MoveState.self)), which is not "
-                + "just before \(wanted(MoveState.self)); list the moves"
+            "slot move \(subject) is \(found(MoveState.self)), so its next state can't be "
+                + "\(wanted(MoveState.self)); list the moves"
         case .moveSwitched:
-            "slot move \(subject) has switched and can't go back; plan a move of the slot "
-                + "back when it is over"
+            "slot move \(subject) has switched and can't be aborted; "
+                + "move the slot back when it has finished"
         case .tooManyMoves: "\(limit) slots are moving, as many as the settings allow; wait for one"
         case .noPlacement: "no placement \(subject) was begun; show the placement"
         case .placementOutdated:
-            "the nodes have changed since the table was computed; compute it anew"
-        case .placementEmpty: "no active storage node has a weight; let one join or give it one"
+            "the nodes have changed since the table was computed; compute it again"
+        case .placementEmpty:
+            "no active storage node has a weight; add a storage node or set a weight"
         case .placementSame:
             "nothing has changed since placement \(subject); there is nothing to do"
         case .placementUnfinished:
-            "\(value) of \(limit) copies of partitions of placement \(subject) are in place; wait "
-                + "for the others"
+            "\(value) of \(limit) partition replicas of placement \(subject) are in place; "
+                + "wait for the others"
         case .partitionsMalformed:
-            "not a table of partitions in \(limit) bytes (\(value) bytes); check the client"
+            "invalid partition table (\(value) bytes, expected \(limit)); check the client"
         case .noAccount: "no such account: \(it); list the accounts"
-        case .accountDeleted: "\(account) was deleted for good; create another"
+        case .accountDeleted: "\(account) was permanently deleted; create another"
         case .accountNotDeleted: "\(account) was not deleted; delete it first"
         case .accountNotActive: "\(account) is disabled; ask an administrator"
         case .accountLocked:
-            "\(account) is locked after too many failed log-ins; wait, or set a new password"
+            "\(account) is locked after too many failed logins; wait, or set a new password"
         case .lastAdministrator:
-            "\(account) is the last active administrator; make another one first"
+            "\(account) is the last active administrator; add another administrator first"
         case .tooManyAccounts:
             "there are \(limit) accounts, the most allowed; forget some that were deleted"
         case .displayNameMalformed:
-            "the display name is empty or has control characters; give another"
+            "the display name is empty or has control characters; choose another"
         case .emailMalformed:
             "\(name) is not an address of up to \(ControlLimits.emailByteCountMax) ASCII "
                 + "characters; check it"
-        case .emailTaken: "\(name) is the address of account \(subject); give another"
-        case .verifierMalformed: "an empty algorithm, verifier or secret; check the client"
-        case .recoveryCodesMalformed: "not up to \(limit) hashes of 32 bytes; check the client"
-        case .noSecondFactor: "\(account) has no second factor; set one up"
-        case .codeUsed: "this one-time password was used already; wait for the next"
-        case .codeUnknown: "not a recovery code of \(account), or used already; try another"
+        case .emailTaken: "\(name) is the address of account \(subject); use another"
+        case .verifierMalformed: "the algorithm, verifier or secret is empty; check the client"
+        case .recoveryCodesMalformed:
+            "recovery codes must be up to \(limit) hashes of 32 bytes; check the client"
+        case .noSecondFactor: "\(account) has no two-factor authentication; set it up first"
+        case .codeUsed: "this one-time code was already used; wait for the next"
+        case .codeUnknown:
+            "the recovery code is unknown for \(account), or already used; try another"
         case .noGroup: "no group \(subject); list the groups"
         case .groupFull:
-            "group \(subject) has \(limit) members, the most allowed; make a second one"
+            "group \(subject) has \(limit) members, the most allowed; create another group"
         case .tooManyGroups: "there are \(limit) groups, the most allowed; remove some"
         case .tooManyMemberships:
-            "\(account) is in \(limit) groups, the most allowed; take it out of some"
+            "\(account) is in \(limit) groups, the most allowed; remove it from some"
         case .domainMalformed:
             "\(name) is not a domain of up to \(ControlLimits.domainByteCountMax) ASCII "
                 + "characters; check it"

@@ -5,9 +5,9 @@ internal import Schema
 //
 // 1. The cluster itself, actor 0, may do everything, because its nodes authenticate each other.
 // 2. An active administrator may do everything except report facts that only a node can know. Such
-//    facts are a successful log-in, a joined node and a moved slot.
-// 3. Any other active account may change its own password and second factor, create tokens for
-//    programs, end its own sessions, and read its own row and tokens.
+//    facts are a successful login, a joined node and a moved slot.
+// 3. Any other active account may change its own password and two-factor authentication, create API
+//    tokens, end its own sessions, and read its own row and tokens.
 extension Transaction {
     func authorise(_ command: ControlCommandBody) throws(Failure) {
         guard actor != 0 else { return }
@@ -23,7 +23,7 @@ extension Transaction {
         case .revokeSessions(let revoke) where revoke.account == actor: return
         case .revokeAccountToken(let revoke) where revoke.account == actor: return
         case .createAccountToken(let create):
-            // A session follows a log-in, which only a gateway can check.
+            // A session follows a login, which only a gateway can check.
             let isAllowed =
                 switch create.kind {
                 case .session: false

@@ -6,11 +6,11 @@ internal import Schema
 /// 1. The rest of the command sees its changes at once. Others see them only when all of the
 ///    command was accepted: a refusal at any point leaves no trace.
 /// 2. The result depends on the command, its time and the rows, and on nothing else.
-/// 3. A command that changes what people decide about is recorded in the audit trail, once. The
-///    sequence of that record is the revision of every row that the command has put.
+/// 3. A command that changes user-managed state is recorded in the audit trail, once. The sequence
+///    of that record is the revision of every row that the command has put.
 ///
-/// Its parts are extensions, one for each idea: nodes, shards, accounts and so on. The transaction
-/// is a class, because all these extensions share it. It lives as long as its command.
+/// Each feature, such as nodes, shards or accounts, is an extension. The transaction is a class,
+/// because all these extensions share it. It lives as long as its command.
 final class Transaction: TypedRows {
     typealias Refusal = ControlError
 
@@ -81,7 +81,8 @@ final class Transaction: TypedRows {
         revisionOfPart = cluster.changeNext
     }
 
-    /// Records the command in the audit trail (3). Returns the answer that most commands give.
+    /// Records the command in the audit trail (invariant 3). Returns the answer that most commands
+    /// give.
     func record(
         _ kind: AuditKind, _ subject: UInt64? = nil, name: String? = nil, value: UInt64? = nil
     ) throws(Failure) -> ControlAnswer {
@@ -119,7 +120,7 @@ final class Transaction: TypedRows {
         changes.remove(key)
     }
 
-    /// Replaces an item's old index rows with its new ones.
+    /// Replaces an object's old index rows with its new ones.
     func replace(_ before: [Pair], with after: [Pair]) {
         for pair in before where !after.contains(where: { $0.key == pair.key }) {
             changes.remove(pair.key)

@@ -1,8 +1,8 @@
 internal import KeyValue
 internal import Schema
 
-/// Where every row of the control group lies. A key begins with its table, in one byte, and goes on
-/// with what stands left of the arrow; numbers take eight bytes, big-endian.
+/// The keys of all rows of the control group. A key begins with one byte for its table, and
+/// continues with the parts left of the arrow. Numbers take eight bytes, big-endian.
 ///
 ///     0  cluster                              → ClusterRow
 ///     1  node             | node              → ClusterNodeRow

@@ -3,7 +3,8 @@ internal import Schema
 /// Names of nodes, zones, accounts, groups and domains. They are lower-case ASCII, so names that
 /// look equal are equal. Free-form text belongs in an account's display name.
 enum Names {
-    /// 1 to 63 letters, digits, ".", "_" and "-", with a letter or a digit first.
+    /// Validates a name: 1 to 63 letters, digits, ".", "_" and "-", starting with a letter or a
+    /// digit.
     static func checked(_ name: String) throws(Failure) -> String {
         let folded = lowercased(name)
         let isGood = folded.utf8.allSatisfy { isLetterOrDigit($0) || ".-_".utf8.contains($0) }
@@ -16,7 +17,7 @@ enum Names {
         return folded
     }
 
-    /// Labels of letters, digits and "-" with dots between, at most 253 bytes.
+    /// Validates a domain: dot-separated labels of letters, digits and "-", at most 253 bytes.
     static func checked(domain: String) throws(Failure) -> String {
         let folded = lowercased(domain)
         let labels = folded.utf8.split(
@@ -32,8 +33,8 @@ enum Names {
         return folded
     }
 
-    /// A local part, "@" and a domain, in ASCII and without blanks. The domain is converted to
-    /// lower case.
+    /// Validates an email address: a local part, "@" and a domain, in ASCII and without spaces. The
+    /// domain is converted to lower case.
     static func checked(email: String) throws(Failure) -> String {
         guard let at = email.utf8.lastIndex(of: UInt8(ascii: "@")), at != email.startIndex,
             email.utf8[..<at].allSatisfy({ 0x21...0x7e ~= $0 && $0 != UInt8(ascii: "@") }),
@@ -53,7 +54,7 @@ enum Names {
         String(email.split(separator: "@").last ?? "")
     }
 
-    /// Any text without control characters.
+    /// Validates a display name, which may be any text without control characters.
     static func checked(display name: String) throws(Failure) -> String {
         let hasControls = name.unicodeScalars.contains {
             $0.value < 0x20 || 0x7f...0x9f ~= $0.value

@@ -16,7 +16,7 @@ extension Transaction {
                 throw damaged("a key", keyIndex)
             }
             guard node.state != .removed else { throw refusal(.nodeRemoved, known) }
-            // (2)
+            // Invariant 2: this is a retry.
             if node.token == register.tokenHash { return ControlAnswer(number: known) }
         }
         var (number, token) = try usableToken(register.tokenHash)
@@ -31,7 +31,7 @@ extension Transaction {
         return try record(.nodeRegistered, node, name: identity.name)
     }
 
-    /// Loads a token that is still valid (1).
+    /// Loads a token that is still valid (invariant 1).
     private func usableToken(
         _ hash: FixedBytes<32>
     ) throws(Failure) -> (number: UInt64, JoinTokenRow) {

@@ -5,7 +5,7 @@ internal import Schema
 //
 //     joining → active ⇄ draining → drained → removed, and back from drained to active
 //
-// 1. A number is never given twice. A removed key is refused until its node is forgotten.
+// 1. A number is never reused. A removed key is refused until its node is forgotten.
 // 2. Names, keys and certificates are unique. A removed node keeps only its key reserved.
 // 3. A drained or removed node is in no shard and in no placement. A dead node is removed by force,
 //    after other nodes have taken its place in them.
@@ -112,7 +112,7 @@ extension Transaction {
                 .nodeState, set.node, value: UInt64(before.state.rawValue),
                 limit: UInt64(set.state.rawValue))
         }
-        // (5)
+        // Invariant 5: an active node needs a certificate.
         if set.state == .active, before.certificates.isEmpty {
             throw refusal(.noCertificate, set.node)
         }
@@ -186,7 +186,7 @@ extension Transaction {
         return node
     }
 
-    /// The node's index rows (2).
+    /// The node's index rows (invariant 2).
     func indexes(of node: ClusterNodeRow?, _ number: UInt64) -> [Pair] {
         guard let node else { return [] }
         let value = [UInt8](fixed: number)
@@ -258,7 +258,7 @@ extension Transaction {
         }
     }
 
-    /// Refuses a node that is still in a shard or a placement (3).
+    /// Refuses a node that is still in a shard or a placement (invariant 3).
     private func requireUnused(
         _ number: UInt64, asMetadata: Bool, asStorage: Bool
     ) throws(Failure) {

@@ -5,9 +5,9 @@ internal import Schema
 // The tables that say which nodes hold which chunks. The leader computes a table
 // (`PlacementTable`), because that takes too long for a command; the command checks it.
 //
-// 1. An epoch's table never changes, and no epoch is given twice. One epoch counts. During a change
+// 1. An epoch's table never changes, and no epoch is reused. One epoch is current. During a change
 //    there is also a next one. A node confirms a partition when it has its chunks.
-// 2. The next epoch counts once every place of its table is confirmed.
+// 2. The next epoch becomes current once every entry of its table is confirmed.
 // 3. A newer plan replaces the next one. So a node that dies during a change blocks nothing.
 // 4. Confirmations for other epochs than the next one change nothing.
 extension Transaction {
@@ -29,7 +29,8 @@ extension Transaction {
             guard try placement(latest).members != members else {
                 throw refusal(.placementSame, latest)
             }
-            if let next = cluster.placementNext { remove(ControlKeys.placement(next)) }  // (3)
+            // Invariant 3.
+            if let next = cluster.placementNext { remove(ControlKeys.placement(next)) }
             cluster.placementNext = epoch
             let current = try placementTable(cluster.placementEpoch)
             try put(Self.change(from: current, to: table), at: ControlKeys.placementChange)
@@ -90,7 +91,7 @@ extension Transaction {
         return ControlAnswer(epoch: confirm.epoch, count: change.placeCount)
     }
 
-    /// Makes the next epoch current (2).
+    /// Makes the next epoch current (invariant 2).
     func finishPlacement(_ finish: FinishPlacement) throws(Failure) -> ControlAnswer {
         guard try isNext(finish.epoch) else { return ControlAnswer(epoch: finish.epoch) }
         let count = Int(try placementChange().placeCount)
@@ -112,7 +113,7 @@ extension Transaction {
 
     private static let placeCount = PlacementTable.partitionCount * PlacementTable.copyCountMax
 
-    /// Whether this is the next epoch (4). Refused if the epoch never existed.
+    /// Whether this is the next epoch (invariant 4). Refused if the epoch never existed.
     private func isNext(_ epoch: UInt64) throws(Failure) -> Bool {
         let latest = cluster.placementNext ?? cluster.placementEpoch
         guard 1...max(1, latest) ~= epoch, latest > 0 else { throw refusal(.noPlacement, epoch) }

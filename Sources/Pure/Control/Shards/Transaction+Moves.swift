@@ -6,15 +6,15 @@ internal import Schema
 //     planned → begun → frozen → copied → switched → done
 //                  ↘ aborting → aborted
 //
-// A step is reported here, by the move's number, once the shards have taken it. The rows say how
-// far each move is. So the leader that drives moves may stop at any time, and the next one repeats
+// A step is reported here, by the move's number, once the shards have taken it. The rows say each
+// move's progress. So the leader that drives moves may stop at any time, and the next one repeats
 // the following step.
 //
 // 1. A slot is in one move at most. The slot table names the source until the switch, and the
 //    destination from then on. Nothing else changes the table, and each epoch changes one slot.
 // 2. A step that a move has passed, or that belongs to a finished move, changes nothing. No step is
 //    left out, and none goes back after the switch.
-// 3. The settings limit how many moves are under way at once.
+// 3. The settings limit how many moves are in progress at once.
 extension Transaction {
     func planMoves(_ plan: PlanMoves) throws(Failure) -> ControlAnswer {
         try requireServing(plan.to)
@@ -91,7 +91,8 @@ extension Transaction {
         if move.state == .aborting, advance.state == .aborted {
             return try end(advance.move, move, .aborted)
         }
-        // (2). An aborted move has passed all steps that lead to the switch.
+        // Invariant 2: a passed step changes nothing. An aborted move has passed all steps that
+        // lead to the switch.
         let isPassed = advance.state.rawValue <= move.state.rawValue
         if isPassed, advance.state.isOnTheWay {
             return ControlAnswer(number: advance.move, moveState: move.state)
@@ -126,7 +127,7 @@ extension Transaction {
         }
     }
 
-    /// Counts a move that begins, within the limit (3).
+    /// Counts a move that begins, within the limit (invariant 3).
     private func countActive() throws(Failure) {
         let countMax = try number(of: .movesAtOnce)
         guard cluster.moveActiveCount < countMax else {
@@ -135,7 +136,7 @@ extension Transaction {
         cluster.moveActiveCount += 1
     }
 
-    /// Switches the slot to the destination in the slot table (1). Returns the new epoch.
+    /// Switches the slot to the destination in the slot table (invariant 1). Returns the new epoch.
     private func turn(_ move: SlotMoveRow) throws(Failure) -> UInt64 {
         var table = try slotTable()
         guard table[move.slot] == move.from else { throw damaged("a slot", ControlKeys.slots) }

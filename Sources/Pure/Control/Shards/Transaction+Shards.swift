@@ -17,7 +17,7 @@ internal import Schema
 // 6. If an operator has chosen nodes for a shard, its replicas move there. Any further replicas are
 //    placed on other nodes. The choice survives a node's absence, but not its removal.
 extension Transaction {
-    /// Adds a shard, and records the store of its founder (5).
+    /// Adds a shard, and records the store of its founder (invariant 5).
     func addShard(_ add: AddShard) throws(Failure) -> ControlAnswer {
         let members = try checked(add.members, after: [])
         guard cluster.shardCount < limits.shardCountMax else {
@@ -42,7 +42,7 @@ extension Transaction {
         return try record(.shardMembers, set.shard, value: UInt64(shard.members.count))
     }
 
-    /// Records the nodes that an operator has chosen for a shard (6).
+    /// Records the nodes that an operator has chosen for a shard (invariant 6).
     func placeShard(_ place: PlaceShard) throws(Failure) -> ControlAnswer {
         var shard = try dataShard(place.shard)
         try check(place.revision, against: shard.revision, place.shard)
@@ -53,7 +53,7 @@ extension Transaction {
         return try record(.shardPlaced, place.shard, value: UInt64(shard.homes.count))
     }
 
-    /// Drops a removed node from the chosen nodes of all shards (6).
+    /// Drops a removed node from the chosen nodes of all shards (invariant 6).
     func leaveHomes(_ node: UInt64) throws(Failure) {
         var left: [(number: UInt64, shard: ShardRow)] = []
         try forEach(in: .shard) { (number, shard: ShardRow) throws(Failure) in
@@ -82,7 +82,7 @@ extension Transaction {
         return try record(.shardState, set.shard, value: UInt64(set.state.rawValue))
     }
 
-    /// Removes a shard that has no slots and no moves (4).
+    /// Removes a shard that has no slots and no moves (invariant 4).
     func removeShard(_ remove: RemoveShard) throws(Failure) -> ControlAnswer {
         let shard = try dataShard(remove.shard)
         try check(remove.revision, against: shard.revision, remove.shard)
@@ -122,8 +122,8 @@ extension Transaction {
         try put(shard, at: ControlKeys.shard(number))
     }
 
-    /// Updates the slot count (3). The revision stays, because plans for the shard don't depend on
-    /// the count.
+    /// Updates the slot count (invariant 3). The revision stays, because plans for the shard don't
+    /// depend on the count.
     func count(_ change: Int, slotsOf number: UInt64) throws(Failure) {
         var shard = try shard(number)
         shard.slotCount = UInt32(Int(shard.slotCount) + change)
@@ -132,7 +132,7 @@ extension Transaction {
 
     // MARK: Checks
 
-    /// Checks the members (2), and returns them sorted by node.
+    /// Checks the members (invariant 2), and returns them sorted by node.
     private func checked(
         _ members: [ShardMember], after before: [ShardMember]
     ) throws(Failure) -> [ShardMember] {

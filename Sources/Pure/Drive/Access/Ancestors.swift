@@ -1,12 +1,12 @@
 internal import KeyValue
 internal import Schema
 
-/// A cache of a shard's nodes. Most requests pass the same folders on the way up to the root.
+/// A cache of a shard's items. Most requests pass the same folders on the way up to the root.
 /// Reading twenty of them from the store takes ten times as long as a permission check may take.
 /// The cache belongs to one state and must be dropped with it.
 ///
-/// 1. Cached nodes are in the state, as they are after the last command. Each command passes on its
-///    changes once they are in the state, and doesn't use the cache for nodes that it has changed.
+/// 1. Cached items are in the state, as they are after the last command. Each command passes on its
+///    changes once they are in the state, and doesn't use the cache for items that it has changed.
 /// 2. No result depends on what is cached.
 /// 3. Cached paths are valid until a folder of their drive is moved, renamed or deleted.
 package final class Ancestors {
@@ -17,13 +17,13 @@ package final class Ancestors {
 
     private struct Path: Hashable {
         let drive: UInt64
-        /// Changes on the events in (3) and when the drive is evicted, so that older cached paths
-        /// no longer match.
+        /// Changes on the events in invariant 3 and when the drive is evicted, so that older cached
+        /// paths no longer match.
         let era: UInt64
         let path: String
     }
 
-    /// Node rows of folders only. `folders` and `names` also hold only folders.
+    /// The item rows of folders. `folders` and `names` also hold only folders.
     private var nodes: Generations<Place, NodeRow>
     private var folders: Generations<Place, EntryRow>
     /// Encoded rows of files and folders by key, including keys that have no row.

@@ -1,6 +1,6 @@
 internal import Synchronization
 
-/// The memory budget for the `Ancestors` of a node's shards. Each shard gets an equal part.
+/// The memory budget for the `Ancestors` of a server's shards. Each shard gets an equal part.
 package final class AncestorsBudget: Sendable {
     /// Decoded folders get one part in this many of the memory. Encoded rows get the rest.
     private static let messagesShare = 8

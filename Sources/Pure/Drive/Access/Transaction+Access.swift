@@ -1,22 +1,22 @@
 internal import KeyValue
 package import Schema
 
-// Permission checks. An actor without access gets `noNode`, as if the node were deleted.
+// Permission checks. An actor without access gets `noNode`, as if the item were deleted.
 //
 // 1. The drive's owner may do everything.
 // 2. For others, grants decide. Grants by owners are **firm**. For the account, each of its groups
 //    and its domain, the nearest firm grant on the way up counts; the highest role of these wins.
-//    So a grant to many people takes nothing from those who have more. The search ends at a firm
+//    So a grant to many users takes nothing from users who have more. The search ends at a firm
 //    grant to the account itself, and at a denial: this is how access to a child is narrowed or
-//    closed. On one node, a grant to the account precedes all others, and the denial of a group
+//    closed. On one item, a grant to the account precedes all others, and the denial of a group
 //    precedes grants to other groups and the domain. Grants by editors only add access. They add
 //    none below a denial, unless an owner grants access again between the two. Expired grants don't
 //    count.
-// 3. A link gives its role on its node and below, down to nodes where links are denied. It gives
-//    nothing below a denial, unless an owner made it. An editor's link gives nothing once its maker
-//    couldn't make it any more. With both a link and an account, the higher role counts.
-// 4. A person who has trashed a node may edit it in the trash, and so restore it. This holds as
-//    long as (2) lets them edit it in its former place.
+// 3. A link gives its role on its item and below, down to items where links are denied. It gives
+//    nothing below a denial, unless an owner created it. An editor's link gives nothing once its
+//    creator could no longer create it. With both a link and an account, the higher role counts.
+// 4. A user who has trashed an item may edit it in the trash, and so restore it. This holds as long
+//    as invariant 2 lets them edit it in its former place.
 // 5. Grants on a file count for its conflicted copies too, as `Transaction+Copies` says.
 extension Transaction {
     func role(on walk: Walk) throws(Failure) -> AccessRole? {
@@ -79,7 +79,7 @@ extension Transaction {
 
     // MARK: Grants
 
-    /// The role that (2) gives the actor, and its expiry.
+    /// The actor's role from grants (invariant 2), and its expiry.
     struct Right {
         var role: AccessRole
         /// Nil if the right never expires.
@@ -87,14 +87,15 @@ extension Transaction {
     }
 
     /// The actor's right from grants; nil if there is none, or a denial. Ignores the account's own
-    /// grant on the node `except`.
+    /// grant on the item `except`.
     func grantedRight(on walk: Walk, exceptOwnOn except: UInt64? = nil) throws(Failure) -> Right? {
         guard actor.user != 0 else { return nil }
         let places = try grantedPlaces(on: walk)
         let right = try right(by: places, exceptOwnOn: except)
         guard right != nil, places.contains(where: \.isDeleted) else { return right }
         return .lower(
-            right, try self.right(by: places.filter { !$0.isDeleted }, exceptOwnOn: except))  // (5)
+            // Invariant 5.
+            right, try self.right(by: places.filter { !$0.isDeleted }, exceptOwnOn: except))
     }
 
     private func right(
@@ -116,15 +117,15 @@ extension Transaction {
         return .higher(firm, added)
     }
 
-    /// A node whose grants count.
+    /// An item whose grants count.
     struct GrantedPlace {
         let number: UInt64
-        /// The node is deleted, and only its grants remain.
+        /// The item is deleted, and only its grants remain.
         var isDeleted = false
     }
 
-    /// The nodes whose grants count, nearest first. Includes the originals of conflicted copies
-    /// (5).
+    /// The items whose grants count, nearest first. Includes the originals of conflicted copies
+    /// (invariant 5).
     func grantedPlaces(on walk: Walk) throws(Failure) -> [GrantedPlace] {
         var places: [GrantedPlace] = []
         for step in walk.steps {
@@ -134,12 +135,12 @@ extension Transaction {
         return places
     }
 
-    /// The rights that one node's grants give the actor.
+    /// The rights that one item's grants give the actor.
     struct NodeRights {
         var firm: [(Principal, Right)] = []
         /// The highest right that editors granted.
         var added: Right?
-        /// The search for grants ends at this node.
+        /// The search for grants ends at this item.
         var isLast = false
         var isClosed: Bool { isLast && firm.isEmpty }
         var isEmpty: Bool { firm.isEmpty && added == nil && !isLast }
@@ -187,7 +188,7 @@ extension Transaction {
         return grant
     }
 
-    /// The ancestors that a trashed node had before it was trashed. They may be in the trash too.
+    /// The ancestors that a trashed item had before it was trashed. They may be in the trash too.
     func formerWalk(of walk: Walk) throws(Failure) -> Walk {
         guard var mark = walk.trashed else { return walk }
         var steps = Array(walk.steps.dropLast())
@@ -206,7 +207,7 @@ extension Transaction {
 
     // MARK: Links
 
-    /// The role that the actor's link gives (3).
+    /// The role that the actor's link gives (invariant 3).
     func linkRole(on walk: Walk) throws(Failure) -> AccessRole? {
         guard let token = actor.link?.token, let link = try usableLink(token),
             link.isUploadOnly != true
@@ -250,7 +251,7 @@ extension Transaction {
         return link
     }
 
-    /// Whether the maker of the link could still make it. The gateway knows the maker's groups.
+    /// Whether the link's creator could still create it. The gateway supplies the creator's groups.
     private func isBacked(_ link: LinkRow) throws(Failure) -> Bool {
         guard link.isFirm != true, link.grantedBy != drive.owner else { return true }
         let maker = Actor(
@@ -263,7 +264,7 @@ extension Transaction {
 }
 
 extension Walk {
-    /// The mark of the node or ancestor that is directly in the trash.
+    /// The mark of the item or ancestor that is directly in the trash.
     var trashed: TrashMark? { steps.count > 1 ? steps[steps.count - 2].node.trashed : nil }
 }
 
@@ -303,7 +304,7 @@ extension Principal {
     static func domain(_ name: String) -> Principal { Principal(kind: .domain, domain: name) }
     static let link = Principal(kind: .link)
 
-    /// The principal as part of a key. Nil if it identifies nobody.
+    /// The principal as part of a key. Nil if the principal is invalid.
     var keyBytes: [UInt8]? {
         var bytes = [UInt8(truncatingIfNeeded: kind.rawValue)]
         switch kind {

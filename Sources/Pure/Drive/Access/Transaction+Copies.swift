@@ -18,8 +18,8 @@ extension Transaction {
         return node.grantCount ?? 0 > 0 ? GrantedPlace(number: number) : nil
     }
 
-    /// Updates the count of copies (3). The last copy of a deleted file takes the file's grants
-    /// with it (2).
+    /// Updates the count of copies (invariant 3). The last copy of a deleted file takes the file's
+    /// grants with it (invariant 2).
     func countCopy(of original: UInt64, _ change: Int) throws(Failure) {
         let key = keys.copied(original)
         let count = Int(try counter(key)) + change
@@ -28,7 +28,7 @@ extension Transaction {
         if try node(original) == nil { try removeAllGrants(on: original) }
     }
 
-    /// Removes a deleted node from other people's lists of shared items. Its grants stay.
+    /// Removes a deleted item from other users' lists of shared items. Its grants stay.
     func endDeliveries(of number: UInt64) throws(Failure) {
         let prefix = keys.grants(on: number)
         var told: [(key: [UInt8], grant: GrantRow)] = []

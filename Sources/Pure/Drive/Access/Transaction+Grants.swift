@@ -5,21 +5,21 @@ internal import Schema
 //
 // 1. Owners may grant and revoke everything. Editors may pass on their own access, up to the
 //    editor's role and for no longer than they have it, and may revoke grants by editors. They
-//    can't change an owner's grant, can't let people in whom an owner keeps out, and can't grant
+//    can't change an owner's grant, can't admit users whom an owner has denied, and can't grant
 //    access to themselves, since that would outlast their own.
 // 2. Access that comes from a link alone can't be passed on.
-// 3. Everybody may give up a grant of their own, unless that would leave them more access.
+// 3. Any user may give up a grant of their own, unless that would leave them more access.
 // 4. A move changes who has access through the folders above. It needs the right to grant and
 //    revoke that access.
-// 5. A node row counts the grants and links on its node, so that nodes without any need no search.
-//    Expired ones are counted until their room is needed.
+// 5. An item row counts the grants and links on its item, so that items without any need no search.
+//    Expired ones are counted until the limit is reached.
 extension Transaction {
     func grant(_ grant: GrantAccess) throws(Failure) -> DriveResult {
         let walk = try shareable(grant.node)
         guard let principalKey = grant.principal.keyBytes else {
             throw refusal(.principalMalformed)
         }
-        // A link's role is stored in the link. A grant on a node can only deny links.
+        // A link's role is stored in the link. A grant on an item can only deny links.
         guard grant.principal.kind != .link || grant.role == .denied && grant.tell == nil
         else { throw refusal(.principalMalformed) }
         if let domain = grant.principal.domain, Folding.hasTooNewCharacter(domain) {
@@ -99,7 +99,7 @@ extension Transaction {
         }
     }
 
-    /// Adds a copy of a node with these grants of the original. Other drives aren't notified.
+    /// Adds a copy of an item with these grants of the original. Other drives aren't notified.
     func add(
         _ node: NodeRow, _ entry: EntryRow, grants: [GrantRow]
     ) throws(Failure) -> DriveResult {
@@ -145,7 +145,8 @@ extension Transaction {
         guard walk.isInTree else { throw refusal(.noNode, node: walk.number) }
     }
 
-    /// Checks (1) and (2). Returns the actor's own right on the node.
+    /// Checks the actor's permission to grant (invariants 1 and 2). Returns the actor's own right
+    /// on the item.
     @discardableResult
     private func requireMayGive(_ role: AccessRole, on walk: Walk) throws(Failure) -> Right {
         let own = isOwner ? Right(role: .owner) : try grantedRight(on: walk)
@@ -184,7 +185,7 @@ extension Transaction {
         return false
     }
 
-    /// Checks that the actor may change or revoke this grant (1).
+    /// Checks that the actor may change or revoke this grant (invariant 1).
     private func requireMayChange(_ grant: GrantRow, on walk: Walk) throws(Failure) {
         let own = try requireMayGive(grant.role, on: walk)
         guard own.role == .owner || grant.isFirm != true else {
@@ -192,7 +193,7 @@ extension Transaction {
         }
     }
 
-    /// Whether the actor may give up this grant (3).
+    /// Whether the actor may give up this grant (invariant 3).
     private func mayGiveUp(_ grant: GrantRow, on walk: Walk) throws(Failure) -> Bool {
         guard grant.principal == .user(actor.user), grant.role != .denied else { return false }
         guard grant.isFirm == true else { return true }
@@ -200,7 +201,8 @@ extension Transaction {
         return rest.map { grant.role.includes($0.role) } ?? true
     }
 
-    /// Checks (4). `walk` is the node's current or former place, and `folder` is its destination.
+    /// Checks the actor's permission to move an item (invariant 4). `walk` is the item's current or
+    /// former location, and `folder` is its destination.
     func requireMayMove(_ walk: Walk, to folder: Walk) throws(Failure) {
         if isOwner { return }
         if try grantedRight(on: walk)?.role == .owner { return }
@@ -242,13 +244,13 @@ extension Transaction {
         }
     }
 
-    /// Updates the node's count of grants (5), and records the change in the feed.
+    /// Updates the item's count of grants (invariant 5), and records the change in the feed.
     private func changeAccess(
         of walk: Walk, grants change: Int, _ principal: Principal? = nil
     ) throws(Failure) -> DriveResult {
         var node = walk.node
         let count = Int(node.grantCount ?? 0) + change
-        // A copy takes over the denials of two nodes, so it may start above the limit.
+        // A copy takes over the denials of two items, so it may start above the limit.
         guard count <= limits.grantCountMax || change < 0 else {
             throw refusal(
                 .tooManyGrants, node: walk.number, limit: UInt64(limits.grantCountMax))
@@ -417,7 +419,7 @@ extension Transaction {
         return LinkAnswer(link: link)
     }
 
-    /// Removes all grants and links of a node that is swept.
+    /// Removes all grants and links of an item that is swept.
     func removeAccess(of number: UInt64, _ node: NodeRow) throws(Failure) {
         for token in try linkTokens(of: number) {
             try remove(keys.link(token))

@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// Lists the drive's shared nodes and their principals. Grant and link rows name their nodes, so the
+// Lists the drive's shared items and their principals. Grant and link rows name their items, so the
 // cost doesn't depend on the number of files.
 extension Transaction {
     func shares(_ query: SharesQuery) throws(Failure) -> SharesAnswer {
@@ -16,7 +16,7 @@ extension Transaction {
             }
             before = number
             rowCount += 1
-            // A deleted node may have left its grants to its copies.
+            // A deleted item may have left its grants to its copies.
             guard try node(number) != nil, case let walk = try walk(from: number), walk.isInTree
             else { continue }
             let shared = SharedNode(
@@ -32,7 +32,7 @@ extension Transaction {
         return answer
     }
 
-    /// The highest number of a node with grants or links.
+    /// The highest number of an item with grants or links.
     private func lastShared(before: UInt64?) throws(Failure) -> UInt64? {
         let start = before.map { (number) -> [UInt8] in
             var bytes: [UInt8] = []
@@ -45,7 +45,7 @@ extension Transaction {
                 (rest, _) throws(Failure) in
                 var reader = KeyReader(rest)
                 guard let number = reader.ordered() else {
-                    throw damaged("a shared node", keys.table(table) + rest)
+                    throw damaged("a shared item", keys.table(table) + rest)
                 }
                 last = max(last ?? 0, number)
                 return false

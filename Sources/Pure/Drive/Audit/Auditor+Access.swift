@@ -34,10 +34,10 @@ extension Auditor {
         var grantCount: UInt64 = 0
         try forEach(.grant) { (_, _, _) throws(Failure) in grantCount += 1 }
         if grantCount != counted || grantCount != rows.drive.grantCount ?? 0 {
-            report("\(grantCount) grants, \(counted) of them on nodes")
+            report("\(grantCount) grants, \(counted) of them on items")
         }
         try forEach(.link) { (_, _, _) throws(Failure) in linkCount -= 1 }
-        if linkCount != 0 { report("\(-linkCount) links of no node") }
+        if linkCount != 0 { report("\(-linkCount) links of no item") }
     }
 
     private func countGrants(on number: UInt64) throws(Failure) -> UInt32 {
@@ -74,7 +74,7 @@ extension Auditor {
         if count != rows.drive.deliveryCount ?? 0 { report("\(count) deliveries wait") }
         var sharedCount: UInt64 = 0
         try forEach(.shared) { (_, _, _) throws(Failure) in sharedCount += 1 }
-        if sharedCount != rows.drive.sharedCount ?? 0 { report("\(sharedCount) shared nodes") }
+        if sharedCount != rows.drive.sharedCount ?? 0 { report("\(sharedCount) shared items") }
         if try !rows.early().isEmpty { report("is made, and does not know what was shared before") }
     }
 

@@ -60,7 +60,7 @@ extension Auditor {
                 try rows.bytes(at: rows.keys.version(entry.node, version)) == nil,
                 try !isDoomed(entry.node)
             {
-                report("\(entry.node) is without its current version")
+                report("\(entry.node) lacks its current version")
             }
         }
     }
@@ -74,7 +74,7 @@ extension Auditor {
             if let aging = entry.aging {
                 count += 1
                 if try rows.bytes(at: rows.keys.aging(aging, entry.node)) == nil {
-                    report("\(entry.node) has old versions that nobody will sweep")
+                    report("\(entry.node) has old versions that no sweep will remove")
                 }
             }
             guard entry.kind == .file, try !isDoomed(entry.node) else { return }
@@ -85,7 +85,7 @@ extension Auditor {
         try expect(count, rowsIn: .aging)
     }
 
-    /// Whether the node is deleted. Its versions may be missing, because a sweep removes them
+    /// Whether the item is deleted. Its versions may be missing, because a sweep removes them
     /// first.
     private func isDoomed(_ node: UInt64) throws(Failure) -> Bool {
         try rows.walk(from: node).isDoomed

@@ -2,7 +2,7 @@ internal import KeyValue
 internal import Schema
 
 extension Auditor {
-    /// Checks that each tag and star has both of its rows, and that its node exists.
+    /// Checks that each tag and star has both of its rows, and that its item exists.
     func auditDetails() throws(Failure) {
         var tagCount = 0
         try forEach(.details) { (key, value, fullKey) throws(Failure) in
@@ -34,7 +34,7 @@ extension Auditor {
         }
     }
 
-    /// Checks invariant (1) of the search, and that comments belong to existing nodes.
+    /// Checks invariant 1 of the search, and that comments belong to existing items.
     func auditSearch() throws(Failure) {
         var wordCount = 0
         try forEach(.node) { (key, value, fullKey) throws(Failure) in
@@ -54,7 +54,7 @@ extension Auditor {
         try auditComments()
     }
 
-    /// Checks invariant (5) of the search.
+    /// Checks invariant 5 of the search.
     private func auditTypes() throws(Failure) {
         var typeCount = 0
         try forEach(.entry) { (_, value, fullKey) throws(Failure) in
@@ -69,7 +69,7 @@ extension Auditor {
         if typeCount != 0 { report("\(-typeCount) type rows too many") }
     }
 
-    /// Deleted nodes aren't counted, because a sweep removes their comments without updating the
+    /// Deleted items aren't counted, because a sweep removes their comments without updating the
     /// count.
     private func auditComments() throws(Failure) {
         var commentCount = 0
@@ -92,7 +92,7 @@ extension Auditor {
         if commentCount != 0 { report("\(commentCount) comments more than are counted") }
     }
 
-    /// Checks invariant (1) of the change feed, the audit rows and the notices.
+    /// Checks invariant 1 of the change feed, the audit rows and the notifications.
     func auditFeed() throws(Failure) {
         let drive = rows.drive
         try auditSequence(.change, ChangeRow.self, drive.changeFirst, drive.changeNext)

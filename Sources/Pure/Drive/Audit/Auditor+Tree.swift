@@ -2,15 +2,15 @@ internal import KeyValue
 internal import Schema
 
 extension Auditor {
-    /// Checks invariants (1) to (4) of nodes and entries.
+    /// Checks invariants 1 to 4 of items and entries.
     func auditTree() throws(Failure) {
         let nodeCount = try auditNodes()
         let entryCount = try auditEntries()
-        // The drive's count excludes the root, the trash and the folder of deleted nodes.
+        // The drive's count excludes the root, the trash and the folder of deleted items.
         if nodeCount != rows.drive.nodeCount + 3 {
-            report("\(nodeCount) nodes, counted \(rows.drive.nodeCount) of its own")
+            report("\(nodeCount) items, counted \(rows.drive.nodeCount) of its own")
         }
-        if nodeCount != entryCount { report("\(nodeCount) nodes, \(entryCount) entries") }
+        if nodeCount != entryCount { report("\(nodeCount) items, \(entryCount) entries") }
         try auditOrderRows()
     }
 
@@ -19,7 +19,7 @@ extension Auditor {
         try forEach(.node) { (key, value, fullKey) throws(Failure) in
             count += 1
             guard let number = key.ordered(), number < rows.drive.numberNext else {
-                return report("a node that was never numbered: \(fullKey)")
+                return report("an item that was never numbered: \(fullKey)")
             }
             let walk = try rows.walk(from: number)
             let entry = try rows.entry(of: walk)
@@ -28,7 +28,7 @@ extension Auditor {
                 report("\(number) is below \(top), no root")
             }
             if (walk.node.trashed != nil) != (walk.node.parent == WellKnown.trash) {
-                report("\(number) lies in \(walk.node.parent), marked otherwise")
+                report("\(number) is in \(walk.node.parent), but its trash mark disagrees")
             }
             if (entry.kind == .folder) != (entry.folder != nil) {
                 report("\(number) is half a folder")
@@ -63,7 +63,7 @@ extension Auditor {
             let node: NodeRow? = try rows.row(at: rows.keys.node(entry.node))
             let name = NameKey(stored: key.remainder())
             if node?.parent != parent || node.map({ rows.nameKey(of: entry.node, $0) }) != name {
-                report("the entry \(fullKey) is not where its node \(entry.node) is")
+                report("the entry \(fullKey) is not where its item \(entry.node) is")
             }
             if childCounts.last?.parent == parent {
                 childCounts[childCounts.count - 1].count += 1

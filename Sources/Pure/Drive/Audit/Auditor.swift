@@ -5,7 +5,7 @@ internal import Schema
 /// memory besides the problems that it finds.
 package final class Auditor {
     package private(set) var problems: [String] = []
-    /// More problems than this add no information.
+    /// The report is truncated after this many problems.
     private static let problemCountMax = 100
 
     /// The references to chunks that should exist.

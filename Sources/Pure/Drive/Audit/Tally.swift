@@ -11,7 +11,7 @@ struct Tally: Equatable {
         add(bytes.reduce(0) { Self.mixed($0 ^ UInt64($1)) }, times: times)
     }
 
-    /// Splitmix64's last steps.
+    /// The finalizer of SplitMix64.
     private static func mixed(_ number: UInt64) -> UInt64 {
         var mixed = number &+ 0x9E37_79B9_7F4A_7C15
         mixed = (mixed ^ mixed >> 30) &* 0xBF58_476D_1CE4_E5B9

@@ -1,9 +1,9 @@
 internal import KeyValue
 internal import Schema
 
-// The chunks that files consist of, for the chunk collector and for backups.
+// The chunks that files consist of, for garbage collection and for backups.
 extension Drive {
-    /// Reports references for the chunk collector, which must not miss any.
+    /// Reports references for garbage collection, which must not miss any.
     func references(
         _ query: ReferencesQuery, in state: some StoreReader
     ) throws(Failure) -> ReferencesAnswer {
@@ -21,7 +21,7 @@ extension Drive {
         return ReferencesAnswer(areReferenced: found)
     }
 
-    /// Lists referenced chunks, in order to find chunks that no node has.
+    /// Lists referenced chunks, in order to find chunks that no storage server has.
     func referencedChunks(
         _ query: ReferencedChunksQuery, in state: some StoreReader
     ) throws(Failure) -> ReferencedChunksAnswer {

@@ -3,8 +3,8 @@ internal import Schema
 
 // Uploads: manifests that no version uses yet.
 //
-// 1. An upload reserves its room when it begins, so every upload that begins can finish. An upload
-//    of unknown size reserves room with each page instead.
+// 1. An upload reserves its space when it begins, so every upload that begins can finish. An upload
+//    of unknown size reserves space with each page instead.
 // 2. Its chunks are referenced as soon as they are named, long before there is a version.
 // 3. An upload ends when it becomes a version, is cancelled, or expires; then its mark is removed.
 //    New chunks postpone the expiry. The owner may cancel any upload, because it uses the owner's
@@ -35,7 +35,7 @@ extension Transaction {
         return DriveResult(upload: number)
     }
 
-    /// Resolves a node that the actor may upload to.
+    /// Resolves an item that the actor may upload to.
     private func extendable(_ place: NodeReference) throws(Failure) -> Walk {
         if try hasUploadLink(to: place) { return try walk(from: resolved(place)) }
         let walk = try visible(place)
@@ -46,7 +46,8 @@ extension Transaction {
 
     func addChunks(_ add: AddChunks) throws(Failure) -> DriveResult {
         var (manifest, mark) = try upload(add.upload)
-        if !isOwner { _ = try extendable(NodeReference(number: mark.node)) }  // (5)
+        // Invariant 5: needs edit access.
+        if !isOwner { _ = try extendable(NodeReference(number: mark.node)) }
         guard add.page == manifest.pageCount, add.page < limits.pageCountOfManifestMax else {
             throw refusal(.uploadPage, value: UInt64(add.page), limit: UInt64(manifest.pageCount))
         }
@@ -85,10 +86,11 @@ extension Transaction {
         return DriveResult(upload: add.upload)
     }
 
-    /// Marks a chunk as arrived (6). Does nothing if the chunk isn't missing.
+    /// Marks a chunk as arrived (invariant 6). Does nothing if the chunk isn't missing.
     func receive(_ receive: ReceiveChunk) throws(Failure) -> DriveResult {
         var (manifest, mark) = try upload(receive.upload)
-        if !isOwner { _ = try extendable(NodeReference(number: mark.node)) }  // (5)
+        // Invariant 5: needs edit access.
+        if !isOwner { _ = try extendable(NodeReference(number: mark.node)) }
         guard receive.page < manifest.pageCount else {
             throw refusal(
                 .uploadPage, value: UInt64(receive.page), limit: UInt64(manifest.pageCount))
@@ -165,7 +167,7 @@ extension Transaction {
         return answer
     }
 
-    /// Ends an upload and removes its mark (3).
+    /// Ends an upload and removes its mark (invariant 3).
     func end(
         _ number: UInt64, _ manifest: ManifestRow, _ mark: UploadMark, versionCount: UInt64
     ) throws(Failure) {
@@ -179,7 +181,7 @@ extension Transaction {
         if versionCount == 0 { try doom(manifest: number) }
     }
 
-    // MARK: What versions do with manifests
+    // MARK: Manifests of versions
 
     func share(manifest number: UInt64) throws(Failure) {
         var manifest = try manifest(number)
@@ -200,7 +202,7 @@ extension Transaction {
         try doom(manifest: number)
     }
 
-    /// Makes a manifest that one version uses.
+    /// Creates a manifest that one version uses.
     func makeManifest(of data: [UInt8]) throws(Failure) -> UInt64 {
         let number = takeNumber()
         try put(
@@ -267,9 +269,9 @@ extension Transaction {
         return KnownChunksAnswer(areKnown: known)
     }
 
-    /// Whether a saved file has the chunk. Incomplete uploads don't count, because anybody can name
-    /// any chunk in one. Past the budget of rows a chunk may count as unknown, and the client sends
-    /// it again.
+    /// Whether a saved file has the chunk. Incomplete uploads don't count, because a client can
+    /// name any chunk in one. Past the budget of rows a chunk may count as unknown, and the client
+    /// sends it again.
     private func isSaved(
         _ chunk: ArraySlice<UInt8>, _ rowCountLeft: inout Int
     ) throws(Failure) -> Bool {

@@ -8,10 +8,10 @@ internal import Schema
 // 2. A save that is based on an outdated version overwrites nothing. It becomes a conflicted copy
 //    beside the file, with the same access.
 // 3. A version is removed when it is neither among the last hundred nor younger than thirty days,
-//    or when it is older than a year. The current version and versions that are kept for ever
-//    always stay. A version's age counts from when the next one replaced it, so saving over an old
-//    file loses nothing. Each save removes a few expired versions. A sweep removes the rest, at the
-//    time that is stored in the entry and in an aging row.
+//    or when it is older than a year. The current version and versions that are kept forever always
+//    stay. A version's age counts from when the next one replaced it, so saving over an old file
+//    loses nothing. Each save removes a few expired versions. A sweep removes the rest, at the time
+//    that is stored in the entry and in an aging row.
 // 4. So a version that an editor overwrites can be restored. Only an owner may delete a version, or
 //    stop keeping one.
 // 5. Viewers see only the current version, so sharing a file doesn't reveal content that was
@@ -19,7 +19,7 @@ internal import Schema
 extension Transaction {
     // MARK: Contents
 
-    /// Makes a version from a command's content, and charges it to the quota.
+    /// Creates a version from a command's content, and charges it to the quota.
     func version(of content: Content, modified: UInt64) throws(Failure) -> VersionRow {
         var version = VersionRow(
             byteCount: 0, created: time, user: actor.user, device: actor.device,
@@ -61,7 +61,7 @@ extension Transaction {
         else { throw refusal(.checkTooOld) }
     }
 
-    /// Makes another version with the same content. The caller charges the quota.
+    /// Creates another version with the same content. The caller charges the quota.
     func shared(_ original: VersionRow) throws(Failure) -> VersionRow {
         var version = original
         version.created = time
@@ -136,7 +136,7 @@ extension Transaction {
             }
             try put(bytes: [], at: keys.kept(walk.number, keep.version))
         } else {
-            try require(.owner, on: walk)  // (4)
+            try require(.owner, on: walk)  // Invariant 4: owners only.
             try remove(keys.kept(walk.number, keep.version))
         }
         try updateAging(of: walk, entry)
@@ -145,7 +145,7 @@ extension Transaction {
 
     func delete(_ delete: DeleteVersion) throws(Failure) -> DriveResult {
         let (walk, entry) = try editableFile(delete.node)
-        try require(.owner, on: walk)  // (4)
+        try require(.owner, on: walk)  // Invariant 4: owners only.
         guard delete.version != entry.version else {
             throw refusal(.versionCurrent, node: walk.number, value: delete.version)
         }
@@ -209,7 +209,7 @@ extension Transaction {
 
     // MARK: Retention
 
-    /// Removes expired versions (3). The caller writes the entry.
+    /// Removes expired versions (invariant 3). The caller writes the entry.
     func prune(_ entry: inout EntryRow) throws(Failure) {
         guard try !isAgingKnown(&entry) else { return }
         let (old, next) = try agingVersions(of: entry, countMax: limits.prunedVersionCount)
@@ -249,7 +249,7 @@ extension Transaction {
         let current = entry.version ?? 0
         let kept = try keptVersions(of: entry.node)
         var (old, next) = ([] as [UInt64], nil as UInt64?)
-        /// The previous version, unless it is kept for ever. Its age counts from the next one.
+        /// The previous version, unless it is kept forever. Its age counts from the next one.
         var last: UInt64?
         let prefix = keys.versions(of: entry.node)
         try scan(prefix) { (rest, value) throws(Failure) in
@@ -295,7 +295,7 @@ extension Transaction {
 
     func versions(_ query: VersionsQuery) throws(Failure) -> VersionsAnswer {
         let walk = try visible(query.node)
-        try require(.editor, on: walk)  // (5)
+        try require(.editor, on: walk)  // Invariant 5: viewers see no history.
         let entry = try entry(of: walk)
         guard entry.kind == .file else { throw refusal(.notAFile, node: walk.number) }
         let kept = try keptVersions(of: walk.number)
@@ -335,7 +335,7 @@ extension Transaction {
             return ManifestAnswer(
                 version: 0, byteCount: 0, chunks: [], pageCount: 0, page: 0, start: 0, item: item)
         }
-        if number != entry.version { try require(.editor, on: walk) }  // (5)
+        if number != entry.version { try require(.editor, on: walk) }  // Invariant 5.
         let version = try storedVersion(number, of: walk.number)
         var answer = ManifestAnswer(
             version: number, byteCount: version.byteCount, chunks: [], pageCount: 1,

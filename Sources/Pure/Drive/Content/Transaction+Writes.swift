@@ -8,7 +8,7 @@ package import Schema
 // 2. Permissions are checked first, so conditions reveal nothing about a hidden file's versions.
 // 3. An upload-only link sees every name as absent. Its result doesn't depend on the other files.
 extension Transaction {
-    /// What a write finds at its destination.
+    /// The state of a write's destination.
     private enum Destination {
         case absent(name: String, OnClash)
         case file(Walk, EntryRow)
@@ -61,7 +61,7 @@ extension Transaction {
             return .file(walk, entry)
         }
         if try hasUploadLink(to: node) {
-            return .absent(name: try Names.checked(given), .rename)  // (3)
+            return .absent(name: try Names.checked(given), .rename)  // Invariant 3.
         }
         let folder = try editableFolder(node)
         let name = try Names.checked(given)
@@ -83,7 +83,7 @@ extension Transaction {
             guard conditions.allSatisfy(\.isNegated) else { throw refusal(.changed, name: name) }
             return false
         case .taken(let name):
-            // No tag matches (2).
+            // No tag matches (invariant 2).
             guard conditions.allSatisfy({ $0.isAny != $0.isNegated }) else {
                 throw refusal(.changed, name: name)
             }

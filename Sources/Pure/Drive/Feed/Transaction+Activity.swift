@@ -1,8 +1,8 @@
 internal import KeyValue
 internal import Schema
 
-// The activity of a node, a folder or a person: the feed, read backwards. It has no rows of its
-// own, so it adds no cost to changes. Each page examines a bounded part of the feed.
+// The activity of an item, a folder or a user: the feed, read backwards. It has no rows of its own,
+// so it adds no cost to changes. Each page examines a bounded part of the feed.
 extension Transaction {
     func activity(_ query: ActivityQuery) throws(Failure) -> ActivityAnswer {
         try requireFeed()
@@ -24,7 +24,7 @@ extension Transaction {
             }
             if let node = query.node, change.node != node, change.parent != node { continue }
             if let user = query.user, change.user != user { continue }
-            // Only the owner sees changes of deleted or inaccessible nodes.
+            // Only the owner sees changes of deleted or inaccessible items.
             guard try isShown(change.node) else { continue }
             answer.changes.append(Change(sequence: next, change: try shown(change)))
         }

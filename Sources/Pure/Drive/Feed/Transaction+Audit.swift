@@ -7,7 +7,7 @@ internal import Schema
 // 2. The last `Limits.auditCountMax` rows are kept, for `Limits.auditTime`. Each new row removes
 //    two that are too old.
 // 3. A row is written by the command that it describes, and never changes.
-// 4. Downloads by links have a trail of their own, so that visitors can't push out other rows.
+// 4. Downloads by links have a trail of their own, so that guests can't push out other rows.
 extension Transaction {
     func audit(_ kind: DriveAuditKind, _ number: UInt64? = nil, _ node: NodeRow? = nil)
         -> DriveAuditRow
@@ -68,7 +68,7 @@ private enum Trail {
 }
 
 extension DriveRow {
-    /// The oldest row of a trail that is kept, and the next to come.
+    /// The sequences of a trail's oldest stored row and of its next row.
     fileprivate subscript(trail: Trail) -> (first: UInt64, next: UInt64) {
         get {
             trail == .downloads

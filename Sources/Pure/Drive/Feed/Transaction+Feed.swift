@@ -8,12 +8,12 @@ package import Schema
 // 3. Each folder records the latest change below it, because clients detect changes by the ETags of
 //    folders. Writing every ancestor would make small changes expensive. So changes are *raised* to
 //    the ancestors in batches, and answers add the changes that aren't raised yet.
-// 4. Actors other than the owner see each change with the node's current name and folder, never
-//    those from before it was shared. A client that has read all changes knows where every node is.
+// 4. Actors other than the owner see each change with the item's current name and folder, never
+//    those from before it was shared. A client that has read all changes knows where every item is.
 // 5. A restore or a rollback makes the feed reuse sequences, but at later times. So a cursor names
 //    the time of its change, and a cursor from a discarded history is refused as `rewound`.
 extension Transaction {
-    /// Returns the change's sequence, which is the node's new revision.
+    /// Returns the change's sequence, which is the item's new revision.
     func record(
         _ kind: ChangeKind, _ number: UInt64, _ node: NodeRow, parentBefore: UInt64? = nil,
         version: UInt64? = nil, principal: Principal? = nil
@@ -28,7 +28,8 @@ extension Transaction {
         return sequence
     }
 
-    /// Maintains (2) and (3) at the end of a command.
+    /// Trims the feed and propagates changes to ancestors at the end of a command (invariants 2 and
+    /// 3).
     func finishFeed() throws(Failure) {
         // Changes must be raised before they leave the feed.
         let countMax = min(limits.raisedChangeCount, limits.changeCountMax / 2)
@@ -47,8 +48,8 @@ extension Transaction {
         }
     }
 
-    /// The latest unraised change below each folder. If a node has left a folder since, that folder
-    /// has a later change of its own.
+    /// The latest unraised change below each folder. If an item has left a folder since, that
+    /// folder has a later change of its own.
     func changesToRaise() throws(Failure) -> [UInt64: UInt64] {
         var latest: [UInt64: UInt64] = [:]
         var sequence = drive.changeNext - 1
@@ -71,7 +72,7 @@ extension Transaction {
         return latest
     }
 
-    /// Adds the unraised changes to the items of an answer (3).
+    /// Adds the unraised changes to the items of an answer (invariant 3).
     func raiseChanges(in items: inout [Item]) throws(Failure) {
         let latest = try changesToRaise()
         for place in items.indices {
@@ -117,7 +118,8 @@ extension Transaction {
         sequence == 0 ? drive.created : try row(ChangeRow.self, at: keys.change(sequence))?.time
     }
 
-    /// Refuses a cursor unless its change is known to be part of this drive's history (5).
+    /// Refuses a cursor unless its change is known to be part of this drive's history (invariant
+    /// 5).
     private func requireChange(_ sequence: UInt64, at seen: UInt64) throws(Failure) {
         if let found = try timeOfChange(sequence) {
             guard found == seen else { throw refusal(.rewound) }
@@ -139,7 +141,7 @@ extension Transaction {
         }
     }
 
-    /// The change as it is shown to an actor who may see the node (4).
+    /// The change as it is shown to an actor who may see the item (invariant 4).
     func shown(_ change: ChangeRow) throws(Failure) -> ChangeRow {
         guard !isOwner, let node = try self.node(change.node) else { return change }
         var change = change
@@ -148,8 +150,8 @@ extension Transaction {
         return change
     }
 
-    /// The change as the actor may see it. A node that the actor has lost access to appears as
-    /// gone; other invisible nodes give nil.
+    /// The change as the actor may see it. An item that the actor has lost access to appears as
+    /// gone; other invisible items give nil.
     private func visibleChange(_ change: ChangeRow) throws(Failure) -> ChangeRow? {
         guard !isOwner else { return change }
         let node = try self.node(change.node)
@@ -159,7 +161,7 @@ extension Transaction {
             kind: .deleted, node: change.node, parent: 0, name: "", time: change.time, user: 0)
     }
 
-    /// Whether the actor could see the node before this change and can't any more: the node was
+    /// Whether the actor could see the item before this change and can't any more: the item was
     /// theirs, or was in a folder that they still see.
     private func hasLostSight(of change: ChangeRow, _ node: NodeRow?) throws(Failure) -> Bool {
         switch change.kind {
@@ -190,6 +192,6 @@ extension Transaction {
 }
 
 extension ChangesQuery {
-    /// Asks only where the feed ends.
+    /// This query only finds the end of the feed.
     package static let end = ChangesQuery(after: .max, countMax: 0)
 }

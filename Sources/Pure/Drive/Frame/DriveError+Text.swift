@@ -7,7 +7,7 @@ extension DriveErrorCode {
         case .malformed: "malformed"
         case .noDrive: "no_drive"
         case .driveExists: "drive_exists"
-        case .noNode: "no_node"
+        case .noNode: "no_item"
         case .noReference: "no_reference"
         case .notAFolder: "not_a_folder"
         case .notAFile: "not_a_file"

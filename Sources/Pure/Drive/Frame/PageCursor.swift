@@ -2,15 +2,15 @@ internal import KeyValue
 internal import Schema
 
 /// The end of a page, as it is given to the caller. A cursor names either a row that the caller has
-/// seen, or a node by its number. So it never reveals a name that the caller may not see.
+/// seen, or an item by its number. So it never reveals a name that the caller may not see.
 ///
-///     0 | the rest of the key of the last row, whose node was shown
-///     1 | number | revision | place            of the last node, which was not
+///     0 | the rest of the key of the last row, whose item was shown
+///     1 | number | revision | place            of the last item, which was not
 ///
-/// The place says which of the node's rows was last, if the node has several.
+/// The position identifies the item's last returned row, if the item has several rows.
 ///
-/// The first form is always valid. The second finds its position through the node's own rows. It is
-/// refused as invalid once the node has changed, because the position may have changed too.
+/// The first form is always valid. The second finds its position through the item's own rows. It is
+/// refused as invalid once the item has changed, because the position may have changed too.
 enum PageCursor {
     case shown(ArraySlice<UInt8>)
     case hidden(UInt64, revision: UInt64, place: UInt8 = 0)

@@ -7,8 +7,8 @@ internal import Schema
 ///    command was accepted: a refusal at any point leaves no trace.
 /// 2. The result depends on the command, its index, its time and the rows, and on nothing else.
 ///
-/// Its parts are extensions, one for each idea: the tree, the feed and so on. The transaction is a
-/// class, because all these extensions share it. It lives as long as its command.
+/// Each feature, such as the tree or the feed, is an extension. The transaction is a class, because
+/// all these extensions share it. It lives as long as its command.
 final class Transaction: TypedRows {
     typealias Refusal = DriveError
 
@@ -21,12 +21,12 @@ final class Transaction: TypedRows {
     /// The number that each operation has created, so that later operations can refer to it.
     var made: [UInt64?] = []
     /// Grants examined so far. Moves count those above the old and new places, and copies those on
-    /// the copied nodes.
+    /// the copied items.
     var comparedGrantCount = 0
     /// Whether the limits on changed rows and on lookups apply. Sweeps and auditors are exempt: a
     /// sweep limits its own work, and a refused one would block all later sweeps of the shard.
     var hasBudget = true
-    /// When the gateway found the command's chunks stored.
+    /// The time at which the gateway verified that the command's chunks are stored.
     var checked: UInt64?
     /// The earliest time at which this command needs a sweep.
     var sweepWanted: UInt64?
@@ -46,10 +46,10 @@ final class Transaction: TypedRows {
     /// States of a drive that most commands refuse.
     struct Unusual: OptionSet {
         let rawValue: Int
-        /// Not created yet.
+        /// The drive isn't created yet.
         static let unmade = Unusual(rawValue: 1)
         static let deleted = Unusual(rawValue: 2)
-        /// For auditors.
+        /// This shard doesn't serve the drive's slot. Only auditors allow that.
         static let notServed = Unusual(rawValue: 4)
     }
 
@@ -239,9 +239,9 @@ final class Transaction: TypedRows {
         workspace.rows.remove(key)
     }
 
-    // MARK: Nodes and entries
+    // MARK: Items and entries
 
-    /// `isOnTheWay` marks an ancestor of another node. Ancestors are read often, so they are cached
+    /// `isOnTheWay` marks an ancestor of another item. Ancestors are read often, so they are cached
     /// in decoded form.
     func node(_ number: UInt64, isOnTheWay: Bool = false) throws(Failure) -> NodeRow? {
         if let changed = workspace.nodes[number] { return changed }

@@ -3,14 +3,14 @@ internal import Schema
 
 /// The changes of a transaction, and the memory for them.
 ///
-/// Nodes and entries are kept as messages beside their bytes, because most commands read their own
+/// Items and entries are kept as messages beside their bytes, because most commands read their own
 /// changes once or twice more.
 final class Workspace {
     let rows = ChangedRows()
     let coder = RowCoder()
-    /// Changed nodes by number; nil for a removed node.
+    /// Changed items by number; nil for a removed item.
     var nodes: [UInt64: NodeRow?] = [:]
-    /// Changed entries by node number; nil for an entry that was taken out of its folder.
+    /// Changed entries by item number; nil for an entry that was taken out of its folder.
     var entries: [UInt64: EntryRow?] = [:]
     /// The changed keys in tables that `Ancestors` caches.
     var knownKeys: [[UInt8]] = []

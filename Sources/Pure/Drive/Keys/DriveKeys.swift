@@ -1,50 +1,51 @@
 package import KeyValue
 internal import Schema
 
-/// Where every row of a drive lies. A key begins with
+/// The keys of all rows of a drive. A key begins with
 ///
 ///     1 | drive (8) | table (1)
 ///
-/// and goes on, by table, with what stands left of the arrow (numbers in few bytes, in order):
+/// and continues, depending on the table, with the parts left of the arrow. Numbers use a compact,
+/// order-preserving encoding:
 ///
 ///     0  drive                                   → DriveRow
-///     1  node     | node                         → NodeRow
+///     1  item     | item                         → NodeRow
 ///     2  entry    | parent | name key            → EntryRow
 ///     3  order    | parent | order (1) | sort key | name key → nothing
-///     4  details  | node                         → DetailsRow
-///     5  tagged   | folded tag | 0 | node        → nothing
-///     6  starred  | node | user                  → nothing
-///     7  stars    | user (8) | node              → nothing
+///     4  details  | item                         → DetailsRow
+///     5  tagged   | folded tag | 0 | item        → nothing
+///     6  starred  | item | user                  → nothing
+///     7  stars    | user (8) | item              → nothing
 ///     8  change   | sequence                     → ChangeRow
 ///     9  version  | file | number                → VersionRow
-///    10  kept     | file | number                → nothing: kept for ever
+///    10  kept     | file | number                → nothing: kept forever
 ///    11  manifest | number                       → ManifestRow
 ///    12  page     | manifest | page              → ManifestPage
 ///    13  expiring | time (8) | upload            → nothing
 ///    14  doomed   | manifest                     → nothing: to be swept
-///    15  grant    | node | principal             → GrantRow
+///    15  grant    | item | principal             → GrantRow
 ///    16  link     | token hash (32)              → LinkRow
-///    17  linked   | node | token hash (32)       → nothing
-///    18  word     | folded word | 0 | node       → nothing
-///    19  comment  | node | number                → CommentRow
+///    17  linked   | item | token hash (32)       → nothing
+///    18  word     | folded word | 0 | item       → nothing
+///    19  comment  | item | number                → CommentRow
 ///    20  device   | device (8)                   → DeviceRow
 ///    21  aging    | time (8) | file              → nothing: when a version is too old
-///    22  outgoing | drive (8)                    → the last sequence that the other was told
-///    23  incoming | drive (8)                    → series (8) | sequence: the last that was taken
-///    24  shared   | drive (8) | node             → SharedRow
-///    25  early    | drive (8) | node             → DeliveryRow: until the drive is made
+///    22  outgoing | drive (8)                    → the last sequence sent to that drive
+///    23  incoming | drive (8)                    → series (8) | sequence: the last one accepted
+///    24  shared   | drive (8) | item             → SharedRow
+///    25  early    | drive (8) | item             → DeliveryRow: until the drive is created
 ///    30  audit    | sequence                     → DriveAuditRow
 ///    31  notice   | sequence                     → NoticeRow
-///    32  download | sequence                     → DriveAuditRow: who came by a link
+///    32  download | sequence                     → DriveAuditRow: a download through a link
 ///    33  data     | manifest                     → the bytes of a small file
 ///    34  request  | user (8) | id (16)           → RequestRow
 ///    35  answered | time (8) | user (8) | id (16) → nothing: the owner's requests, oldest first
-///    36  copied   | node                         → how many conflicted copies it has
-///    37  typed    | "audio", "image", "video" | 0 | node → nothing
+///    36  copied   | item                         → how many conflicted copies it has
+///    37  typed    | "audio", "image", "video" | 0 | item → nothing
 ///    38  guest answered | user (8) | time (8) | user (8) | id (16) → nothing: others' requests
 ///    39  guest requests | user (8)               → how many requests that user has
 ///
-/// Beside them, for the shard as a whole:
+/// These keys belong to the shard as a whole:
 ///
 ///     2 | chunk (32) | rest of a key             → nothing: the version or page there refers to it
 ///     3 | time (8) | drive (8)                   → nothing: when the drive is to be swept
@@ -52,7 +53,7 @@ internal import Schema
 ///     5 | slot (2)                               → SlotRow
 ///     6 | slot (2) | note (8)                    → the key of a row that has changed
 ///
-/// A drive's slot is the upper 12 bits of its id, so the drives of a slot lie side by side.
+/// A drive's slot is the upper 12 bits of its id, so the drives of a slot are adjacent.
 package struct DriveKeys: Sendable {
     package enum Table: UInt8, CaseIterable, Sendable {
         case drive = 0

@@ -3,10 +3,10 @@
 /// Unicode normalisation and case folding.
 ///
 /// Uses the standard library's normalisation through its SPI, because it is not public API yet;
-/// Foundation's would pull in ICU. Unicode guarantees that both give the same result for every
+/// Foundation's would pull in ICU. Unicode guarantees that both give the same result forevery
 /// character up to `Limits.unicodeVersionMax`, also in later versions.
 enum Folding {
-    /// In normalisation form C.
+    /// The text in Unicode normalisation form C.
     static func normalised(_ text: String) -> String {
         guard !isASCII(text) else { return text }
         var scalars = String.UnicodeScalarView()

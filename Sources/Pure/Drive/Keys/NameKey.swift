@@ -5,7 +5,7 @@ internal import KeyValue
 ///
 ///     folded name | 0 | name, unless it equals the folded one
 ///
-/// In the trash, a node's time and number take the place of the name.
+/// In the trash, an item's time and number take the place of the name.
 struct NameKey: Hashable {
     let bytes: [UInt8]
 

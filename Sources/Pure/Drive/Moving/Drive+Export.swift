@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// The rows that the source of a move exports, piece by piece (`SlotTransaction`).
+// The rows that the source of a move exports, batch by batch (`SlotTransaction`).
 extension Drive {
     func export(_ query: ExportQuery, from state: some StoreReader) throws(Failure) -> ExportAnswer
     {

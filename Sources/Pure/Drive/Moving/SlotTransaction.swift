@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-/// The rows of a slot while a step of its move is taken.
+/// A transaction on a slot's rows, for one step of a move.
 ///
 /// A slot moves from one shard to another while it is served. At the source it goes
 ///
@@ -17,15 +17,15 @@ internal import Schema
 /// gets a note. Then the rows with notes are copied, as they are by then, until few notes are left.
 /// The slot is frozen only while these last rows are copied.
 ///
-/// 1. Never do two shards serve a slot: the destination begins after the source has stopped and the
-///    slot table names the destination.
-/// 2. The destination knows how far the copy is, and each piece says between which two positions it
-///    belongs. So a late or repeated piece changes nothing, and two leaders may drive the same
+/// 1. Two shards never serve a slot at once: the destination begins after the source has stopped
+///    and the slot table names the destination.
+/// 2. The destination knows the copy's progress, and each batch says between which two positions it
+///    belongs. So a late or repeated batch changes nothing, and two leaders may drive the same
 ///    move.
 /// 3. Notes are numbered from 1 in each move. A row that changed after it was copied has a later
 ///    note, so after the last note the destination has what the source has.
 /// 4. A step names its move. A slot takes part in moves with growing numbers only. Steps of earlier
-///    moves change nothing, and neither do steps that would undo a finished move. Giving up a move
+///    moves change nothing, and neither do steps that would undo a finished move. Aborting a move
 ///    keeps its number, so that a late first step can't start it again.
 /// 5. Rows that belong to the shard, not to a drive, aren't copied: references to chunks and due
 ///    sweeps follow from the copied rows.
@@ -86,7 +86,7 @@ final class SlotTransaction: TypedRows {
                 row.state = .serving
                 row.other = nil
             }
-        // (4).
+        // Invariant 4: an aborted move keeps its number.
         case (.keep, .serving) where step.move > known: try change { $0.move = step.move }
         case (.takeIn, nil),
             (.takeIn, .moved) where step.move > known:
@@ -103,7 +103,7 @@ final class SlotTransaction: TypedRows {
                 row.state = .clearing
                 row.position = nil
             }
-        // (4).
+        // Invariant 4: an aborted move keeps its number.
         case (.giveUp, nil):
             try put(
                 SlotRow(
@@ -171,7 +171,7 @@ final class SlotTransaction: TypedRows {
 
     // MARK: Importing
 
-    /// Imports a piece if it continues the copy (2).
+    /// Imports a batch if it continues the copy (invariant 2).
     func take(_ piece: ImportRows) throws(Failure) {
         guard var row, row.state == .importing, row.move == piece.move,
             row.position == piece.from
@@ -187,7 +187,7 @@ final class SlotTransaction: TypedRows {
         try put(row)
     }
 
-    /// Replaces a row, and updates the shard's rows that are derived from it (5).
+    /// Replaces a row, and updates the shard's rows that are derived from it (invariant 5).
     private func replace(_ key: [UInt8], with value: [UInt8]?) throws(Failure) {
         let old = try bytes(at: key)
         guard let place = DriveKeys.Place(key) else { throw damaged("a key", key) }

@@ -1,6 +1,6 @@
 package import KeyValue
 
-/// How many deliveries a drive has sent to, and taken from, each other drive.
+/// The number of deliveries that a drive has sent to, and accepted from, each other drive.
 package struct DeliveryCounts: Equatable, Sendable {
     package private(set) var sent: [UInt64: UInt64] = [:]
     package private(set) var heard: [UInt64: UInt64] = [:]

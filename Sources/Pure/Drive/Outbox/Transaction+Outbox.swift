@@ -3,15 +3,15 @@ internal import Schema
 
 // Deliveries between drives, which may be in different shards: an item was shared with the owner of
 // the other drive, or isn't shared any more. Access never depends on them. Groups and domains have
-// a drive only for these lists, which nobody creates.
+// a drive only for these lists, and that drive is never created.
 //
 // 1. The command that causes a delivery writes it, under the next sequence of the two drives. It
 //    stays until it is cleared.
 // 2. The other drive takes each sequence once, and only after the one before it. The leader of the
 //    source's shard delivers first and clears then, and may repeat both.
 // 3. A drive takes deliveries for its owner and skips those for others.
-// 4. Deliveries may arrive before the other drive is created. They are taken in order all the same,
-//    and the last one about each node is kept for the owner to come.
+// 4. Deliveries may arrive before the other drive is created. They are still accepted in order, and
+//    the last one about each item is kept for the future owner.
 // 5. While `deliveryCountMax` deliveries wait, grants are refused; revoking never is.
 //
 // A shard that was recovered from a lost quorum may continue from an earlier state
@@ -21,9 +21,9 @@ internal import Schema
 // 6. A sequence is unique only within its series, which is one shard in one epoch. A recovery
 //    begins a new epoch, and a move leads to another shard.
 // 7. A delivery of another series, or one that comes too early, is refused with the target's
-//    position. The source's leader reads again what waits and names that position; the delivery is
-//    taken if the target is still there. No shard has to know which deliveries were lost, or which
-//    series is newer.
+//    position. The source's leader rereads the pending deliveries and names that position; the
+//    delivery is taken if the target is still there. No shard has to know which deliveries were
+//    lost, or which series is newer.
 // 8. Deliveries that a recovery lost aren't repeated. The other drive's list may lack a shared
 //    item, or show one that isn't shared any more, until it is granted or revoked again.
 extension Transaction {
@@ -50,7 +50,7 @@ extension Transaction {
         if isSameSeries, next.sequence <= last.sequence { return }
         let isNext = next.sequence &- 1 == last.sequence && (isSameSeries || last.sequence == 0)
         guard isNext || delivery.after == last else {
-            throw refusal(.deliveryGap, value: last.series, limit: last.sequence)  // (7)
+            throw refusal(.deliveryGap, value: last.series, limit: last.sequence)  // Invariant 7.
         }
         try put(next, at: key)
         if drive.isMade {
@@ -84,7 +84,7 @@ extension Transaction {
         drive.sharedCount = count == 0 ? nil : count
     }
 
-    /// Keeps a delivery for a drive that isn't created yet (4).
+    /// Keeps a delivery for a drive that isn't created yet (invariant 4).
     private func keep(_ delivery: DeliveryRow, from source: UInt64) throws(Failure) {
         let key = keys.early(source, delivery.node)
         let wasThere = try bytes(at: key) != nil

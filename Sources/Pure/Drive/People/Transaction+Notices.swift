@@ -1,13 +1,13 @@
 internal import KeyValue
 internal import Schema
 
-// Notices for a drive's owner. Clients that need them at once wait for a change of the drive row,
-// as they do for the feed.
+// Notifications for a drive's owner. Clients that need them at once wait for a change of the drive
+// row, as they do for the feed.
 //
 // 1. Sequences are counted from 1, without gaps, from `noticeFirst` to before `noticeNext`.
 // 2. The last `Limits.noticeCountMax` are kept, whether they were seen or not.
 // 3. Any account may request access. Repeated requests and floods are dropped without an error,
-//    since an error would show that a node exists.
+//    since an error would show that an item exists.
 extension Transaction {
     func notify(_ notice: NoticeRow) throws(Failure) {
         let sequence = drive.noticeNext ?? 1
@@ -26,11 +26,12 @@ extension Transaction {
         try notify(NoticeRow(kind: .quota, time: time))
     }
 
-    /// The limit on one account's unseen requests among the last `searchedNoticeCount` notices.
+    /// The limit on one account's unseen requests among the last `searchedNoticeCount`
+    /// notifications.
     private static let requestCountMax = 10
     private static let searchedNoticeCount: UInt64 = 100
 
-    /// Asks the owner for access (3).
+    /// Asks the owner for access (invariant 3).
     func requestAccess(_ request: RequestAccess) throws(Failure) -> DriveResult {
         guard actor.user != 0, !isOwner else { return DriveResult() }
         let last = (drive.noticeNext ?? 1) - 1

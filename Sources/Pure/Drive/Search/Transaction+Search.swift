@@ -3,16 +3,16 @@ internal import Schema
 
 // Search by the words of names and by tags.
 //
-// 1. Each node that isn't deleted has a row for each word of its name. These rows change when the
-//    node is linked or unlinked, so a search is never out of date.
-// 2. A search finds only nodes in the tree that the actor may see, and none twice.
+// 1. Each item that isn't deleted has a row for each word of its name. These rows change when the
+//    item is linked or unlinked, so a search is never out of date.
+// 2. A search finds only items in the tree that the actor may see, and none twice.
 // 3. A sorted search first collects all results, up to a bound, and reports if there are more.
 // 4. With several words, the rarest is looked up, and the resulting names are checked for the
 //    others.
-// 5. Each picture, video and audio file has a row for its type. So a few photos among a million
-//    other files are found at once.
+// 5. Each image, video and audio file has a row for its type. So a few photos among a million other
+//    files are found at once.
 extension Transaction {
-    /// Updates the words of a node. `before` is nil for a new node, `after` for a deleted one.
+    /// Updates the words of an item. `before` is nil for a new item, `after` for a deleted one.
     func index(_ number: UInt64, _ before: NodeRow?, _ after: NodeRow?) throws(Failure) {
         let (old, new) = (indexedWords(of: before), indexedWords(of: after))
         for word in old where !new.contains(word) { try remove(keys.word(word, number)) }
@@ -26,7 +26,7 @@ extension Transaction {
         return Words.words(of: node.name)
     }
 
-    /// Updates a node's type row (5).
+    /// Updates an item's type row (invariant 5).
     func indexType(of number: UInt64, _ before: String?, _ after: String?) throws(Failure) {
         let (old, new) = (before.flatMap(Self.indexedStart), after.flatMap(Self.indexedStart))
         guard old != new else { return }
@@ -117,7 +117,7 @@ extension Transaction {
                 item: { (_, number, node) throws(Failure) in try found(number, node, query) })
         }
         guard query.hasFilter else { throw refusal(.searchEmpty) }
-        // A query with filters only returns the newest nodes first.
+        // A query with filters only returns the newest items first.
         if let start = query.type.flatMap(Self.indexedStart) {
             return try page(
                 keys.typed(start), query, descending: true,
@@ -154,7 +154,7 @@ extension Transaction {
             keys.table(.word) + start.utf8, query, at: places,
             item: { (rest, number, node) throws(Failure) in
                 let own = Words.words(of: node.name)
-                // For (2), a node counts only under its first word that has this prefix.
+                // For invariant 2, an item counts only under its first word that has this prefix.
                 guard places(number, node).first.map({ rest.elementsEqual($0) }) == true,
                     words.allSatisfy({ word in own.contains { begins($0, with: word) } })
                 else { return nil }
@@ -164,7 +164,8 @@ extension Transaction {
         return answer
     }
 
-    /// The position of the rarest word (4). Counts at most `countedRowCountMax` rows per word.
+    /// The position of the rarest word (invariant 4). Counts at most `countedRowCountMax` rows per
+    /// word.
     private func rarest(of words: [String]) throws(Failure) -> Int {
         guard words.count > 1 else { return 0 }
         var (place, fewest) = (0, limits.countedRowCountMax)
@@ -200,8 +201,8 @@ extension Transaction {
         Array(text) + [0] + ordered(number)
     }
 
-    /// Reads a page from rows whose keys end with a node's number. `places` returns the keys of a
-    /// node's rows, without the prefix.
+    /// Reads a page from rows whose keys end with an item's number. `places` returns the keys of an
+    /// item's rows, without the prefix.
     private func page(
         _ prefix: [UInt8], _ query: SearchQuery, descending: Bool = false,
         at places: (_ number: UInt64, _ node: NodeRow) -> [[UInt8]],
@@ -247,8 +248,8 @@ extension Transaction {
         return answer
     }
 
-    /// The node's revision for a cursor. Zero if its position can't change: the key is only the
-    /// number, or the node is well-known.
+    /// The item's revision for a cursor. Zero if its position can't change: the key is only the
+    /// number, or the item is well-known.
     private func revision(
         of number: UInt64, _ node: NodeRow, at places: [[UInt8]]
     ) throws(Failure) -> UInt64 {
@@ -256,7 +257,7 @@ extension Transaction {
             ? 0 : try entry(of: number, node).revision
     }
 
-    /// The node number in a key. It stands alone, or follows a text and its terminating zero.
+    /// The item number in a key. It stands alone, or follows a text and its terminating zero.
     private static func lastNumber(_ rest: ArraySlice<UInt8>) -> UInt64? {
         var alone = KeyReader(rest)
         if let number = alone.ordered(), alone.isAtEnd { return number }
@@ -266,7 +267,7 @@ extension Transaction {
         return number
     }
 
-    /// The node as a result, if the actor may see it and the filters let it through.
+    /// The item as a result, if the actor may see it and the filters let it through.
     private func found(
         _ number: UInt64, _ node: NodeRow, _ query: SearchQuery
     ) throws(Failure) -> Item? {

@@ -4,8 +4,8 @@ internal import Schema
 // The drive of a deleted account.
 //
 // 1. After the deletion, all access is refused.
-// 2. First its files are deleted, as if by a user. This also ends their shares, and lets the
-//    collector delete their chunks.
+// 2. First its files are deleted, as if by a user. This also ends their shares, and lets garbage
+//    collection delete their chunks.
 // 3. The other rows are removed when all deliveries have arrived, and the drive's own row last.
 extension Transaction {
     func deleteDrive() {
@@ -27,7 +27,7 @@ extension Transaction {
         sweepWanted = nil
         guard try !hasContents() else { return try setSweepDue(time) }
         guard drive.deliveryCount == nil else {
-            return try setSweepDue(time + 1_000_000_000)  // (3)
+            return try setSweepDue(time + 1_000_000_000)  // Invariant 3: wait for deliveries.
         }
         let left = try firstRows(countMax: limits.sweptRowCount)
         for key in left { try remove(key) }

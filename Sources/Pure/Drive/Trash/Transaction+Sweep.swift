@@ -1,11 +1,11 @@
 internal import KeyValue
 internal import Schema
 
-// Background cleanup: expired uploads, old versions, old trash, deleted nodes, and the chunks of
+// Background cleanup: expired uploads, old versions, old trash, deleted items, and the chunks of
 // manifests that no version uses.
 //
 // Each command does only a little, so that it stays short and within the limit on changed rows.
-// Each step first checks that there is room for it. The shard has a row with the time of each
+// Each step first checks that it fits within that limit. The shard has a row with the time of each
 // drive's next sweep.
 extension Transaction {
     func sweep() throws(Failure) {
@@ -63,7 +63,7 @@ extension Transaction {
                 return false
             }
         }
-        // Due now, which queues it behind drives that have waited longer.
+        // The sweep is due now, which queues it behind drives that have waited longer.
         guard !isAnyDoomed else { return time }
         var due: UInt64?
         try scan(keys.entries(of: WellKnown.trash)) { (rest, _) throws(Failure) in
@@ -107,7 +107,7 @@ extension Transaction {
         return found
     }
 
-    /// Removes deleted nodes, leaves first. A folder is removed when it has become empty.
+    /// Removes deleted items, leaves first. A folder is removed when it has become empty.
     func sweepNodes() throws(Failure) {
         var left = limits.sweptNodeCount
         var number = WellKnown.doomed
@@ -119,7 +119,7 @@ extension Transaction {
             guard number != WellKnown.doomed else { return }
             left -= 1
             guard let node = try self.node(number) else {
-                throw damaged("a node", keys.node(number))
+                throw damaged("an item", keys.node(number))
             }
             var entry = try entry(of: number, node)
             guard try removeRows(of: entry, countMax: limits.sweptNodeCount) else { return }
@@ -141,7 +141,7 @@ extension Transaction {
         return first
     }
 
-    /// Removes all rows that belong to a node. Returns false if there are too many for one step.
+    /// Removes all rows that belong to an item. Returns false if there are too many for one step.
     private func removeRows(of entry: EntryRow, countMax: Int) throws(Failure) -> Bool {
         let number = entry.node
         let versions = try numbers(behind: keys.versions(of: number), countMax: countMax)

@@ -3,10 +3,10 @@ internal import Schema
 
 // The trash.
 //
-// 1. A trashed node is in the trash with everything below it, and its row names the folder that it
+// 1. A trashed item is in the trash with everything below it, and its row names the folder that it
 //    was in.
 // 2. Its entry there sorts by time, the oldest first.
-// 3. Deleted nodes go to a folder that nobody sees, until a sweep removes them.
+// 3. Deleted items go to a folder that is hidden, until a sweep removes them.
 extension Transaction {
     func trash(_ trash: TrashNode) throws(Failure) -> DriveResult {
         let walk = try visible(trash.node)
@@ -41,7 +41,7 @@ extension Transaction {
         return try moveOver(walk, node, recording: .restored, parentBefore: nil)
     }
 
-    /// The folder that a trashed node came from, if that folder is still in the tree.
+    /// The folder that a trashed item came from, if that folder is still in the tree.
     func formerFolder(_ mark: TrashMark) throws(Failure) -> Walk? {
         guard try self.node(mark.parent) != nil else { return nil }
         let folder = try walk(from: mark.parent)

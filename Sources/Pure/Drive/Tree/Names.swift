@@ -2,8 +2,9 @@ internal import Schema
 
 /// Names of files and folders.
 ///
-/// 1. Normalised (form C), so that equal-looking names are equal, whichever client wrote them.
-/// 2. One to 255 bytes of UTF-8; no "/", no NUL; not "." or "..".
+/// 1. Names are normalised (form C), so that equal-looking names are equal, whichever client wrote
+///    them.
+/// 2. A name has 1 to 255 bytes of UTF-8, contains no "/" or NUL, and isn't "." or "..".
 /// 3. Case is kept, and names that differ only in case are two names.
 enum Names {
     /// The name as it is stored.
@@ -25,7 +26,7 @@ enum Names {
         return normal
     }
 
-    /// "report (2).txt", cut to fit.
+    /// Returns a name such as "report (invariant 2).txt", truncated to fit the limit.
     static func numbered(_ name: String, _ number: UInt64) -> String {
         marked(name, "(\(number))")
     }

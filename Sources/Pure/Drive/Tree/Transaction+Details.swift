@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// A node's description, properties and tags, and each user's stars.
+// An item's description, properties and tags, and each user's stars.
 extension Transaction {
     func details(of entry: EntryRow) throws(Failure) -> DetailsRow {
         guard entry.hasDetails == true else { return DetailsRow() }
@@ -98,7 +98,7 @@ extension Transaction {
         left.utf8.elementsEqual(right.utf8)
     }
 
-    /// The server sets the hash on behalf of any viewer of the picture. Other devices aren't
+    /// The server sets the hash on behalf of any viewer of the image. Other devices aren't
     /// notified.
     func setBlurHash(_ set: SetBlurHash) throws(Failure) -> DriveResult {
         let walk = try visible(set.node)

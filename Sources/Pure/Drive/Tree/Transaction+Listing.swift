@@ -48,7 +48,7 @@ extension Transaction {
 
     private typealias Found = (parent: UInt64, name: String, entry: EntryRow)
 
-    /// Finds the requested node, and returns the entry if the lookup passed it. The refusal is
+    /// Finds the requested item, and returns the entry if the lookup passed it. The refusal is
     /// always the same, so that it doesn't reveal how much of a path exists.
     private func place(of query: StatQuery) throws(Failure) -> (number: UInt64, found: Found?) {
         let start = query.node ?? WellKnown.root
@@ -121,8 +121,8 @@ extension Transaction {
                 ? storedPage(query, after: start, countMax: countMax)
                 : sortedPage(query, after: start, countMax: countMax)
         }
-        // A cursor may be forged. The page begins behind the closed children that follow it, or
-        // the answers to different cursors would give their names away.
+        // A cursor may be forged. The page begins after the hidden children that follow the cursor.
+        // Otherwise the answers to different cursors would reveal their names.
         if !isOwner, start != nil, query.offset == 0 {
             for _ in 0..<limits.pageCountMax {
                 guard let (name, entry) = try read(countMax: 1).children.first,
@@ -227,7 +227,7 @@ extension Transaction {
             return item(folder, text, entry)
         }
         guard let node = try row(NodeRow.self, at: keys.node(entry.node)) else {
-            throw damaged("a node", keys.node(entry.node))
+            throw damaged("an item", keys.node(entry.node))
         }
         var item = item(folder, node.name, entry)
         item.trashed = node.trashed

@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-/// The numbers of the nodes that every drive has, and the first number for all other nodes.
+/// The numbers of the items that every drive has, and the first number for all other items.
 package enum WellKnown {
     package static let root: UInt64 = 1
     package static let trash: UInt64 = 2
@@ -9,14 +9,14 @@ package enum WellKnown {
     static let firstNumber: UInt64 = 16
 }
 
-/// A node and all its ancestors.
+/// An item and all its ancestors.
 struct Walk {
     struct Step {
         let number: UInt64
         let node: NodeRow
     }
 
-    /// From the node up to the root, the trash or the folder of deleted nodes.
+    /// The steps from the item up to the root, the trash or the folder of deleted items.
     let steps: [Step]
 
     var number: UInt64 { steps[0].number }
@@ -30,16 +30,16 @@ struct Walk {
     func contains(_ number: UInt64) -> Bool { steps.contains { $0.number == number } }
 }
 
-// Nodes and entries.
+// Items and entries.
 //
-// 1. Each node has a node row and an entry row. The entry is in the folder that the node row names,
-//    under its name.
-// 2. The way up from each node ends at the root, the trash or the folder of deleted nodes, within
+// 1. Each item has an item row and an entry row. The entry is in the folder that the item row
+//    names, under its name.
+// 2. The path up from each item ends at the root, the trash or the folder of deleted items, within
 //    `depthMax` steps.
 // 3. A folder counts its children, and has a height that none of them exceeds.
 // 4. A folder that has order rows has them for all of its children.
 extension Transaction {
-    // MARK: Looking
+    // MARK: Inspection
 
     func walk(from number: UInt64) throws(Failure) -> Walk {
         var steps: [Walk.Step] = []
@@ -91,7 +91,7 @@ extension Transaction {
 
     // MARK: Changing
 
-    /// Puts a new node into its folder, where its name must be free.
+    /// Puts a new item into its folder, where its name must be free.
     func link(_ number: UInt64, _ node: NodeRow, _ entry: EntryRow) throws(Failure) {
         try putNode(node, number, isNew: true)
         try putEntry(entry, node, isNew: true)
@@ -101,7 +101,7 @@ extension Transaction {
         if let original = node.accessOf { try countCopy(of: original, 1) }
     }
 
-    /// Moves a node to another folder or name. The name must be free there.
+    /// Moves an item to another folder or name. The name must be free there.
     func relink(
         _ number: UInt64, _ node: NodeRow, _ entry: EntryRow,
         as newNode: NodeRow, _ newEntry: EntryRow
@@ -132,7 +132,7 @@ extension Transaction {
     ) throws(Failure) {
         let height = entry.folder?.height ?? 0
         try changeFolder(node.parent, height: height) { (folder) throws(Failure) in
-            // The folder of deleted nodes is never listed.
+            // The folder of deleted items is never listed.
             guard node.parent != WellKnown.doomed else { return folder.childCount += 1 }
             guard node.parent == WellKnown.trash || folder.childCount < limits.childCountMax else {
                 throw refusal(.folderFull, node: node.parent, limit: UInt64(limits.childCountMax))
@@ -165,7 +165,7 @@ extension Transaction {
         }
     }
 
-    /// Replaces a node's entry without moving the node.
+    /// Replaces an item's entry without moving the item.
     func replaceEntry(
         of number: UInt64, _ node: NodeRow, _ old: EntryRow, with new: EntryRow
     ) throws(Failure) {
@@ -187,7 +187,7 @@ extension Transaction {
         try putOrderRows(in: node.parent, nameKey(of: number, newNode), newEntry)
     }
 
-    /// Changes a folder's shape. `height` is that of a child that is being added, for (3).
+    /// Changes a folder's shape. `height` is that of a child that is being added (invariant 3).
     private func changeFolder(
         _ number: UInt64, height: UInt32? = nil,
         _ change: (inout FolderShape) throws(Failure) -> Void
@@ -209,7 +209,7 @@ extension Transaction {
         try raise(node.parent, to: needed + 1)
     }
 
-    /// Restores (3) by raising heights, up to the first folder that is already high enough.
+    /// Restores invariant 3 by raising heights, up to the first folder that is already high enough.
     private func raise(_ folder: UInt64, to height: UInt32) throws(Failure) {
         var (next, needed) = (folder, height)
         while next != 0, next != WellKnown.trash, next != WellKnown.doomed {

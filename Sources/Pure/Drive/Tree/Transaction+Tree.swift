@@ -1,7 +1,7 @@
 internal import KeyValue
 internal import Schema
 
-// Making, moving and copying files and folders.
+// Creating, moving and copying files and folders.
 extension Transaction {
     func create(_ create: CreateNode) throws(Failure) -> DriveResult {
         let isDropped = create.kind == .file ? try hasUploadLink(to: create.parent) : false
@@ -126,7 +126,7 @@ extension Transaction {
         DriveResult(node: number, name: name, revision: entry.revision, version: entry.version)
     }
 
-    // MARK: What has to hold
+    // MARK: Invariants
 
     /// Resolves a folder that the actor may add to, and that is not in the trash.
     func editableFolder(_ place: NodeReference) throws(Failure) -> Walk {
@@ -137,7 +137,7 @@ extension Transaction {
         return walk
     }
 
-    /// Refuses well-known nodes, such as the root, and nodes in the trash.
+    /// Refuses well-known items, such as the root, and items in the trash.
     func requireInTree(_ walk: Walk) throws(Failure) {
         guard !walk.isWellKnown else { throw refusal(.root, node: walk.number) }
         guard walk.isInTree else { throw refusal(.noNode, node: walk.number) }

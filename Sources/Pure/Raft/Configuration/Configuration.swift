@@ -3,7 +3,7 @@
 /// While `outgoing` is not empty the configuration is **joint** (section 6 of the Raft paper,
 /// C-old,new): votes, commits and reads need a majority of `incoming` and one of `outgoing`.
 ///
-/// Invariants, checked whenever a configuration is made:
+/// Invariants, checked whenever a configuration is created:
 /// 1. A learner is a voter in neither half.
 /// 2. `learnersNext` are voters of `outgoing` and not of `incoming`: they can't be learners yet,
 ///    because their vote still counts, and become learners when the joint state is left.
@@ -23,7 +23,7 @@ package struct Configuration: Hashable, Sendable {
     package static let empty = Configuration(
         uncheckedIncoming: [], outgoing: [], learners: [], learnersNext: [], autoLeave: false)
 
-    /// For configurations that come from a disk or a peer.
+    /// Creates and validates a configuration that comes from a disk or a peer.
     package init(
         voters incoming: NodeSet, outgoing: NodeSet = [], learners: NodeSet = [],
         learnersNext: NodeSet = [], autoLeave: Bool = false
@@ -34,7 +34,7 @@ package struct Configuration: Hashable, Sendable {
         if let flaw { throw flaw }
     }
 
-    /// For configurations that result from a change. An invalid one is a bug.
+    /// Creates a configuration that results from a change. An invalid configuration is a bug.
     init(
         changedIncoming incoming: NodeSet, outgoing: NodeSet, learners: NodeSet,
         learnersNext: NodeSet, autoLeave: Bool
@@ -69,16 +69,16 @@ package struct Configuration: Hashable, Sendable {
 extension Configuration {
     package var isJoint: Bool { !outgoing.voters.isEmpty }
 
-    /// The half that stays.
+    /// The voters of the new configuration.
     package var incoming: Majority { quorum.incoming }
 
-    /// The half that is being left; empty unless joint.
+    /// The voters of the old configuration; empty unless the configuration is joint.
     package var outgoing: Majority { quorum.outgoing }
 
     /// The voters of both halves.
     package var voters: NodeSet { quorum.voters }
 
-    /// Everyone who receives the log. `learnersNext` are among the outgoing voters.
+    /// All members that receive the log. `learnersNext` are among the outgoing voters.
     package var members: NodeSet { voters.union(learners) }
 
     package func isVoter(_ id: NodeID) -> Bool {
@@ -94,7 +94,7 @@ extension Configuration {
         quorum.committedIndex(acknowledged)
     }
 
-    /// Won when both halves have won, lost as soon as one has lost.
+    /// The result of a vote: won when both halves have won, lost as soon as either half has lost.
     package func outcome(_ vote: (NodeID) -> Bool?) -> VoteOutcome {
         quorum.outcome(vote)
     }
@@ -111,7 +111,7 @@ extension Configuration: CustomStringConvertible {
     }
 }
 
-/// Why members can't be put together into a configuration.
+/// The reason why a set of members is not a valid configuration.
 package enum ConfigurationError: Error, Hashable, Sendable {
     case learnersVote(NodeSet)
     case learnersNextNotLeaving(NodeSet)

@@ -1,24 +1,25 @@
-/// A step from one configuration to the next, and what it means for the leader's book-keeping.
+/// A step from one configuration to the next, and its effect on the progress that the leader
+/// tracks.
 ///
-/// Pure: the caller appends the configuration to its log. Before that it has made sure that no
-/// other change is in flight, and that the leader has committed an entry of its own term. Without
-/// that entry, changes of two leaders could pass each other. This flaw was found in single-server
-/// changes in 2015; `ConcurrentChangesSlowTests` shows it.
+/// This value has no side effects: the caller appends the configuration to its log. Before that it
+/// has made sure that no other change is in flight, and that the leader has committed an entry of
+/// its own term. Without that entry, changes of two leaders could pass each other. This flaw was
+/// found in single-server changes in 2015; `ConcurrentChangesSlowTests` shows it.
 package struct ConfigurationChange: Hashable, Sendable {
     package let configuration: Configuration
     /// Members whose progress is reset. This includes members that the same change removes and adds
     /// again, because the old progress says nothing about the new log.
     package let started: NodeSet
-    /// Members whose progress is forgotten.
+    /// Members whose progress the leader no longer tracks.
     package let dropped: NodeSet
 }
 
 /// A change to one member. Each is idempotent: adding an existing voter, or removing a non-member,
 /// changes nothing.
 package enum MemberChange: Hashable, Sendable {
-    /// Also promotes a learner, which keeps its progress.
+    /// Adds a voter, or promotes a learner, which keeps its progress.
     case addVoter(NodeID)
-    /// Also demotes a voter, which keeps its progress.
+    /// Adds a learner, or demotes a voter, which keeps its progress.
     case addLearner(NodeID)
     case remove(NodeID)
 }
@@ -26,7 +27,8 @@ package enum MemberChange: Hashable, Sendable {
 extension Configuration {
     /// Changes one voter, or none, in one step. Any number of learners may change with it.
     ///
-    /// Safe without a joint state because majorities of sets that differ by one voter intersect.
+    /// This is safe without a joint state because majorities of sets that differ by one voter
+    /// intersect.
     package func simple(
         _ changes: [MemberChange]
     ) throws(ConfigurationChangeError) -> ConfigurationChange {

@@ -1,8 +1,8 @@
 /// Two majorities that must both agree. Either may be empty, and then the other decides alone.
 package struct JointMajority: Hashable, Sendable {
-    /// The half that stays.
+    /// The voters of the new configuration.
     package let incoming: Majority
-    /// The half that is being left.
+    /// The voters of the old configuration.
     package let outgoing: Majority
 
     package init(incoming: Majority, outgoing: Majority) {
@@ -14,12 +14,12 @@ package struct JointMajority: Hashable, Sendable {
 
     /// The highest index that a quorum of each half has acknowledged.
     ///
-    /// Hot, as `Majority.committedIndex` is.
+    /// This is a hot path, like `Majority.committedIndex`.
     package func committedIndex(_ acknowledged: (NodeID) -> LogIndex) -> LogIndex {
         min(incoming.committedIndex(acknowledged), outgoing.committedIndex(acknowledged))
     }
 
-    /// Won when both halves have won, lost as soon as one has lost.
+    /// The result of a vote: won when both halves have won, lost as soon as either half has lost.
     package func outcome(_ vote: (NodeID) -> Bool?) -> VoteOutcome {
         switch (incoming.outcome(vote), outgoing.outcome(vote)) {
         case (.lost, _), (_, .lost): .lost
@@ -30,7 +30,7 @@ package struct JointMajority: Hashable, Sendable {
 }
 
 extension JointMajority: CustomStringConvertible {
-    /// `(2 3)&&(1)`, or `(2 3)` where nothing is outgoing.
+    /// Formats as `(2 3)&&(1)`, or as `(2 3)` if there are no outgoing voters.
     package var description: String {
         outgoing.voters.isEmpty
             ? "\(incoming.voters)" : "\(incoming.voters)&&\(outgoing.voters)"

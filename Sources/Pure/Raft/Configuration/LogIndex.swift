@@ -1,7 +1,7 @@
-/// A place in a group's log. The first entry has index 1; `.zero` is the place before it.
+/// A position in a group's log. The first entry has index 1; `.zero` is the position before it.
 ///
-/// Arithmetic traps rather than wraps: an index below zero or past the end of the numbers is a bug
-/// in the core, never data.
+/// Arithmetic traps rather than wraps: an index below zero or above `UInt64.max` is a bug in the
+/// core, never data.
 package struct LogIndex: Hashable, Sendable, CustomStringConvertible {
     package let rawValue: UInt64
 
@@ -39,7 +39,7 @@ package struct LogIndex: Hashable, Sendable, CustomStringConvertible {
     package var description: String { self == .max ? "∞" : String(rawValue) }
 }
 
-/// `for index in first...last` walks a stretch of the log.
+/// Allows iterating over a range of the log: `for index in first...last`.
 extension LogIndex: Strideable {
     // Both operators are explicit, because Strideable's defaults use `distance`, which traps across
     // 2^63.

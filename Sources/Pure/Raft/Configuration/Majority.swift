@@ -1,4 +1,4 @@
-/// Voters who decide by majority.
+/// A set of voters that decide by majority.
 ///
 /// An empty majority agrees to everything: it has won every vote and committed every index. So one
 /// half of a joint configuration can be empty, and the other half then decides alone.
@@ -12,10 +12,11 @@ package struct Majority: Hashable, Sendable {
     /// The number of voters that must agree; 0 if there are no voters.
     package var quorumCount: Int { voters.isEmpty ? 0 : voters.count / 2 + 1 }
 
-    /// The highest index that a quorum has acknowledged. `acknowledged` answers `.zero` for a voter
-    /// that has said nothing.
+    /// The highest index that a quorum has acknowledged. `acknowledged` returns `.zero` for a voter
+    /// that has acknowledged nothing.
     ///
-    /// Hot: runs on each acknowledgement, and allocates nothing for up to seven voters.
+    /// This is a hot path: it runs on each acknowledgement, and allocates nothing for up to seven
+    /// voters.
     package func committedIndex(_ acknowledged: (NodeID) -> LogIndex) -> LogIndex {
         guard !voters.isEmpty else { return .max }
         guard voters.count <= 7 else {
@@ -34,7 +35,7 @@ package struct Majority: Hashable, Sendable {
         return descending[quorumCount - 1]
     }
 
-    /// What the votes cast so far decide. `vote` answers nil for a voter that has not voted.
+    /// The result of the votes cast so far. `vote` returns nil for a voter that has not voted.
     package func outcome(_ vote: (NodeID) -> Bool?) -> VoteOutcome {
         var grantCount = 0
         var missingCount = 0
@@ -51,11 +52,11 @@ package struct Majority: Hashable, Sendable {
 }
 
 package enum VoteOutcome: Hashable, Sendable {
-    /// Votes that are still missing can decide it either way.
+    /// The missing votes can still decide the election either way.
     case pending
-    /// A quorum has granted.
+    /// A quorum has granted its vote.
     case won
-    /// So many have refused that the rest can't make a quorum.
+    /// So many voters have refused that the rest can't form a quorum.
     case lost
 }
 

@@ -1,4 +1,4 @@
-/// Names one member of the cluster, for ever: a number is never given to a second machine.
+/// Identifies a member of the cluster permanently: an ID is never reused for another machine.
 package struct NodeID: Hashable, Comparable, Sendable, CustomStringConvertible {
     package let rawValue: UInt64
 

@@ -10,7 +10,7 @@ package struct NodeSet: Hashable, Sendable {
     }
 
     package mutating func insert(_ id: NodeID) {
-        // From the end: sets are mostly built in ascending order.
+        // Search from the end, because sets are mostly built in ascending order.
         let place = (ids.lastIndex { $0 <= id }.map { $0 + 1 }) ?? 0
         if place == 0 || ids[place - 1] != id { ids.insert(id, at: place) }
     }
@@ -42,7 +42,7 @@ extension NodeSet: RandomAccessCollection {
     package var startIndex: Int { 0 }
     package var endIndex: Int { ids.count }
     package subscript(position: Int) -> NodeID { ids[position] }
-    // Linear: a group has a handful of members, and a scan of them beats a search.
+    // Uses a linear scan, which beats a binary search for the few members of a group.
     package func contains(_ id: NodeID) -> Bool { ids.contains(id) }
 }
 
@@ -53,7 +53,7 @@ extension NodeSet: ExpressibleByArrayLiteral {
 }
 
 extension NodeSet: CustomStringConvertible {
-    /// `(1 2 3)`
+    /// Formats as `(1 2 3)`.
     package var description: String {
         "(" + ids.map(\.description).joined(separator: " ") + ")"
     }

@@ -15,7 +15,7 @@ struct Leadership: Hashable, Sendable {
     /// When the latest round that a quorum has answered was sent.
     var leaseStartTick: Int?
 
-    /// Bytes not yet committed, batch by batch.
+    /// The size of the uncommitted entries, tracked per batch.
     private(set) var uncommittedByteCount = 0
     private var uncommitted: [Batch] = []
     private var uncommittedHead = 0
@@ -24,7 +24,7 @@ struct Leadership: Hashable, Sendable {
         let byteCount: Int
     }
 
-    /// The membership may need its next step.
+    /// Whether a membership change may be ready for its next step.
     var checksMembership = true
     /// The log's last index at the two latest times when newcomers were measured.
     var lastBefore = LogIndex.zero

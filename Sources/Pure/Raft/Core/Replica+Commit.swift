@@ -110,12 +110,12 @@ extension Replica {
 }
 
 extension Progress {
-    /// Whether its acknowledgements and answers count in a quorum.
+    /// Whether this peer's acknowledgements and responses count toward a quorum.
     func counts(in membership: Membership) -> Bool {
         membership.configuration.isVoter(id) && !isDistrusted(in: membership)
     }
 
-    /// Whether the member lost its data: its disk was wiped, or went back in time.
+    /// Whether the member lost its data, because its disk was wiped or rolled back.
     func isDistrusted(in membership: Membership) -> Bool {
         if isRolledBack { return true }
         guard let incarnation, let admitted = membership[id]?.incarnation else { return false }

@@ -1,13 +1,15 @@
 /// Elections: Raft paper section 5.2, pre-vote (dissertation 9.6) and check-quorum always on.
 ///
-/// A member that misses its leader first asks whether it would be elected (pre-vote). A pre-vote
-/// raises no term. So a member that returns from a partition, or is only partly reachable, doesn't
-/// disrupt the group. Members that hear a leader refuse both kinds of vote.
+/// A member that has lost contact with its leader first asks whether it would be elected
+/// (pre-vote). A pre-vote raises no term. So a member that returns from a partition, or is only
+/// partly reachable, doesn't disrupt the group. Members that hear a leader refuse both kinds of
+/// vote.
 ///
-/// - follower: hears a leader or waits for one. Leads to preCandidate on a timeout.
-/// - preCandidate: has asked. Leads to candidate with a quorum, back to follower without.
+/// - follower: hears a leader or waits for one. Becomes preCandidate on a timeout.
+/// - preCandidate: has requested pre-votes. Becomes candidate with a quorum, and follower without
+///   one.
 /// - candidate: in a new term, has voted for itself; its own vote counts once it is durable.
-/// - leader: until it hears of a newer term, loses its quorum, gives up or is removed.
+/// - leader: until it hears of a newer term, loses its quorum, steps down or is removed.
 extension Replica {
     mutating func tickElection(_ effects: inout Effects) {
         electionElapsedTicks += 1
@@ -23,7 +25,7 @@ extension Replica {
     }
 
     /// A learner, or a member that has lost its data, needs a leader but may not become one. The
-    /// other members may be quiet and know nothing of that. A request for a pre-vote wakes them
+    /// other members may be quiescent and know nothing of that. A request for a pre-vote wakes them
     /// (`answerVote`); it raises no term, and its answers don't count.
     private mutating func searchLeader(_ effects: inout Effects) {
         guard membership[id] != nil || membership.members.isEmpty else { return }
@@ -75,19 +77,19 @@ extension Replica {
             least + draws.next(below: spread) + steps * settings.priorityDelayTicks
     }
 
-    /// The shortened timeout after the leader's link closed. It doubles with each failed round: the
-    /// votes may have split, or writing a vote may take longer than a round.
+    /// The shortened timeout after the connection to the leader closed. It doubles with each failed
+    /// round: the votes may have split, or writing a vote may take longer than a round.
     private var hurriedTicks: (least: Int, spread: Int)? {
         guard let rounds = hurriedRounds else { return nil }
         let least = settings.lostLeaderTicks << min(rounds, 8)
         return least < settings.electionTicks ? (least, 2 * least) : nil
     }
 
-    /// Shortens the election timeout, because the link to the leader's node has closed.
+    /// Shortens the election timeout, because the connection to the leader's node has closed.
     ///
-    /// When a process dies, all its links close at once, long before its silence would be noticed.
-    /// Members that also lost their link vote for this one. Members that still hear the leader
-    /// refuse, and one heartbeat restores the normal timeout.
+    /// When a process dies, all its connections close at once, long before its silence would be
+    /// noticed. Members that also lost their connection vote for this one. Members that still hear
+    /// the leader refuse, and one heartbeat restores the normal timeout.
     ///
     /// Leases forbid this, because they rely on votes being refused for as long as a lease may
     /// last.
@@ -159,7 +161,7 @@ extension Replica {
     mutating func answerVote(
         _ request: VoteRequest, of message: Message, _ effects: inout Effects
     ) {
-        if isQuiescent { wake(&effects) }  // the sender misses the leader, so check it too
+        if isQuiescent { wake(&effects) }  // the sender has lost the leader, so check it too
         guard !abstains(from: request) else { return }
         func answer(_ isGranted: Bool) -> Message.Body {
             .voteAnswer(
@@ -256,7 +258,7 @@ extension Replica {
         leadership.lastNow = log.last
         trackMembers()
         appendOwn(first, &effects)
-        trackMembers()  // once more: the first entry may be a membership
+        trackMembers()  // again, because the first entry may be a membership
         startHeartbeatRound(&effects)
     }
 

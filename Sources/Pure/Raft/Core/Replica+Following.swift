@@ -122,7 +122,7 @@ extension Replica {
 
     mutating func follow(_ heartbeat: Heartbeat, of message: Message, _ effects: inout Effects) {
         guard hear(message, &effects) else { return }
-        guard heartbeat.round >= leaderRound else { return }  // overtaken by a later one
+        guard heartbeat.round >= leaderRound else { return }  // a later heartbeat came first
         leaderRound = heartbeat.round
         commitFollowing(min(heartbeat.commit, verified))
         owesAcknowledgement = true
@@ -158,7 +158,8 @@ extension Replica {
             durable: log.durable, diskProbeAgeTicks: diskStallTicks, rejection: rejection)
     }
 
-    /// At most one answer per step. It promises this term, so it waits until the term is durable.
+    /// Sends at most one acknowledgement per step. It names this term, so it waits until the term
+    /// is durable.
     mutating func acknowledge(_ effects: inout Effects) {
         guard owesAcknowledgement, let leader, leader != id, isHardStateDurable else { return }
         let answer = acknowledgement(rejection: rejectionOwed)

@@ -1,8 +1,10 @@
 /// The invariant checks that run after every step. They are a few comparisons, cheap enough for
 /// release builds.
 ///
-/// The others are checked elsewhere: (2) when a leader is heard, (3) when the log is truncated or
-/// replaced, and (6) when a membership is appended. `advanceCommit` follows (5) directly.
+/// The other invariants are checked elsewhere. Invariant 2 (one leader per term) is checked when a
+/// leader is heard. Invariant 3 (no committed entry is truncated) is checked when the log is
+/// truncated or replaced. Invariant 6 (one membership change in flight) is checked when a
+/// membership is appended. `advanceCommit` implements invariant 5 (the commit rule) directly.
 extension Replica {
     mutating func checkInvariants() {
         if term < termBefore { fail("the term went back from \(termBefore)") }
@@ -33,7 +35,7 @@ extension Replica {
 }
 
 extension Replica: CustomStringConvertible {
-    /// A few lines for scripts, logs and failures.
+    /// A summary of the replica's state in a few lines, for scripts, logs and failure reports.
     package var description: String {
         var lines = [
             "\(id) \(role) term \(term) vote \(vote?.description ?? "none") "

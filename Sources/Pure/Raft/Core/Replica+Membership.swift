@@ -4,9 +4,9 @@
 /// approaches the target by itself, one committed entry at a time. A new leader finds in its log
 /// how far the change has come:
 ///
-/// 1. newcomers are added as learners, and the target is written down;
+/// 1. newcomers are added as learners, and the target is recorded;
 /// 2. when all of them have kept up for a while, the joint configuration is entered;
-/// 3. when that is committed, it is left. Removed members hear of that in their last message.
+/// 3. when that is committed, it is left. A last message notifies the removed members.
 ///
 /// The same steps demote a voter that has lost its disk to a learner, and promote it again.
 extension Replica {
@@ -79,7 +79,7 @@ extension Replica {
         return planned + membership.members.filter { !ids.contains($0.id) }
     }
 
-    // MARK: The walk
+    // MARK: Steps toward the target
 
     /// Takes the next step towards the target, if the previous step is committed.
     mutating func continueMembership(_ effects: inout Effects) {
@@ -139,7 +139,7 @@ extension Replica {
             return member
         }
         for newcomer in target.voters.subtracting(voters) {
-            // Its probation begins.
+            // The newcomer's probation begins.
             if let place = place(of: newcomer) { peers[place].keptUpTicks = 0 }
         }
         let changes = configuration.changes(toVoters: target.voters, learners: target.learners)

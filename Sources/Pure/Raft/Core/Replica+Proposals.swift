@@ -1,13 +1,13 @@
 /// Proposals that are not yet committed, and the answers to their proposers.
 struct Proposals: Hashable, Sendable {
-    /// Appended here or at the leader, and not yet committed.
+    /// Proposals that were appended here or at the leader, and are not yet committed.
     fileprivate var appended: [Appended] = []
     fileprivate struct Appended: Hashable, Sendable {
         let id: ProposalID
         let last: LogIndex
     }
 
-    /// Sent to the leader and not yet answered.
+    /// Proposals that were forwarded to the leader and are not yet answered.
     fileprivate var forwarded: [Forwarded] = []
     fileprivate struct Forwarded: Hashable, Sendable {
         let id: ProposalID
@@ -15,7 +15,7 @@ struct Proposals: Hashable, Sendable {
         var ticks = 0
     }
 
-    /// A proposal was forwarded and not yet answered. It fails after a number of ticks.
+    /// Whether a forwarded proposal is still unanswered. It fails after a number of ticks.
     var awaitsAnswers: Bool { !forwarded.isEmpty }
 
     mutating func noteCommitted(through index: LogIndex) {

@@ -2,9 +2,9 @@
 /// leader asks all members to become quiescent. They then count no ticks until something happens.
 /// So a node that hosts thousands of groups spends nothing on the idle ones.
 ///
-/// Safe in any interleaving, because quiet members only *wait*: one that missed the request times
-/// out and asks for votes, which wakes the others. The caller wakes a group whose leader's node it
-/// believes dead (`Input.wake`).
+/// This is safe in any interleaving, because quiescent members only *wait*: a member that missed
+/// the request times out and asks for votes, which wakes the others. The caller wakes a group whose
+/// leader's node it believes dead (`Input.wake`).
 extension Replica {
     mutating func tickQuiescence(_ effects: inout Effects) {
         guard role == .leader, settings.quiescenceTicks > 0 else { return }
@@ -23,7 +23,7 @@ extension Replica {
         guard commit == log.last, applied == log.last, log.durable == log.last, readers.isEmpty,
             leadership.transfer == nil, incoming == nil, !membership.configuration.isJoint,
             membership.target == nil,
-            // Probation ends by the leader's clock, which stops in a quiet group.
+            // Probation ends by the leader's clock, which stops in a quiescent group.
             !membership.members.contains(where: \.isNewcomer)
         else { return false }
         return peers.allSatisfy {

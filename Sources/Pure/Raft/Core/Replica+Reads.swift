@@ -5,7 +5,7 @@
 /// arrive meanwhile share the next round. The leader serves no read before it has committed an
 /// entry of its own term, since it doesn't know the commit index until then.
 ///
-/// With leases (`Settings.usesLeases`) a round that a quorum has answered vouches for the leader
+/// With leases (`Settings.usesLeases`) a round that a quorum has answered confirms the leadership
 /// until `Settings.leaseTicks` after the round was **sent**: all members that answered refuse votes
 /// for longer than that. This trusts clocks to differ by at most `clockDriftPercent`, and the
 /// caller to report missed ticks (`Input.late`).
@@ -72,7 +72,7 @@ extension Replica {
         readers.waiting.append(.remote(member, attempt: attempt))
     }
 
-    /// Moves reads on as far as they can go.
+    /// Advances the pending reads as far as possible.
     mutating func serveReads(_ effects: inout Effects) {
         // This member may have become a witness since the reads arrived.
         if isWitness && !readers.isEmpty { refuseReads(&effects) }

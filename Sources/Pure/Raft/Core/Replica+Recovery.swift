@@ -1,5 +1,5 @@
-/// Recovery after a quorum is permanently lost. Never automatic, since acknowledged entries may be
-/// lost.
+/// Recovery after a quorum is permanently lost. It is never automatic, since acknowledged entries
+/// may be lost.
 ///
 /// The operator collects `recoveryReport` from every survivor and sees which entries are at risk
 /// (`atRisk`): those that may not have been committed, and those that were committed elsewhere and

@@ -1,14 +1,14 @@
-/// The leader's side of replication: what to send to whom, and what answers mean.
+/// The leader's side of replication: sending entries to each member, and handling the responses.
 ///
-/// A member is probed until an append fits, then sent batches without waiting for answers, up to
-/// `inflightByteCountMax`. Lost messages are noticed by heartbeat rounds: each answer tells how far
-/// the log has arrived, and each round remembers how far it had been sent when the round began.
-/// Entries that are in memory no more are read from disk one message at a time, so a slow member
-/// costs the leader one message of memory, never a growing queue.
+/// A member is probed until it accepts an append, then sent batches without waiting for answers, up
+/// to `inflightByteCountMax`. Lost messages are noticed by heartbeat rounds: each response reports
+/// how much of the log has arrived, and each round remembers how far it had been sent when the
+/// round began. Entries that are no longer in memory are read from disk one message at a time, so a
+/// slow member costs the leader one message of memory, never a growing queue.
 extension Replica {
     func place(of member: NodeID) -> Int? { peers.firstIndex { $0.id == member } }
 
-    /// Makes `peers` follow the membership. Members that stay keep their progress.
+    /// Updates `peers` to match the membership. Members that stay keep their progress.
     mutating func trackMembers() {
         let membership = membership
         peers.removeAll { membership[$0.id] == nil }
@@ -25,8 +25,8 @@ extension Replica {
 
     /// Sends the entries that this member lacks, as far as its window allows.
     ///
-    /// Hot. Reads single fields, because a copy of a peer would share its window's storage, and the
-    /// next change would then copy that storage.
+    /// This is a hot path. It reads single fields, because a copy of a peer would share its
+    /// window's storage, and the next change would then copy that storage.
     mutating func send(to place: Int, _ effects: inout Effects) {
         while peers[place].mayReceive(settings) {
             let next = peers[place].next
@@ -160,7 +160,7 @@ extension Replica {
             Leadership.Round(number: leadership.round, sentAtTick: leaseClock))
     }
 
-    // MARK: Learning
+    // MARK: Acknowledgements
 
     mutating func learn(
         _ answer: Acknowledgement, of message: Message, _ effects: inout Effects
@@ -233,7 +233,7 @@ extension Replica {
             withTermAtMost: rejection.hintTerm, upTo: rejection.hintIndex)
         let next = min(rejection.previousIndex, max(agreeing, log.base.index) + 1)
         if rejection.hintIndex < log.base.index {
-            // The place where they agree may lie before the base, and then only a snapshot helps.
+            // The logs may agree only before the base, and then only a snapshot helps.
             peers[place].probe(from: max(peer.match, rejection.hintIndex) + 1)
         } else {
             peers[place].probe(from: max(peer.match + 1, next))
@@ -249,7 +249,8 @@ extension Replica {
         peers[place].isPaused = true
     }
 
-    /// What a leader knows about the others, for status pages and plans; empty on other members.
+    /// The leader's view of the other members, for status pages and plans; empty unless this member
+    /// leads.
     package var memberStatuses: [MemberStatus] {
         let membership = membership
         return peers.map { peer in
@@ -260,8 +261,8 @@ extension Replica {
         }
     }
 
-    /// Whether another voter also has the group's data. A follower hears it from the leader. A
-    /// leader knows it after its first answers, and returns nil until then.
+    /// Whether another voter also has the group's data. A follower knows that its leader has the
+    /// data. A leader knows it after its first answers, and returns nil until then.
     package var isCopied: Bool? {
         let membership = membership
         if membership.isOnlyCopy(at: id) { return false }

@@ -1,4 +1,4 @@
-/// Compaction, and snapshots for members that need what was compacted.
+/// Compaction, and snapshots for members that need compacted entries.
 ///
 /// A snapshot travels outside of the core. Its receiver asks for one piece at a time, so the
 /// transfer goes at the receiver's pace, resumes after a crash of either side, and can use any
@@ -16,7 +16,7 @@ struct IncomingSnapshot: Hashable, Sendable {
 
 struct BuiltSnapshot: Hashable, Sendable {
     let description: SnapshotDescription
-    /// Ticks since it was last pulled or offered.
+    /// Ticks since the snapshot was last pulled or offered.
     var idleTicks = 0
 }
 
@@ -31,9 +31,9 @@ extension Replica {
         compact(&effects)
     }
 
-    /// Cuts the log behind the flushed state. Some entries stay for followers that are a little
+    /// Compacts the log up to the flushed state. Some entries stay for followers that are a little
     /// behind, and more for reachable stragglers. On a full disk none stay, because nothing else
-    /// makes room there.
+    /// frees space there.
     ///
     /// An idle group with many elections has few bytes but many terms. Stores list all terms, so
     /// these count as well.
@@ -75,7 +75,7 @@ extension Replica {
             max(neededAfterSnapshot, log.index(leaving: settings.snapshotLogByteCountMax)))
     }
 
-    // MARK: Giving
+    // MARK: Sending snapshots
 
     /// Switches a peer to snapshot mode, because it needs an entry that is no longer available.
     mutating func needSnapshot(
@@ -158,7 +158,7 @@ extension Replica {
                 id, to: member, offset: offset, byteCountMax: settings.snapshotPieceByteCountMax))
     }
 
-    // MARK: Taking
+    // MARK: Receiving snapshots
 
     /// The snapshot and offset of the next expected piece, if a snapshot is being received.
     package var awaitedPiece: (id: SnapshotID, offset: UInt64)? {

@@ -1,4 +1,4 @@
-/// Handing leadership over: dissertation section 3.10.
+/// Leadership transfer: dissertation section 3.10.
 ///
 /// The leader asks the target to campaign only after the target has acknowledged the whole log as
 /// durable. So the target can win at once. Proposals are refused meanwhile, or the log would keep

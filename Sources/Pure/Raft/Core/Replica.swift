@@ -2,7 +2,7 @@
 ///
 /// # The caller's manual
 ///
-/// Make a `Replica` from a `Restart`, which describes the store's contents. Then pass every event
+/// Create a `Replica` from a `Restart`, which describes the store's contents. Then pass every event
 /// to `step`, one input at a time, and carry out the resulting `Effects`. Several steps may fill
 /// one `Effects` before it is carried out. The core never waits: keep stepping while a write, an
 /// apply or a read from disk is under way.
@@ -28,8 +28,8 @@
 /// indexes ascend. A completion for work that has become obsolete is ignored.
 ///
 /// **After a crash** the store may hold all, some or none of the writes that were not persisted.
-/// Each write must be atomic, and all writes before it must be present. Make the `Restart` from the
-/// store, with a new seed.
+/// Each write must be atomic, and all writes before it must be present. Create the `Restart` from
+/// the store, with a new seed.
 ///
 /// **State machine.** Flush its state separately from the log, with its index, term and membership.
 /// Then pass `flushed(index)`, and the core compacts the log (a `Write` with a `base`).
@@ -47,47 +47,48 @@
 /// | appends, conflicts, acknowledgements | `Replica+Following` | `ReplicationTests`, `CommitTests` |
 /// | commit by counting, own term only; apply | `Replica+Commit` | `CommitTests` |
 /// | proposals, limits, answers, forwarding | `Replica+Proposals` | `ProposalTests` |
-/// | joint changes, promotion, put-back, removal | `Replica+Membership` | `MembershipTests` |
+/// | joint changes, promotion, demotion, removal | `Replica+Membership` | `MembershipTests` |
 /// | ReadIndex, leases | `Replica+Reads` | `ReadTests` |
-/// | handing over, giving up | `Replica+Transfer` | `TransferTests` |
+/// | leadership transfer, stepping down | `Replica+Transfer` | `TransferTests` |
 /// | compaction, snapshots | `Replica+Snapshots` | `SnapshotTests` |
 /// | wiped and rolled-back disks | `Replica+Identity` | `IdentityTests` |
 /// | writes, promises, the disk's health | `Replica+Writing` | `ElectionTests`, `CommitTests` |
 /// | idle groups | `Replica+Quiescence` | `QuiescenceTests` |
 /// | lost quorum | `Replica+Recovery` | `RecoveryTests` |
-/// | what must never be | `Replica+Invariants` | all, `RandomRunsSlow`, `RandomRunSlowTests` |
+/// | invariants | `Replica+Invariants` | all, `RandomRunsSlow`, `RandomRunSlowTests` |
 ///
-/// # Which test holds which rule
+/// # Which test covers which rule
 ///
-/// Tests are in `Tests/RaftTests`, scripts in `Tests/Scripts/raft`. What no story foresees is the
-/// business of `RandomRunSlowTests` and `ExplorationSlowTests` in `Tests/RaftClusterTests`, and of
-/// `cairn-sim raft` and `cairn-sim explore`, whose `Checker` has rules of its own.
+/// Tests are in `Tests/RaftTests`, scripts in `Tests/Scripts/raft`. Cases that no scripted test
+/// foresees are left to `RandomRunSlowTests` and `ExplorationSlowTests` in
+/// `Tests/RaftClusterTests`, and to `cairn-sim raft` and `cairn-sim explore`, whose `Checker` has
+/// rules of its own.
 ///
 /// | rule | test | script |
 /// |---|---|---|
 /// | a vote is durable before it is sent, one per term, across a crash | `a vote is sent only once it is durable`, `one term has one vote…`, `a second request in the term…` | vote-durable |
-/// | nobody leads before its own vote is durable | `nobody leads before its own vote is durable…` | election |
-/// | a vote goes to a log that has all of the voter's | `a member whose log is behind is not elected` | up-to-date |
-/// | rounds don't mix | `late grants of an older round count nowhere` | late-grants |
-/// | a refusal teaches the term; a pre-vote moves none | `a refused pre-vote teaches the term`, `a pre-vote moves nobody's term` | pre-vote-term |
-/// | stickiness and check-quorum, partial and one-way links | `a chain A–B–C keeps its leader…`, `a leader that nobody can hear…`, `a leader that hears nobody…`, `a follower that can't hear…` | partial-connectivity, one-way-links |
-/// | a closed link to the leader | `a follower whose link to the leader ends…`, `one that alone has lost its link…`, `with leases a closed link…` | lost-leader |
-/// | returning and removed members disturb nobody | `a member that returns from a long partition…`, `a removed member that did not hear of it…`, `a candidate that is removed…` | return-from-partition, removed-candidate |
-/// | no entry of an old term by counting | `counting waits for the term's own entry`, `an entry of an old term…` | figure-8, own-entry |
-/// | only what is durable counts, here and there | `the leader counts itself only once…`, `a follower acknowledges only what is durable`, `an older write's completion…` | leader-durable, acknowledge-durable, pending-write |
-/// | commit indexes beyond what matches, or late | `a commit index beyond what matches…`, `a commit index of a message overtaken…` | stale-commit |
-/// | lost, doubled, reordered; gaps | `a lost append is sent again…`, `doubled and reordered appends…`, `a gap is refused, and filled` | duplicates, gap, hints |
+/// | no member leads before its own vote is durable | `no member leads before its own vote is durable…` | election |
+/// | a candidate's log must be at least as up to date as the voter's | `a member whose log is behind is not elected` | up-to-date |
+/// | a vote counts only in its own round | `late grants of an older round don't count` | late-grants |
+/// | a refusal updates the term; a pre-vote raises no term | `a refused pre-vote updates the term`, `a pre-vote changes no member's term` | pre-vote-term |
+/// | stickiness and check-quorum, partial and one-way connections | `a chain A–B–C keeps its leader…`, `a leader that nobody can hear…`, `a leader that hears nobody…`, `a follower that can't hear…` | partial-connectivity, one-way-connections |
+/// | a closed connection to the leader | `a follower that loses its connection…`, `a single disconnected follower…`, `with leases a closed connection…` | lost-leader |
+/// | returning and removed members don't disrupt the group | `a member that returns from a long partition…`, `a removed member that did not hear of it…`, `a candidate that is removed…` | return-from-partition, removed-candidate |
+/// | no entry of an old term is committed by counting replicas | `counting waits for the term's own entry`, `an entry of an old term…` | figure-8, own-entry |
+/// | only durable entries count, on leader and follower | `the leader counts itself only once…`, `a follower acknowledges only what is durable`, `an older write's completion…` | leader-durable, acknowledge-durable, pending-write |
+/// | commit indexes that are stale or beyond the matching log | `a commit index beyond what matches…`, `a commit index of a message overtaken…` | stale-commit |
+/// | lost, duplicated and reordered appends; gaps | `a lost append is sent again…`, `duplicated and reordered appends…`, `a gap is refused, and filled` | duplicates, gap, hints |
 /// | joint quorums for commits, votes, reads | `commits in…`, `a vote in…`, `reads in a joint configuration need both halves` | both-halves, joint-vote |
-/// | effect at append, undone by truncation | `truncating a joint entry restores the old configuration` | truncated-joint |
-/// | one change, planned on the newest, not before an own commit | `one change is in flight…`, `a change planned on an old…`, `no change before…` | changes, change-too-early |
-/// | the joint state is left, by whoever leads | `a replacement is one joint change`, `a new leader leaves…`, `a removed leader steps down…` | removed-leader |
-/// | learners | `a learner neither votes nor campaigns…`, `a newcomer learns…`, `…is put back, and comes again`, `…that has proven itself…` | learner, promotion |
-/// | reads are linearizable | `none is served before…`, `an old round's answers…`, `an answer to an attempt of before…`, `a cut-off leader serves no read…` | read-term, read-rounds, read-attempt, read-follower |
+/// | a configuration applies when appended, and truncation undoes it | `truncating a joint entry restores the old configuration` | truncated-joint |
+/// | one change at a time, planned on the latest configuration, after a commit in the leader's term | `one change is in flight…`, `a change planned on an old…`, `no change before…` | changes, change-too-early |
+/// | any leader leaves the joint state | `a replacement is one joint change`, `a new leader leaves…`, `a removed leader steps down…` | removed-leader |
+/// | learners | `a learner neither votes nor campaigns…`, `a newcomer learns…`, `…is demoted, and promoted again`, `…that has proven itself…` | learner, promotion |
+/// | reads are linearizable | `no read is served before…`, `an old round's answers…`, `an answer to an earlier attempt…`, `a cut-off leader serves no read…` | read-term, read-rounds, read-attempt, read-follower |
 /// | leases | `a lease counts from when its round was sent…`, `…at the stated drift`, `no lease during a transfer…`, `no vote is given for one lease…`, `no lease outlives…` | leases, lease-transfer, lease-start |
 /// | transfer | `the target is told only when it has flushed…`, `proposals are refused meanwhile…`, `a leader whose disk has stalled…` | transfer, disk-stall |
-/// | snapshot edges | `a snapshot past the end…`, `…in the middle…`, `…same index and another term…`, `…less than is committed…`, `a crash between installing…` | snapshot-past-end, snapshot-over-longer-log, snapshot-resumes, snapshot-crash |
-/// | compaction | `the log is cut only behind what is flushed`, `compaction waits for reachable stragglers…`, `compaction that overtakes…` | stragglers, compaction-append |
-/// | bounds | `uncommitted bytes are bounded…`, `a slow follower never makes…`, `one message never exceeds…`, `what is in flight is bounded…`, `pending reads…`, `forwarded proposals…` | overload, slow-follower, message-limit |
+/// | snapshot edge cases | `a snapshot past the end…`, `…in the middle…`, `…same index and another term…`, `…less than is committed…`, `a crash between installing…` | snapshot-past-end, snapshot-over-longer-log, snapshot-resumes, snapshot-crash |
+/// | compaction | `the log is compacted only up to the flushed index`, `compaction waits for reachable stragglers…`, `compaction that overtakes…` | stragglers, compaction-append |
+/// | bounds | `uncommitted bytes are bounded…`, `a slow follower never makes…`, `one message never exceeds…`, `appends in flight are bounded…`, `pending reads…`, `forwarded proposals…` | overload, slow-follower, message-limit |
 /// | identity | `a wiped voter's grant…`, `a wiped voter's acknowledgement…`, `a rolled-back voter…`, `in the joint configuration that demotes it…`, `a damaged log neither votes nor refuses…` | wiped-vote, wiped-voter, lost-acknowledgement, damaged |
 /// | epochs | `old members that return honour the epoch`, `an old member that committed something else…`, `the appointed leader acts only once…` | recovery |
 /// | idle groups, and what wakes them | `QuiescenceTests` | quiescence |
@@ -96,14 +97,14 @@
 /// # Invariants
 ///
 /// They are checked after every step, in every build. A broken invariant is reported as a
-/// `violation` and freezes the core. A trap would also stop the node's other groups, and would tell
-/// a simulator nothing.
+/// `violation` and freezes the core. A trap would also stop the node's other groups, and would give
+/// the simulator no information.
 /// 1. Term and commit index never go back.
 /// 2. One leader per term.
 /// 3. Nothing at or below the commit index is truncated.
 /// 4. `applied <= handedOut <= commit`, and `handedOut <= durable`.
-/// 5. A leader commits only what a quorum of each half holds durably, and only at an entry of its
-///    own term.
+/// 5. A leader commits only entries that are durable on a quorum of each half, and only at an entry
+///    of its own term.
 /// 6. At most one membership change is in flight.
 package struct Replica: Hashable, Sendable {
     package let id: NodeID
@@ -127,7 +128,8 @@ package struct Replica: Hashable, Sendable {
     package internal(set) var role = Role.follower
     /// The leader that this member follows, or itself when it leads. Nil when it hears no leader.
     package internal(set) var leader: NodeID?
-    /// The member that was seen to lead this term, for (2). Reset only when the term changes.
+    /// The member that was seen to lead this term, for invariant 2 (one leader per term). It is
+    /// reset only when the term changes.
     var termLeader: NodeID?
     package internal(set) var commit: LogIndex
     /// The last index that was handed out to be applied.
@@ -156,7 +158,7 @@ package struct Replica: Hashable, Sendable {
         let message: Message
     }
 
-    // MARK: Time and chance
+    // MARK: Time and randomness
 
     /// Ticks since the start.
     var now = 0
@@ -173,8 +175,8 @@ package struct Replica: Hashable, Sendable {
     /// Ticks since a leader was heard. Votes are refused until it reaches `electionTicks`. With
     /// leases it starts at zero, because the member may have granted a lease before its restart.
     var leaderSilentTicks: Int
-    /// Election rounds since the link to the leader closed. Nil while a leader is heard or merely
-    /// silent.
+    /// Election rounds since the connection to the leader closed. Nil while a leader is heard or
+    /// merely silent.
     var hurriedRounds: Int?
     /// Numbers the latest election attempt. Starts at random, so that answers from before a restart
     /// don't match.
@@ -220,7 +222,7 @@ package struct Replica: Hashable, Sendable {
         let byteCount: UInt64
     }
 
-    // MARK: Everybody's
+    // MARK: All roles
 
     var proposals = Proposals()
     var readers: Readers
@@ -238,7 +240,8 @@ package struct Replica: Hashable, Sendable {
     var handedTo: NodeID?
 
     package internal(set) var violation: Violation?
-    /// The term and commit index at the end of the previous step, for (1).
+    /// The term and commit index at the end of the previous step, for invariant 1 (they never
+    /// decrease).
     var termBefore: Term
     var commitBefore: LogIndex
 
@@ -344,7 +347,7 @@ package struct Replica: Hashable, Sendable {
         serveReads(&effects)
         handOut(&effects)
         releaseReads(&effects)
-        // A node may have thousands of quiet groups, and nobody needs their entries soon.
+        // A node may have thousands of quiescent groups, whose entries won't be needed soon.
         log.trimCache(toByteCount: isQuiescent ? 0 : share.cachedByteCountMax)
     }
 
@@ -415,7 +418,7 @@ package struct Replica: Hashable, Sendable {
     }
 }
 
-// MARK: - What all parts use
+// MARK: - Shared helpers
 
 extension Replica {
     package var membership: Membership { log.membership.membership }
@@ -436,7 +439,7 @@ extension Replica {
 
     var configuration: Configuration { membership.configuration }
 
-    /// Votes, and holds neither commands nor state.
+    /// Whether this member is a witness, which votes but holds neither commands nor state.
     package var isWitness: Bool { membership[id]?.isWitness ?? false }
 
     /// Whether this member holds the state, according to its own membership.
@@ -545,7 +548,8 @@ extension Effects {
     }
 }
 
-/// SplitMix64 (Steele, Lea, Flood 2014): one word of state, good enough to spread timeouts.
+/// A SplitMix64 random generator (Steele, Lea, Flood 2014). It has one word of state, and is good
+/// enough to spread timeouts.
 struct Draws: Hashable, Sendable {
     private var state: UInt64
 

@@ -1,7 +1,7 @@
-/// What the caller must do after a step. See the manual in `Replica.swift` for the order.
+/// The work that the caller must do after a step. See the manual in `Replica.swift` for the order.
 ///
-/// Plain data. The caller empties and reuses one value, so a step allocates nothing for it; several
-/// steps may fill it before the caller acts on it.
+/// The effects are plain data. The caller empties and reuses one value, so a step allocates nothing
+/// for it; several steps may fill it before the caller acts on it.
 package struct Effects: Hashable, Sendable {
     /// Writes to make durable, in order.
     package var writes: [Write] = []
@@ -55,8 +55,8 @@ extension Array {
 /// entries, append `entries`, replace the hard state.
 package struct Write: Hashable, Sendable {
     package let number: WriteNumber
-    /// The log now begins after this place. Must be durable as a whole, membership included; the
-    /// space of older entries may be freed at any time later.
+    /// The log now begins after this position. The base must be durable as a whole, membership
+    /// included; the space of older entries may be freed at any time later.
     package var base: LogBase?
     package var truncateFrom: LogIndex?
     package var entries: Entries
@@ -84,7 +84,7 @@ package struct ProposalAnswer: Hashable, Sendable {
     }
 }
 
-/// What became of a proposal. `appended` is followed by the application of its entries, or by
+/// The outcome of a proposal. `appended` is followed by the application of its entries, or by
 /// `unknown`; the other two are final.
 package enum ProposalOutcome: Hashable, Sendable {
     /// The proposal is in the leader's log from this index on. It has succeeded if the entry that
@@ -100,7 +100,7 @@ package enum ProposalOutcome: Hashable, Sendable {
 
 package enum Refusal: Hashable, Sendable {
     case notLeader(leader: NodeID?)
-    /// The leader is handing over.
+    /// The leader is transferring leadership.
     case transferring(to: NodeID)
     case overloaded(uncommittedByteCount: Int, byteCountMax: Int)
     case tooLarge(byteCount: Int, byteCountMax: Int)
@@ -138,7 +138,7 @@ package enum ReadOutcome: Hashable, Sendable {
     case overloaded(countMax: Int)
 }
 
-/// Work with snapshots, whose bytes never pass through the core.
+/// A snapshot operation for the caller. The snapshot's bytes never pass through the core.
 package enum SnapshotStep: Hashable, Sendable {
     /// Build a snapshot of the applied state, at least up to this index; answered by
     /// `snapshotBuilt`. It stays readable until released.
@@ -193,7 +193,7 @@ package struct RecoveryReport: Hashable, Sendable {
     package let term: Term
     package let lastIndex: LogIndex
     package let lastTerm: Term
-    /// Known to be committed. Entries above it may or may not be.
+    /// The last index that is known to be committed. Later entries may or may not be committed.
     package let commit: LogIndex
     package let membership: Membership
     /// The member's vote doesn't count, because its log can't be trusted.

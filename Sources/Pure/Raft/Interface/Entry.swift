@@ -10,7 +10,8 @@ package struct Entry: Hashable, Sendable {
         self.payload = payload
     }
 
-    /// Counted for each entry beside its payload, so that empty entries are bounded too.
+    /// The bytes that each entry counts in addition to its payload, so that empty entries are
+    /// bounded too.
     package static let overheadByteCount = 32
 
     package var byteCount: Int { Self.overheadByteCount + payload.byteCount }
@@ -51,8 +52,8 @@ extension Payload: CustomStringConvertible {
     }
 }
 
-/// Consecutive entries. A slice, because a batch is cut, stored, sent and applied without copying
-/// an entry: all of them share the array in which the batch came.
+/// Consecutive entries. This is a slice, because a batch is split, stored, sent and applied without
+/// copying an entry: all slices share the batch's original array.
 package typealias Entries = ArraySlice<Entry>
 
 extension Entries {

@@ -3,7 +3,8 @@ package struct HardState: Hashable, Sendable {
     package var term: Term
     /// The candidate that this member has voted for in `term`.
     package var vote: NodeID?
-    /// A hint that saves replaying after a restart; written only along with something else.
+    /// A hint of the commit index, which speeds up a restart. It is written only along with other
+    /// changes.
     package var commit: LogIndex
 
     package init(term: Term = .zero, vote: NodeID? = nil, commit: LogIndex = .zero) {

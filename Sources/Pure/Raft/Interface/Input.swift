@@ -22,7 +22,7 @@ package enum Input: Hashable, Sendable {
     /// This write and all before it are durable.
     case persisted(WriteNumber)
     /// The term and vote of this write and all earlier writes are durable. The rest is not, because
-    /// the disk has no room for it. So a member with a full disk can still vote and follow.
+    /// the disk has no space for it. So a member with a full disk can still vote and follow.
     case promised(WriteNumber)
     /// Everything handed out through this index is applied.
     case applied(LogIndex)
@@ -42,7 +42,7 @@ package enum Input: Hashable, Sendable {
     /// Answers `SnapshotStep.install`.
     case snapshotInstalled(SnapshotID)
 
-    // MARK: Surroundings
+    // MARK: Environment
 
     /// The connection to this member broke. Messages in flight are lost, and its process may have
     /// died.
@@ -50,7 +50,7 @@ package enum Input: Hashable, Sendable {
     /// The result of the caller's disk probes, at any interval. The probe age is valid until the
     /// next report or the next completed write.
     case disk(DiskHealth)
-    /// Limits of memory and disk for the group from now on. Without this input the settings apply.
+    /// Sets the group's memory and disk limits. Without this input the settings apply.
     case share(Share)
     /// Wakes a quiescent group, because its leader's node may have failed.
     case wake
@@ -130,7 +130,7 @@ package struct LogRead: Hashable, Sendable {
     package let purpose: Purpose
     package let first: LogIndex
     package let last: LogIndex
-    /// Return as many as fit, but at least one.
+    /// The size limit for the result. The caller returns as many entries as fit, but at least one.
     package let byteCountMax: Int
 
     package init(purpose: Purpose, first: LogIndex, last: LogIndex, byteCountMax: Int) {

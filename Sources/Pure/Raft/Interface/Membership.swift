@@ -49,7 +49,7 @@ package struct Membership: Hashable, Sendable {
     }
 
     package subscript(id: NodeID) -> Member? {
-        // Linear: a handful of members.
+        // A linear scan is enough for a handful of members.
         members.first { $0.id == id }
     }
 
@@ -66,7 +66,7 @@ package struct Membership: Hashable, Sendable {
     }
 }
 
-/// What the group knows about one member, beside whether it votes.
+/// The properties of one member, apart from whether it votes.
 package struct Member: Hashable, Sendable {
     package let id: NodeID
     /// The store whose votes and acknowledgements count. A promotion always sets it.
@@ -74,7 +74,8 @@ package struct Member: Hashable, Sendable {
     /// It is nil only before the member was first heard, for a learner, or for a founder of a group
     /// without incarnations. In the last case a wiped disk goes unnoticed.
     package var incarnation: Incarnation?
-    /// Votes, and holds terms and indexes but no commands. Never leads.
+    /// Whether the member is a witness. A witness votes, and stores terms and indexes but no
+    /// commands. It never leads.
     package var isWitness: Bool
     /// The preference for this member as leader. A higher priority campaigns sooner, and a leader
     /// hands over to a healthy member with a higher one. Priority 0 never leads.

@@ -22,7 +22,7 @@ package struct Message: Hashable, Sendable {
         case voteAnswer(VoteAnswer)
         case append(Append)
         case heartbeat(Heartbeat)
-        /// Answers appends and heartbeats alike.
+        /// Acknowledges an append or a heartbeat.
         case acknowledge(Acknowledgement)
         case offerSnapshot(SnapshotDescription)
         /// Asks a member that has the snapshot for a piece of it. The piece itself travels outside
@@ -101,7 +101,7 @@ package struct Append: Hashable, Sendable {
 }
 
 package struct Heartbeat: Hashable, Sendable {
-    /// Grows with each round of heartbeats within a term.
+    /// The round number, which grows with each round of heartbeats within a term.
     package let round: UInt64
     /// The commit index, capped at the index that the receiver has acknowledged.
     package let commit: LogIndex

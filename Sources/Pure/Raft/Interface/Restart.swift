@@ -9,7 +9,7 @@ package struct Restart: Sendable {
     package var seed: UInt64
     package var hardState = HardState()
     package var base: LogBase
-    /// The terms of the entries after `base`, run by run, and where they end.
+    /// The terms of the entries after `base`, run-length encoded. `lastIndex` ends the last run.
     package var runs: [TermRun] = []
     package var lastIndex: LogIndex
     /// The membership entries after `base`, in order.

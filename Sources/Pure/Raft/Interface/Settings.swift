@@ -11,9 +11,9 @@ package struct Settings: Hashable, Sendable {
     /// this value and twice this value. Ten heartbeats: a few lost packets must not cause an
     /// election.
     package var electionTicks = 10
-    /// Ticks after which a member campaigns when its link to the leader has closed. Each member
-    /// draws between this value and three times this value, so split votes are rare. The delay
-    /// gives a broken link time to reconnect.
+    /// Ticks after which a member campaigns when its connection to the leader has closed. Each
+    /// member draws between this value and three times this value, so split votes are rare. The
+    /// delay gives a broken connection time to reconnect.
     package var lostLeaderTicks = 2
     /// Ticks that a member waits longer for each step that its priority is below the highest.
     package var priorityDelayTicks = 5
@@ -76,7 +76,7 @@ package struct Settings: Hashable, Sendable {
     package var snapshotPieceByteCountMax = 1 << 20
     /// Ticks without progress after which a lost piece or offer is asked for again.
     package var snapshotRetryTicks = 20
-    /// Ticks for which a snapshot that nobody pulls is kept.
+    /// Ticks for which a snapshot that no member pulls is kept.
     package var snapshotKeepTicks = 600
 
     // MARK: Many groups
@@ -143,8 +143,8 @@ package struct Settings: Hashable, Sendable {
     }
 }
 
-/// The memory and disk that a group may use now, beside the other groups of its node. Never more
-/// than its settings allow, and never less than one message needs.
+/// The memory and disk that a group may use now, given the other groups on its node. It is never
+/// more than the settings allow, and never less than one message needs.
 package struct Share: Hashable, Sendable {
     package var keptByteCount: Int
     package var cachedByteCountMax: Int

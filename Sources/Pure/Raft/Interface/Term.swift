@@ -7,7 +7,7 @@
 package struct Term: Hashable, Comparable, Sendable {
     package let rawValue: UInt64
 
-    /// Before the first election.
+    /// The term before the first election.
     package static let zero = Term(0)
 
     private static let roundBitCount: UInt64 = 48

@@ -28,7 +28,7 @@ struct EntryWindow: Hashable, Sendable {
         self.byteCount += byteCount
     }
 
-    /// Forgets `index` and all after it; returns how many bytes that was.
+    /// Removes the entry at `index` and all later entries. Returns the number of bytes removed.
     @discardableResult
     mutating func truncate(from index: LogIndex) -> Int {
         var freed = 0

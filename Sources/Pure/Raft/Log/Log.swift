@@ -112,7 +112,7 @@ struct Log: Hashable, Sendable {
             memberships.removeLast()
         }
         durable = min(durable, first - 1)
-        for place in outstanding.indices {  // (3)
+        for place in outstanding.indices {  // Invariant 3: truncation shortens pending writes.
             outstanding[place].last = min(outstanding[place].last, first - 1)
         }
     }
@@ -121,7 +121,7 @@ struct Log: Hashable, Sendable {
     /// the state.
     mutating func compact(to base: LogBase) {
         self.base = base
-        durable = max(durable, base.index)  // (1)
+        durable = max(durable, base.index)  // Invariant 1: base.index <= durable.
         terms.compact(through: base.index, term: base.term)
         window.evict(through: base.index, keeping: 0)
         sizes.compact(through: base.index)
@@ -135,7 +135,8 @@ struct Log: Hashable, Sendable {
         window.removeAll(next: base.index + 1)
         memberships = [PlacedMembership(index: base.membershipIndex, membership: base.membership)]
         durable = base.index  // in the installed state, which a restart finds
-        for place in outstanding.indices { outstanding[place].last = .zero }  // (3)
+        // Invariant 3: a pending write covers no entry of the new log.
+        for place in outstanding.indices { outstanding[place].last = .zero }
         sizes = SizeMarks(
             first: base.index, last: base.index, byteCount: 0, spacing: sizes.spacing)
     }
@@ -181,7 +182,7 @@ private struct SizeMarks: Hashable, Sendable {
     }
 
     var spacing: Int
-    /// Ascending; the first is at or before the base.
+    /// The marks in ascending order. The first mark is at or before the base.
     private var marks: [Mark]
     private var end: Mark
 

@@ -46,7 +46,7 @@ struct TermRuns: Hashable, Sendable {
         return nil
     }
 
-    /// Nil outside the log. The base itself has a term.
+    /// The term of an entry or of the base; nil if the index is outside the log.
     func term(at index: LogIndex) -> Term? {
         guard index >= baseIndex && index <= lastIndex else { return nil }
         // Search from the end, because nearly every lookup is for the latest terms.

@@ -1,6 +1,6 @@
-/// The messages on their way to one member: how many, how large, and up to which index each goes.
+/// The unacknowledged messages to one member, with the size and last index of each.
 ///
-/// A ring that grows to the message limit and is then reused.
+/// The storage is a ring buffer that grows to the message limit and is then reused.
 struct InflightWindow: Hashable, Sendable {
     private struct Item: Hashable, Sendable {
         var last: LogIndex
@@ -29,7 +29,7 @@ struct InflightWindow: Hashable, Sendable {
         self.byteCount += byteCount
     }
 
-    /// Everything through `index` has arrived.
+    /// Releases the messages through `index`, which the member has acknowledged.
     mutating func free(through index: LogIndex) {
         while count > 0, ring[head].last <= index {
             byteCount -= ring[head].byteCount

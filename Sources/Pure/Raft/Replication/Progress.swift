@@ -1,4 +1,4 @@
-/// What a leader knows about one other member.
+/// The leader's view of one other member's replication progress.
 ///
 /// Invariants: `match < next`; `match` only grows while the member is trusted; nothing is in
 /// flight while probing.
@@ -38,7 +38,7 @@ struct Progress: Hashable, Sendable {
     /// The highest commit index that was sent to the member.
     var commitSent = LogIndex.zero
 
-    /// The latest heartbeat round that it has answered.
+    /// The latest heartbeat round that the member has answered.
     var roundAcknowledged: UInt64 = 0
     /// How much the member had acknowledged, and had been sent, when round `checkpoint.round`
     /// began. An answer to that round or a later one that reports less shows a loss.
@@ -49,11 +49,11 @@ struct Progress: Hashable, Sendable {
         var sent = LogIndex.zero
     }
 
-    /// Ticks since it was last heard.
+    /// Ticks since the last message from the member.
     var silentTicks = 0
     var diskProbeAgeTicks = 0
 
-    /// Ticks for which it has kept up, or stayed behind, without interruption.
+    /// Ticks for which the member has kept up, or stayed behind, without interruption.
     var keptUpTicks = 0
     var behindTicks = 0
     /// The member needs a snapshot that reaches at least this index.
@@ -67,7 +67,7 @@ struct Progress: Hashable, Sendable {
         self.next = next
     }
 
-    /// Starts to look for the place where the logs agree at `next - 1`.
+    /// Starts probing at `next - 1` for the index where the logs agree.
     mutating func probe(from next: LogIndex) {
         mode = .probe
         self.next = next

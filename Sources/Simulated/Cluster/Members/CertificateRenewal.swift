@@ -1,14 +1,14 @@
 package import World
 
-/// Says when a node renews its certificate: after two thirds of its lifetime, which leaves a third
-/// for retries. A certificate that isn't valid yet is also renewed, because it was issued while a
-/// clock was ahead.
+/// Determines when a node renews its certificate: after two thirds of its lifetime, which leaves a
+/// third for retries. A certificate that isn't valid yet is also renewed, because it was issued
+/// while a clock was ahead.
 package struct CertificateAge: Equatable, Sendable {
     package let begin: WallTime
     package let renewal: WallTime
     package let end: WallTime
 
-    /// Authorities date certificates back by `leeway`, for nodes whose clocks are behind.
+    /// The CA backdates certificates by `leeway`, for nodes whose clocks are behind.
     package init(from begin: WallTime, to end: WallTime, leeway: Duration) {
         self.begin = begin
         self.end = end
@@ -29,7 +29,7 @@ package struct CertificateRenewal: Sendable {
 
     package init(_ age: CertificateAge) { self.age = age }
 
-    /// Whether to make an attempt now.
+    /// Whether to attempt a renewal now.
     package mutating func begins(at now: Instant, _ date: WallTime) -> Bool {
         guard age.isDue(at: date), now >= next else { return false }
         let rest =

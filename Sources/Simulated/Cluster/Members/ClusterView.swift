@@ -11,11 +11,11 @@ package struct ClusterView: Equatable, Sendable {
         package var id: NodeID
         package var state: NodeState
         package var hostsGroups: Bool
-        /// Nil if the node is a zone of its own.
+        /// The node's failure zone. Nil if the node is a zone of its own.
         package var zone: String?
-        /// The node has been silent for at least a short time.
+        /// Whether the node has been unreachable for at least a short time.
         package var isAway = false
-        /// Silent for so long that the node counts as lost.
+        /// Whether the node has been unreachable for so long that it counts as lost.
         package var isLost = false
 
         package init(
@@ -30,10 +30,10 @@ package struct ClusterView: Equatable, Sendable {
             self.isLost = isLost
         }
 
-        /// The node should be a member of groups.
+        /// Whether the node should be a member of groups.
         var isFit: Bool { state == .joining || state == .active }
 
-        /// The node should be in groups, or may still be.
+        /// Whether the node should be a member of groups, or may still be one while it drains.
         var isHere: Bool { isFit || state == .draining }
     }
 
@@ -45,7 +45,7 @@ package struct ClusterView: Equatable, Sendable {
         package var learners: NodeSet
         /// The current voters.
         package var present: NodeSet
-        /// A new step may be planned, because the latest one is committed and isn't joint.
+        /// Whether a new step may be planned, because the latest one is committed and isn't joint.
         package var takesPlans: Bool
         /// The membership index that a plan must name.
         package var plannedOn: LogIndex
@@ -73,7 +73,7 @@ package struct ClusterView: Equatable, Sendable {
     package var members: [UInt64: NodeSet]
     /// The indexes of these memberships in the shards' own logs.
     package var membershipIndexes: [UInt64: LogIndex] = [:]
-    /// Which nodes an operator has chosen for shards.
+    /// The nodes that an operator has pinned each shard to.
     package var homes: [UInt64: NodeSet] = [:]
     /// Members of groups that the control group doesn't list, from this node's replicas. They may
     /// include removed nodes. Nil if a replica is missing here.

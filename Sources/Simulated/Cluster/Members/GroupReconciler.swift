@@ -22,22 +22,22 @@ package struct ClusterMap: Equatable, Sendable {
     }
 }
 
-/// Brings the replicas of a node in line with the tables of the control group. It creates missing
+/// Brings the replicas of a node into line with the tables of the control group. It creates missing
 /// replicas, removes surplus ones, reports changes of the node, and plans the memberships of the
 /// groups that the node leads.
 ///
-///     look → (tables have changed) nodes, page by page → shards → settings → steps
+///     check → (tables have changed) nodes, page by page → shards → settings → steps
 ///
-/// 1. It reads the tables through this node's replica of the control group, and again after each
-///    change there. Every node has such a replica (`MembershipPlanner`).
+/// 1. The reconciler reads the tables through this node's replica of the control group, and again
+///    after each change there. Every node has such a replica (`MembershipPlanner`).
 /// 2. A new shard's first replica is created only in the store that its row names. If that store is
-///    lost, no other creates it: there would be two groups with the same number.
+///    lost, no other store creates the replica: there would be two groups with the same number.
 /// 3. A replica is removed after `leftTime` without a table, a leader or a command that needs it,
 ///    or after `safeTime` if the whole shard is gone. If its own log says that it votes, the tables
 ///    must name a later membership without it. A leader that was cut off may not have recorded the
 ///    latest membership yet, and the group may need this vote.
 /// 4. A command names the revision that the decision is based on, so a late one is refused.
-/// 5. A step isn't repeated while it is under way.
+/// 5. A step isn't repeated while it is in progress.
 /// 6. A leaving node has `leaveTime` to remove its replicas before it is declared drained. After
 ///    that it can't read the tables. A node that is unreachable is declared drained at once.
 package struct GroupReconciler: Sendable {
@@ -47,14 +47,15 @@ package struct GroupReconciler: Sendable {
         package var voterCountMax = MembershipPlanner.voterCountMax
         /// Overrides the cluster's setting.
         package var lostTime: Duration?
-        /// The silence after which other nodes are preferred to a node.
+        /// How long a node may be unreachable before other nodes are preferred to it.
         package var awayTime: Duration = .seconds(2)
-        /// Several elections long.
+        /// How long an unneeded replica is kept (invariant 3). It spans several elections.
         package var leftTime: Duration = .seconds(3)
         package var leaveTime: Duration = .seconds(6)
-        /// Longer than any operation that relies on a shard can take.
+        /// How long a replica of a removed shard is kept. It is longer than any operation that
+        /// relies on a shard can take.
         package var safeTime: Duration = .seconds(60)
-        /// The formats that this node speaks.
+        /// The format versions that this node supports.
         package var versions: ClosedRange<UInt32>
         /// This node's addresses. If empty, the control group keeps the addresses that it has.
         package var addresses: [NodeAddress] = []
@@ -72,7 +73,7 @@ package struct GroupReconciler: Sendable {
             /// halves.
             package var members: NodeSet
             package var membershipIndex: LogIndex
-            /// Nil unless the replica is the leader.
+            /// The leader's view of the group. Nil unless the replica is the leader.
             package var led: ClusterView.Group?
 
             package init(
@@ -89,7 +90,7 @@ package struct GroupReconciler: Sendable {
         package var now: Instant
         /// The applied index of this node's replica of the control group.
         package var applied: LogIndex
-        /// Nodes to which there is a link.
+        /// The nodes that this node is connected to.
         package var reached: NodeSet
         package var replicas: [UInt64: Replica]
 
@@ -138,18 +139,18 @@ package struct GroupReconciler: Sendable {
     package var settings: Settings
     /// The tables as last read. Nil before the first read.
     package private(set) var map: ClusterMap?
-    /// The groups that this node should have, as of the last look, and whether it votes in each.
+    /// The groups that this node should have, as of the last check, and whether it votes in each.
     package private(set) var home: [UInt64: Bool] = [:]
-    /// The desired voters of each group, as of the last look.
+    /// The desired voters of each group, as of the last check.
     private(set) var assignment: VoterAssignment?
     private var reading: ClusterMap?
     private var readingSince = Instant(nanoseconds: 0)
     private var readingAt = LogIndex.zero
     private var mapSince = Instant(nanoseconds: 0)
     private var seen = LogIndex.zero
-    /// The tables came in since the last look.
+    /// Whether the tables were read since the last check.
     private var isNews = false
-    /// Rule (3) needs freshly read tables.
+    /// Whether a replica's removal waits for freshly read tables (invariant 3).
     private var needsMap = false
     private var heard: [NodeID: Instant] = [:]
     /// Since when each replica has been unneeded.
@@ -209,7 +210,7 @@ package struct GroupReconciler: Sendable {
         } else if view.replicas[GroupMachines.control] == nil {
             steps.append(.create(GroupMachines.control, isFirst: false))
         }
-        for step in steps where !underWay.contains(step) {  // (5)
+        for step in steps where !underWay.contains(step) {  // Invariant 5: no duplicate steps.
             underWay.append(step)
             effects.steps.append(step)
         }
@@ -241,7 +242,7 @@ package struct GroupReconciler: Sendable {
         }
     }
 
-    /// Whether a leaving node still has time to remove its replicas (6).
+    /// Whether a leaving node still has time to remove its replicas (invariant 6).
     private mutating func isLeaving(
         _ node: NodeID, _ cluster: ClusterView, at now: Instant
     ) -> Bool {
@@ -259,12 +260,12 @@ package struct GroupReconciler: Sendable {
         for node in heard.keys.sorted() where map.node(node) == nil { heard[node] = nil }
     }
 
-    /// Whether this node's store founds the shard (2).
+    /// Whether this node's store founds the shard (invariant 2).
     private func isFirst(of shard: ShardRow) -> Bool {
         shard.state == .starting && shard.founder == incarnation.rawValue
     }
 
-    /// Nodes that have been silent for `lostTime`. Other nodes take over their work.
+    /// Nodes that have been unreachable for `lostTime`. Other nodes take over their work.
     package func lostNodes(at now: Instant) -> Set<UInt64> {
         guard let lostTime = settings.lostTime ?? map?.lostTime else { return [] }
         return Set(
@@ -277,7 +278,7 @@ package struct GroupReconciler: Sendable {
             var node = ClusterView.Node(item)
             guard node.id != own else { return node }
             let heard = heard[node.id] ?? view.now
-            self.heard[node.id] = heard  // silence counts from the first look
+            self.heard[node.id] = heard  // silence counts from the first check
             node.isLost = view.now - heard >= lostTime
             node.isAway = node.isLost || view.now - heard >= settings.awayTime
             return node
@@ -299,7 +300,7 @@ package struct GroupReconciler: Sendable {
         return cluster
     }
 
-    /// False for a removed shard, which needs no plan.
+    /// Whether the group still exists. False for a removed shard, which needs no plan.
     private func isListed(_ group: UInt64, _ map: ClusterMap) -> Bool {
         map.shards[group] != nil || settings.unlisted.contains(group)
     }
@@ -328,7 +329,7 @@ package struct GroupReconciler: Sendable {
     /// Whether this node's row has its current incarnation, versions and addresses.
     package var isKnown: Bool { map?.node(own).map(isKnown) ?? false }
 
-    /// Removes replicas that are no longer needed (3).
+    /// Removes replicas that are no longer needed (invariant 3).
     private mutating func clearAway(_ map: ClusterMap, _ view: View, into steps: inout [Step]) {
         let members = map.members
         for group in view.replicas.keys.sorted() {
@@ -423,8 +424,8 @@ extension ClusterView.Node {
 }
 
 extension ClusterView.Group {
-    /// Nil unless this member leads the group. `reached` has the nodes with an open link, because a
-    /// quiet leader doesn't notice that a link has closed.
+    /// The leader's view of a group. Nil unless this member leads it. `reached` has the nodes with
+    /// an open connection, because a quiet leader doesn't notice that a connection has closed.
     init?(_ status: GroupStatus, reached: NodeSet) {
         guard status.role == .leader else { return nil }
         let configuration = status.membership.configuration

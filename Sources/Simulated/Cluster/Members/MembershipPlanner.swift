@@ -37,18 +37,18 @@ package enum MembershipPlanner {
 
     package static func steps(_ view: ClusterView, controlGroup: UInt64) -> [MembershipStep] {
         let assignment = VoterAssignment(view, controlGroup: controlGroup)
-        guard !assignment.control.isEmpty else { return [] }  // (3)
+        guard !assignment.control.isEmpty else { return [] }  // Invariant 3: keep the last voter.
         var steps: [MembershipStep] = []
         for group in view.led {
             let wanted = assignment.voters(of: group.number)
             let away = NodeSet(view.nodes.filter(\.isAway).map(\.id))
             let heirs = group.present.intersection(wanted).subtracting(away)
             if !wanted.contains(view.own), !heirs.isEmpty {
-                steps.append(.handOver(group: group.number, to: heirs))  // (4)
+                steps.append(.handOver(group: group.number, to: heirs))
                 continue
             }
             var goal = Goal(voters: wanted, away: away, behind: group.behind, own: view.own)
-            if group.number == controlGroup { goal.readers = assignment.readers }  // (1)
+            if group.number == controlGroup { goal.readers = assignment.readers }
             if group.takesPlans, let next = next(group, towards: goal) {
                 steps.append(
                     .change(
@@ -104,7 +104,8 @@ package enum MembershipPlanner {
         }
     }
 
-    /// The group's next membership (2). Nil if the group has reached the goal or is on its way.
+    /// The group's next membership (invariant 2). Nil if the group has reached the goal or is on
+    /// its way.
     private static func next(
         _ group: ClusterView.Group, towards goal: Goal
     ) -> (voters: NodeSet, learners: NodeSet)? {
@@ -116,8 +117,9 @@ package enum MembershipPlanner {
         if !underway.isEmpty {
             let isWanted = underway.isSubset(of: goal.voters)
             let isHeard = underway.intersection(goal.away).isEmpty
-            if isWanted && (isHeard || newcomers.isEmpty) { return nil }  // (5)
-            // (2). Making a leaving node a voter again is better than having too few voters.
+            if isWanted && (isHeard || newcomers.isEmpty) { return nil }
+            // Invariant 2: one voter changes at a time. Making a leaving node a voter again is
+            // better than having too few voters.
             if newcomers.isEmpty {
                 let isFull = goal.voters.isSubset(of: group.present)
                 return isHeard && !isFull ? nil : plan(group.present)
@@ -129,7 +131,8 @@ package enum MembershipPlanner {
         let dead = leavers.intersection(goal.away)
         for leaver in Array(dead) + leavers.subtracting(dead) where isOneTooMany {
             let left = group.present.subtracting([leaver])
-            // (3). Removing an unreachable voter costs nothing.
+            // Invariant 3: the remaining voters need a quorum. Removing an unreachable voter costs
+            // nothing.
             if goal.hasMajority(of: left) || goal.away.contains(leaver) { return plan(left) }
         }
         if let newcomer = newcomers.first { return plan(group.present.union([newcomer])) }

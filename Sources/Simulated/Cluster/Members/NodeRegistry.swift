@@ -25,9 +25,9 @@ package struct NodeRegistry: Sendable {
         let node: UInt64
 
         package var description: String {
-            "\(address.endpoint) is the address of node \(node); let --node-listen, --native-listen "
-                + "or --advertise give this node its own, or, if it comes in that node's place, "
-                + "first `cairn admin node remove \(node) --dead`"
+            "\(address.endpoint) is the address of node \(node); give this node its own with "
+                + "--node-listen, --native-listen or --advertise, or, if it replaces that node, "
+                + "first run `cairn admin node remove \(node) --dead`"
         }
     }
 
@@ -35,7 +35,8 @@ package struct NodeRegistry: Sendable {
 
     package init(_ control: any ControlCommanding) { self.control = control }
 
-    /// The control group checks the token. `origin` is for the audit trail.
+    /// Registers a joining node. The control group checks the join token. `origin` is for the audit
+    /// log.
     package func admit(
         _ join: RegisterNode, from origin: String, sign: (_ node: UInt64) throws -> Signed
     ) async throws -> Admitted {
@@ -55,8 +56,9 @@ package struct NodeRegistry: Sendable {
         return Admitted(node: own, certificate: signed.text, peers: peers)
     }
 
-    /// (2). `key` has signed the request, so anybody may bring it. The old certificate may have
-    /// expired, and could open no link between nodes.
+    /// Renews a certificate for the node's registered key (invariant 2). The request is signed with
+    /// `key`, so anyone may deliver it. The old certificate may have expired, and then couldn't
+    /// open a connection between nodes.
     package func renew(
         _ number: UInt64, key: FixedBytes<32>, from origin: String, sign: () throws -> Signed
     ) async throws -> String {
@@ -67,16 +69,18 @@ package struct NodeRegistry: Sendable {
         return signed.text
     }
 
-    /// (3).
+    /// A node's state in the cluster. Only a node that this cluster has removed is reported as
+    /// removed (invariant 3).
     package func standing(of number: UInt64) async throws -> NodeState {
-        // Read first: a node that registers between the two reads must not look forgotten.
+        // Read this first: a node that registers between the two reads must not appear to be
+        // removed.
         let nodeNext = try await control.cluster().nodeNext
         if let item = try await control.nodes().first(where: { $0.node == number }) {
             return item.row.state
         }
         // A node that joined a cluster recovered without this node is unknown here, not removed.
         guard number < nodeNext else { throw ControlError(code: .noNode, subject: number) }
-        return .removed  // and forgotten
+        return .removed  // its row was deleted, too
     }
 
     /// Records a certificate that a node has signed for itself.
@@ -103,7 +107,7 @@ package struct NodeRegistry: Sendable {
             do {
                 try await control.command(.removeCertificate(remove), origin: origin)
             } catch let error as ControlError where error.code == .noCertificate {
-                // (1): another attempt has removed it.
+                // Invariant 1: requests may be repeated. Another attempt has already removed it.
             }
         }
         let add = AddCertificate(node: own.node, certificate: certificate)

@@ -32,7 +32,7 @@ extension FormatVersions {
 }
 
 extension [ClusterNodeItem] {
-    /// The nodes that are to hold chunks, in the order of their numbers.
+    /// The nodes that should store chunks, in ascending order of their IDs.
     package var placementMembers: [PlacementMember] {
         filter { $0.row.state == .active && $0.row.roles.storage && $0.row.weight > 0 }
             .sorted { $0.node < $1.node }

@@ -21,7 +21,7 @@ package struct StorageSummary {
     package let failedDisks: [UInt64]
     /// The replicas that each chunk can have on the nodes that answer.
     private let replicaCount: Int
-    /// Any node may have found these, also one that stores nothing.
+    /// The IDs of lost chunks. Any node may have found them, even one that stores no chunks.
     package let lost: [String]
 
     package init(_ all: [Node]) {
@@ -49,7 +49,8 @@ package struct StorageSummary {
     private var countedCount: Int { counts.reduce(0) { $0 + Int($1.partitionCount) } }
     /// Partitions that no node has counted. Their state is unknown.
     package var uncountedCount: Int { max(0, PlacementTable.partitionCount - countedCount) }
-    /// A node may be counted twice while another doesn't answer, so the sum alone proves nothing.
+    /// Whether all partitions have been counted. A node may be counted twice while another doesn't
+    /// answer, so the sum alone proves nothing.
     package var isCounted: Bool {
         uncountedCount == 0 && reports.allSatisfy { $0.checked != 0 || $0.diskFailure != nil }
     }
@@ -67,7 +68,8 @@ package struct StorageSummary {
 
     package var missingCount: UInt64 { reports.compactMap(\.missingCount).reduce(0, +) }
     package var copiedCount: UInt64 { reports.reduce(0) { $0 + $1.repairedCount } }
-    /// Nodes copy in parallel, so the slowest determines the time.
+    /// The estimated time until repair finishes. Nodes copy in parallel, so the slowest one
+    /// determines it.
     package var secondsLeft: UInt64? { reports.compactMap(\.secondsLeft).max() }
 
     package enum State: String {
@@ -83,15 +85,15 @@ package struct StorageSummary {
         return searched == nil ? .unknown : .healthy
     }
 
-    /// All copies are verified, and no chunk is moving.
+    /// Whether all replicas are verified, and no chunk is moving.
     package var isWell: Bool { state == .healthy && awaitedCount == 0 && missingCount == 0 }
 
-    /// Repair can't finish without the operator.
+    /// Whether repair can't finish without an operator.
     package var needsOperator: Bool {
         !lost.isEmpty || !silentNodes.isEmpty || !failedDisks.isEmpty || isOutOfRoom
     }
 
-    /// A node lacks copies, and has no room for a chunk of the largest size.
+    /// Whether a node lacks replicas, and has no space for a chunk of the largest size.
     package var isOutOfRoom: Bool {
         reports.contains {
             $0.byteCountFree < 16 << 20 && ($0.awaitedCount > 0 || $0.missingCount ?? 0 > 0)

@@ -1,17 +1,17 @@
 package import Raft
 
-/// Which nodes should vote in which group, computed from the node table and the present voters.
+/// The nodes that should vote in each group, computed from the node table and the current voters.
 /// Leaders that read the same tables get the same result.
 ///
-/// 1. Present voters stay, unless a rule below says otherwise.
+/// 1. Current voters stay, unless a rule below says otherwise.
 /// 2. A new voter comes from the zone that has the fewest voters of the group. Among several such
 ///    nodes it is the one with the fewest groups.
 /// 3. A lost node stays a voter until another node can replace it: a group with fewer voters would
 ///    survive no more failures.
 /// 4. A voter is exchanged if that spreads the group over zones more evenly, or if the other node
 ///    has at least two groups fewer. So no exchange is ever reversed.
-/// 5. Nodes that an operator has chosen for a group come first, as long as they are fit and not
-///    lost.
+/// 5. Nodes that an operator has chosen for a group come first, as long as they are joining or
+///    active, and not lost.
 ///
 /// Only shards count as load: the control group, and groups that it doesn't list, are on every node
 /// or on the first few.
@@ -19,7 +19,7 @@ package struct VoterAssignment {
     private let nodes: [NodeID: ClusterView.Node]
     /// How many shards each node has.
     private var loads: [NodeID: Int] = [:]
-    /// By shard.
+    /// The assigned voters of each shard.
     package private(set) var voters: [UInt64: NodeSet] = [:]
     /// The voters of the control group, and of groups that it doesn't list.
     package private(set) var control: NodeSet = []
@@ -53,8 +53,8 @@ package struct VoterAssignment {
     ) -> NodeSet {
         let fit = nodes.values.filter { $0.hostsGroups && $0.isFit }
         let well = NodeSet(fit.filter { !$0.isLost }.map(\.id))
-        let chosen = NodeSet(homes.intersection(well).prefix(countMax))  // (5)
-        var assigned = present.intersection(well)  // (1)
+        let chosen = NodeSet(homes.intersection(well).prefix(countMax))  // Invariant 5: pins first.
+        var assigned = present.intersection(well)  // Invariant 1: current voters stay.
         for node in chosen.subtracting(assigned) { take(node, &assigned, isLoad) }
         while assigned.count > countMax, let worst = worst(of: assigned, except: chosen) {
             leave(worst, &assigned, isLoad)
@@ -65,12 +65,12 @@ package struct VoterAssignment {
             take(best, &assigned, isLoad)
         }
         if isLoad, assigned.count == countMax { exchange(&assigned, except: chosen, for: well) }
-        // Lost voters stay until they can be replaced (3).
+        // Lost voters stay until they can be replaced (invariant 3).
         let lost = present.intersection(NodeSet(fit.map(\.id))).subtracting(well)
         return assigned.union(NodeSet(lost.prefix(countMax - assigned.count)))
     }
 
-    /// Exchanges one voter if that improves the spread over zones or the load (4).
+    /// Exchanges one voter if that improves the spread over zones or the load (invariant 4).
     private mutating func exchange(
         _ assigned: inout NodeSet, except chosen: NodeSet, for well: NodeSet
     ) {
@@ -104,7 +104,7 @@ package struct VoterAssignment {
         return assigned.count { $0 != node && nodes[$0]?.zone == zone }
     }
 
-    /// The best new voter (2).
+    /// The best new voter (invariant 2).
     private func best(of others: NodeSet, for assigned: NodeSet) -> NodeID? {
         others.min { rank($0, in: assigned) < rank($1, in: assigned) }
     }

@@ -1,20 +1,20 @@
 internal import Control
 package import Schema
 
-/// A way to ask the control group.
+/// A client that can query the control group.
 package protocol ControlAsking: Sendable {
     func ask(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer
 }
 
-/// A way to change the control group as well.
+/// A client that can also send commands to the control group.
 package protocol ControlCommanding: ControlAsking {
-    /// Throws the group's refusal as a `ControlError`.
+    /// Executes a command. Throws the group's refusal as a `ControlError`.
     @discardableResult
     func command(_ body: ControlCommandBody, origin: String?) async throws -> ControlAnswer
 }
 
 extension ControlAsking {
-    /// Asks through `read`, which sends a query to the group and returns its answer.
+    /// Runs a query through `read`, which sends a query to the group and returns its answer.
     package func ask(
         _ question: ControlQueryQuestion, through read: ([UInt8]) async throws -> [UInt8]
     ) async throws -> ControlQueryAnswerAnswer {

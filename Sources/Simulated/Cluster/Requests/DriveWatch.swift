@@ -13,14 +13,15 @@ package final class DriveWatch: Sendable {
         var changed: [UInt64: Set<UInt64>] = [:]
     }
 
-    /// With this many drives, news says that any drive may have changed.
+    /// The limit for the drives in one notification. At the limit, the notification says that any
+    /// drive may have changed.
     private static let changedCountMax = 4_096
 
     private let state = Mutex(State())
 
     package init() {}
 
-    /// Called on the lane that applies commands.
+    /// Records that a drive has changed. Called on the lane that applies commands.
     func changed(_ drive: UInt64, in shard: UInt64) {
         state.withLock { state in
             guard state.changed[shard]?.count ?? 0 < Self.changedCountMax else { return }
@@ -34,7 +35,8 @@ package final class DriveWatch: Sendable {
         for tell in told { tell() }
     }
 
-    /// Nil if no drive of the shard has changed since the last call.
+    /// Takes the shard's pending change notification. Returns nil if no drive of the shard has
+    /// changed since the last call.
     func takeNews(of shard: UInt64) -> GroupNews? {
         guard let drives = state.withLock({ $0.changed.removeValue(forKey: shard) }) else {
             return nil
@@ -58,7 +60,8 @@ package final class DriveWatch: Sendable {
         state.withLock { $0.listeners[drive]?.count ?? 0 }
     }
 
-    /// Calls `tell` on any thread, after changes that this node has seen. It has to return soon.
+    /// Calls `tell` on any thread, after changes that this node has seen. The closure must return
+    /// quickly.
     package func listen(to drive: UInt64, _ tell: @escaping @Sendable () -> Void) -> Listening {
         state.withLock { state in
             state.idLast += 1

@@ -15,7 +15,7 @@ extension LocalClient {
             bytes(await ask(.drive(drive), until: deadline, id: id) { _ in command }))
     }
 
-    /// Grants and links expire according to the cluster's date.
+    /// Queries a drive. Grants and share links expire according to the cluster's date.
     package func query(
         drive: UInt64, by actor: Schema.Actor, _ question: DriveQueryQuestion,
         until deadline: Instant
@@ -28,7 +28,7 @@ extension LocalClient {
         switch try message(bytes(answer), ShardQueryAnswer.self).answer {
         case .drive(let found): return found.answer
         case .refused(let refused) where refused.code == .malformed:
-            throw .notDone(.malformed, "a part of the question is too long; shorten it")
+            throw .notDone(.malformed, "a part of the query is too long; shorten it")
         default: throw strange
         }
     }
@@ -40,7 +40,8 @@ extension LocalClient {
         }
     }
 
-    /// `account` is 0 for the cluster itself. `origin` says where the request came from.
+    /// Sends a command to the control group. `account` is 0 for the cluster itself. `origin` says
+    /// where the request came from.
     package func command(
         control body: ControlCommandBody, by account: UInt64, from origin: String? = nil,
         request: ControlRequest? = nil, until deadline: Instant, id: UInt128? = nil,
@@ -77,7 +78,7 @@ extension LocalClient {
     }
 
     private var strange: Failure {
-        .unknown(.malformed, "the group's answer is not one that this release knows; upgrade")
+        .unknown(.malformed, "the group's response is unknown to this release; upgrade it")
     }
 }
 

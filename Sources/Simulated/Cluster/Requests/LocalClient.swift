@@ -4,11 +4,11 @@ package import Schema
 internal import Synchronization
 package import World
 
-/// Asks the cluster's groups from within a node's process.
+/// Sends requests to the cluster's groups from within a node's process.
 ///
-/// Any number of tasks may ask at a time, from any thread. A request waits for its own group only.
-/// `GroupClient` explains the purpose of an `id`, and how a failure distinguishes "not done" from
-/// "unknown". A cancelled task gets its failure at once.
+/// Any number of tasks may send requests concurrently, from any thread. A request waits for its own
+/// group only. `GroupClient` explains the purpose of an `id`, and how a failure distinguishes "no
+/// effect" from "unknown outcome". A cancelled task gets its failure at once.
 ///
 /// `@unchecked Sendable`: all variables belong to the host's lane.
 package final class LocalClient: RequestClient, @unchecked Sendable {
@@ -37,7 +37,7 @@ package final class LocalClient: RequestClient, @unchecked Sendable {
         lane.run { [timer] in withExtendedLifetime(timer) {} }
     }
 
-    // MARK: For tasks
+    // MARK: Async interface
 
     package func command(
         group: UInt64, _ operation: [UInt8], until deadline: Instant, id: UInt128? = nil,
@@ -47,7 +47,7 @@ package final class LocalClient: RequestClient, @unchecked Sendable {
         return try await bytes(ask(.group(group), until: deadline, id: id) { _ in command })
     }
 
-    /// Linearizable.
+    /// A linearizable read of a group.
     package func query(
         group: UInt64, _ query: [UInt8], until deadline: Instant
     ) async throws(Failure) -> [UInt8] {
@@ -64,7 +64,7 @@ package final class LocalClient: RequestClient, @unchecked Sendable {
         let mark = ClientRequestBody.mark(ClientMark(group: group, after: 0))
         let bytes = try await bytes(ask(.group(group), until: deadline) { _ in .other(mark) })
         guard let marked = decoded(ClientMarked.self, bytes) else {
-            throw .unknown(.malformed, "an answer to another question")
+            throw .unknown(.malformed, "the response does not match the request")
         }
         return marked.time
     }
@@ -73,11 +73,11 @@ package final class LocalClient: RequestClient, @unchecked Sendable {
         switch answer {
         case .done(let done): return done.answer
         case .refused(let failure): throw failure
-        default: throw .unknown(.malformed, "an answer to another question")
+        default: throw .unknown(.malformed, "the response does not match the request")
         }
     }
 
-    /// `question` is called on the host's lane.
+    /// Sends a request and waits for its answer. `question` builds the request, on the host's lane.
     func ask(
         _ target: GroupClient.Target, until deadline: Instant, id: UInt128? = nil,
         _ question: @escaping @Sendable (isolated ReplicaHost) -> GroupClient.Question

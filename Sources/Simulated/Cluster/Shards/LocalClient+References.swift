@@ -55,7 +55,7 @@ extension LocalClient {
         return bytes.flatMap { decoded(ShardQueryAnswer.self, $0)?.answer }
     }
 
-    /// The next page of chunks that versions or uploads refer to, sorted by name and after `last`.
+    /// The next page of chunks that versions or uploads refer to, sorted by ID and after `last`.
     /// Empty at the end; nil if a shard doesn't answer. May miss chunks of a drive that moves
     /// meanwhile.
     package func referencedChunks(
@@ -75,7 +75,7 @@ extension LocalClient {
             }
             names.formUnion(found)
             // The result ends at the earliest end of any shard's page, because that shard may have
-            // more names after it.
+            // more IDs after it.
             if let last = found.last, end.map({ last.lexicographicallyPrecedes($0) }) ?? true {
                 end = last
             }

@@ -1,15 +1,15 @@
 package import Schema
 
 /// Delivers the messages in a shard's outbox: from its own drives to drives that may be in other
-/// shards. A round reads the whole outbox, page by page. For each delivery it asks:
+/// shards. A round reads the whole outbox, page by page. Each delivery takes two requests:
 ///
-///     deliver, at the shard of the target → clear, at the own shard
+///     deliver (to the target's shard) → clear (in the sending shard)
 ///
 /// 1. Deliveries between the same two drives are made one after another, in the order of the
 ///    outbox.
 /// 2. A delivery is cleared only after the target has it.
 /// 3. After a failure the other deliveries between the same two drives wait for the next round.
-/// 4. At most `pairCountMax` deliveries are under way at a time.
+/// 4. At most `pairCountMax` deliveries are in progress at a time.
 /// 5. A target that refuses a delivery names the last delivery that it has. The next round reads
 ///    the outbox again, and tells the target to accept the first waiting delivery as its successor.
 ///
@@ -20,7 +20,7 @@ package struct OutboxDelivery {
         case begin
         /// A page of the outbox; nil if there was no answer.
         case looked(DeliveriesAnswer?)
-        /// `isDone` is true if the target has the delivery.
+        /// The result of a delivery. `isDone` is true if the target has the delivery.
         case delivered(Delivery, isDone: Bool)
         /// The target expects another delivery. `DeliveryPlace` names the last one that it has.
         case refused(Delivery, DeliveryPlace)
@@ -28,18 +28,18 @@ package struct OutboxDelivery {
     }
 
     package struct Effects: Equatable, Sendable {
-        /// Read this page of the outbox.
+        /// The page of the outbox to read next.
         package var look: DeliveriesQuery?
         package var deliver: [Delivery] = []
         package var resume: [Resumption] = []
         package var clear: [Delivery] = []
-        /// The round has ended.
+        /// Whether the round has ended.
         package var isOver = false
 
         package init() {}
     }
 
-    /// A delivery that follows `after`, regardless of its sequence number (5).
+    /// A delivery that follows `after`, regardless of its sequence number (invariant 5).
     package struct Resumption: Equatable, Sendable {
         package let delivery: Delivery
         package let after: DeliveryPlace
@@ -57,21 +57,21 @@ package struct OutboxDelivery {
 
     static let pairCountMax = 4
     static let pageCountMax: UInt32 = 64
-    /// The limit for the places that are kept for the next round. That round finds the others
-    /// again.
+    /// The limit for the targets' positions that are kept for the next round. That round finds the
+    /// others again.
     static let placeCountMax = 1_000
 
     package private(set) var isUnderWay = false
-    /// A delivery or a read of the outbox has failed in this round.
+    /// Whether a delivery or a read of the outbox has failed in this round.
     package private(set) var hasFailed = false
     /// The rest of the page: pairs of drives in reverse order, each with its deliveries in reverse
     /// order.
     private var left: [(pair: Pair, deliveries: [Delivery])] = []
     private var carried: [Pair: [Delivery]] = [:]
-    /// Pairs that wait for the next round after a failure (3).
+    /// Pairs that wait for the next round after a failure (invariant 3).
     private var heldUp: Set<Pair> = []
     private var cursor: [UInt8]?
-    /// The targets' last deliveries, as found in the previous round and in this one (5).
+    /// The targets' last deliveries, as found in the previous round and in this one (invariant 5).
     private var places: [Pair: DeliveryPlace] = [:]
     private var placesFound: [Pair: DeliveryPlace] = [:]
 
@@ -100,7 +100,7 @@ package struct OutboxDelivery {
         }
     }
 
-    /// Postpones a pair's remaining deliveries to the next round (3).
+    /// Postpones a pair's remaining deliveries to the next round (invariant 3).
     private mutating func holdUp(_ pair: Pair, into effects: inout Effects) {
         hasFailed = true
         carried[pair] = []
@@ -118,14 +118,14 @@ package struct OutboxDelivery {
                 left.append((pair, [delivery]))
             }
         }
-        // The deliveries of a pair lie together, so only the last pair can continue on the next
+        // The deliveries of a pair are adjacent, so only the last pair can continue on the next
         // page.
         let last = answer.deliveries.last.map(Pair.init)
         heldUp = heldUp.filter { $0 == last }
         carryMore(into: &effects)
     }
 
-    /// Starts the pair's next delivery (1), or moves on to other pairs.
+    /// Starts the pair's next delivery (invariant 1), or moves on to other pairs.
     private mutating func goOn(_ pair: Pair, into effects: inout Effects) {
         if let next = carried[pair]?.popLast() { return effects.deliver.append(next) }
         carried[pair] = nil

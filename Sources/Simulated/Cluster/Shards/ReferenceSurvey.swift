@@ -1,15 +1,15 @@
 package import Schema
 
 /// Asks all shards whether they refer to certain chunks, before those are deleted. The caller sends
-/// the questions, which all need linearizable answers:
+/// the requests, which all need linearizable answers:
 ///
 ///     slot table → references, of each shard in the table → slot table
 ///
 /// 1. A chunk is unreferenced only if every shard in the table says so, and if the table is the
-///    same after the last answer as before the first question. Otherwise a slot may have moved from
+///    same after the last answer as before the first request. Otherwise a slot may have moved from
 ///    a shard that had not been asked to one that had already answered (`SlotTransaction`).
 /// 2. If the table has changed, all shards are asked again, at most `roundCountMax` times.
-/// 3. Without an answer to one question, the result is unknown.
+/// 3. Without an answer to one request, the result is unknown.
 package struct ReferenceSurvey {
     package enum Input: Sendable {
         case begin
@@ -19,15 +19,15 @@ package struct ReferenceSurvey {
     }
 
     package enum Outcome: Equatable, Sendable {
-        /// One value for each chunk, in their order.
+        /// One value for each chunk, in the order of the chunks.
         case areReferenced([Bool])
-        /// Try again later.
+        /// The result is unknown. The caller should try again later.
         case unknown
     }
 
     package struct Effects: Equatable, Sendable {
         package var table: SlotsQuery?
-        /// Shards to ask, in any order.
+        /// The shards to query, in any order.
         package var shards: [UInt64] = []
         package var outcome: Outcome?
 
@@ -36,7 +36,7 @@ package struct ReferenceSurvey {
 
     static let roundCountMax = 3
 
-    /// The question for each shard.
+    /// The query for each shard.
     package let query: ReferencesQuery
     private let chunkCount: Int
     private var areReferenced: [Bool] = []
@@ -44,7 +44,7 @@ package struct ReferenceSurvey {
     private var waiting: Set<UInt64> = []
     private var roundCount = 0
 
-    /// Each id has 32 bytes. With `isOfFiles`, uploads under way don't count.
+    /// Each chunk ID has 32 bytes. With `isOfFiles`, uploads in progress don't count.
     package init(chunks: [[UInt8]], isOfFiles: Bool = false) {
         precondition(chunks.allSatisfy { $0.count == 32 }, "an id has 32 bytes")
         query = ReferencesQuery(chunks: chunks.flatMap { $0 }, isOfFiles: isOfFiles ? true : nil)
@@ -61,11 +61,12 @@ package struct ReferenceSurvey {
                 areReferenced[place] = true
             }
             if waiting.isEmpty { effects.table = SlotsQuery() }
-        case .table(nil), .references: effects.outcome = .unknown  // (3)
+        case .table(nil), .references: effects.outcome = .unknown  // Invariant 3: no answer.
         }
     }
 
-    /// Finishes if the slot table is unchanged (1). Otherwise asks all its shards (2).
+    /// Finishes if the slot table is unchanged (invariant 1). Otherwise asks all its shards
+    /// (invariant 2).
     private mutating func take(_ answer: SlotsAnswer, into effects: inout Effects) {
         if answer.epoch == epoch {
             effects.outcome = .areReferenced(areReferenced)

@@ -7,15 +7,15 @@ package import Schema
 ///     leave, take in → copy, piece by piece → freeze → copy the rest → switch the table
 ///         → serve, hand over → clear                  or, if aborted:  keep, give up → clear
 ///
-/// 1. The control group decides whether a move goes on. It records a step after the shards have
+/// 1. The control group decides whether a move continues. It records a step after the shards have
 ///    done it, with two exceptions: it records the beginning and the switch before the shards know
 ///    of them.
-/// 2. Each move has one question under way, and at most `moveCountMax` moves are in progress.
+/// 2. Each move has one request in progress, and at most `moveCountMax` moves are in progress.
 /// 3. After a failure a move waits for the next round. So does a copy after `pieceCountMax` pieces,
 ///    so that an abort is noticed.
 ///
-/// Nothing is kept between rounds. A new leader asks the shards for the state of each move. If two
-/// leaders drive the same move, the later question finds its step done or is refused.
+/// Nothing is kept between rounds. A new leader queries the shards for the state of each move. If
+/// two leaders drive the same move, the later request finds its step done or is refused.
 package struct SlotMover {
     package enum Input: Sendable {
         case begin
@@ -32,7 +32,7 @@ package struct SlotMover {
 
     package struct Ask: Equatable, Sendable {
         package enum Question: Equatable, Sendable {
-            /// Goes to the control group. All other questions go to a shard.
+            /// This request goes to the control group. All other requests go to a shard.
             case advance(AdvanceMove)
             case step(StepSlot)
             case copy(ImportRows)
@@ -56,7 +56,7 @@ package struct SlotMover {
         let item: MoveItem
         /// The move's state in the control group's table.
         var state: MoveState
-        /// How far the destination's copy is; nil before its first answer.
+        /// The progress of the destination's copy. Nil before its first answer.
         var position: SlotPosition?
         var asked: Ask.Question?
         var pieceCount = 0
@@ -64,7 +64,8 @@ package struct SlotMover {
         var row: SlotMoveRow { item.row }
     }
 
-    /// Changes that may be left to copy when the source is frozen. They fit into one or two pieces.
+    /// The number of changes that may be left to copy when the source is frozen. They fit into one
+    /// or two pieces.
     static let frozenNoteCountMax: UInt64 = 100
     static let pieceCountMax = 100
     static let moveCountMax = 4
@@ -72,7 +73,7 @@ package struct SlotMover {
 
     package private(set) var isUnderWay = false
     package private(set) var hasFailed = false
-    /// A long copy continues in the next round.
+    /// Whether a long copy has to continue in the next round.
     package private(set) var isUnfinished = false
     private var works: [UInt64: Work] = [:]
     /// The first pass reads the moves that have begun, the second the planned ones.
@@ -182,7 +183,7 @@ package struct SlotMover {
         ask(move, .step(step), of: row.to, into: &effects)
     }
 
-    /// The first question for a move, by its state.
+    /// Sends a move's next request, which depends on the move's state.
     private mutating func goOn(_ move: UInt64, into effects: inout Effects) {
         switch works[move]?.state {
         case .planned: advance(move, to: .begun, into: &effects)
@@ -209,7 +210,7 @@ package struct SlotMover {
                 return end(move, hasFailed: true)
             }
             works[move]?.position = position
-            // The source may forget the changes that the destination has.
+            // The source may discard the changes that the destination has.
             if position.note > piece.from.note {
                 step(move, .clear, note: position.note, into: &effects)
             } else {
@@ -256,7 +257,7 @@ package struct SlotMover {
         into effects: inout Effects
     ) {
         switch (work.state, slot.state) {
-        // The changes of one piece were forgotten.
+        // The source has discarded the changes that one piece covered.
         case (.begun, .leaving), (.begun, .frozen), (.frozen, .frozen):
             export(move, into: &effects)
         case (_, .clearing):

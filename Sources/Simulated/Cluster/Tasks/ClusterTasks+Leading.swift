@@ -20,7 +20,7 @@ extension ClusterTasks: HostHooks, RequestClient {
         }
     }
 
-    /// The map group has no tasks, and questions would keep it awake.
+    /// The map group has no tasks, and requests would keep it awake.
     private func checkSoon(_ group: UInt64) {
         if group != GroupMachines.map { due.insert(group) }
     }
@@ -73,7 +73,7 @@ extension ClusterTasks: HostHooks, RequestClient {
         ask(Asked(group: group, leadership: leadership, question: question))
     }
 
-    /// Sends a question of the reconciler to the control group.
+    /// Sends a request of the reconciler to the control group.
     func ask(_ question: ReconcilerQuestion) {
         ask(Asked(group: GroupMachines.control, leadership: 0, question: .reconciler(question)))
     }
@@ -108,7 +108,7 @@ extension ClusterTasks: HostHooks, RequestClient {
         case .due, .sweep: swept(group, question, bytes)
         case .deliveries:
             var found: DeliveriesAnswer?
-            // An answer from another epoch can't be attributed to a series.
+            // An answer from another epoch can't be attributed to a delivery series.
             if let bytes, led[group]?.epoch == epoch(of: group),
                 case .deliveries(let answer) = decoded(ShardQueryAnswer.self, bytes)?.answer
             {

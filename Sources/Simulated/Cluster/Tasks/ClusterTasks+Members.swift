@@ -4,7 +4,7 @@ internal import Schema
 internal import World
 
 extension ClusterTasks {
-    /// Lets a reconciler decide about the members of groups. Called once.
+    /// Starts the reconciler, which manages the memberships of groups. Called once.
     package func beginReconciling(_ settings: GroupReconciler.Settings) {
         precondition(reconciler == nil, "one reconciler")
         let identity = host.assumeIsolated { $0.identity }
@@ -35,7 +35,7 @@ extension ClusterTasks {
         host.assumeIsolated { $0.carryOut(step, whenDone: whenDone) }
     }
 
-    /// The reconciler reconsiders a refused step at its next look.
+    /// The reconciler reconsiders a refused step at its next check.
     private func ended(_ step: GroupReconciler.Step, _ error: GroupError?) {
         if error == nil { tell(step) }
         self.step(.ended(step))

@@ -2,18 +2,18 @@ package import Raft
 internal import Replication
 package import Schema
 
-// Tells nodes outside a shard which of its drives have changed, for the listeners of their
-// `DriveWatch`.
+// Notifies nodes outside a shard of changes to its drives, for the listeners of their `DriveWatch`.
 //
-// 1. The leader sends news at once, but at most once a tick. Further changes wait for the next
-//    tick.
-// 2. A node may have missed news after a change of the leader, of its link or of the membership. It
-//    is then told that any drive may have changed.
+// 1. The leader sends a notification at once, but at most once a tick. Further changes wait for the
+//    next tick.
+// 2. A node may have missed notifications after a change of the leader, of its connection or of the
+//    membership. It is then told that any drive may have changed.
 extension ClusterTasks {
     struct News {
-        /// For each shard led here, the nodes that have missed no news.
+        /// For each shard led here, the nodes that have missed no notification.
         fileprivate var informed: [UInt64: NodeSet] = [:]
-        /// Shards whose news was sent in this tick, and shards that wait for the next: (1).
+        /// Shards whose notification was sent in this tick, and shards that wait for the next tick
+        /// (invariant 1).
         fileprivate var sent: Set<UInt64> = []
         fileprivate var due: Set<UInt64> = []
     }
@@ -29,7 +29,8 @@ extension ClusterTasks {
         }
     }
 
-    /// This node has become the leader: (2).
+    /// Called when this node becomes a shard's leader. Other nodes may have missed notifications
+    /// (invariant 2).
     func beginNews(of shard: UInt64) { news.informed[shard] = nil }
 
     func sendDueNews() {

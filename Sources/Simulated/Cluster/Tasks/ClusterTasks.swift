@@ -6,14 +6,14 @@ internal import Schema
 internal import World
 
 /// The background tasks of a node. For each group that it leads, the node sweeps expired rows,
-/// brings the shard's deliveries to other drives, and drives slot moves. Whether it leads a group
-/// or not, it carries out the steps of its `GroupReconciler`.
+/// delivers the shard's outbox to other drives, and drives slot moves. Whether it leads a group or
+/// not, it executes the steps of its `GroupReconciler`.
 ///
 /// 1. A group is checked after entries were applied, after a change of its leader, when a sweep is
 ///    due, and some time after a failure. A quiet group is left alone.
-/// 2. Every task is an operation that may be done twice. A former leader may still work on one, so
-///    nothing depends on a single leader.
-/// 3. Other groups are asked through this node's own replicas or through a peer
+/// 2. Every task is idempotent. A former leader may still be running one, so nothing depends on a
+///    single leader.
+/// 3. Other groups are reached through this node's own replicas or through a peer
 ///    (`ReplicaHost.ask`).
 /// 4. A request without an answer by its deadline has failed.
 ///
@@ -21,14 +21,14 @@ internal import World
 package actor ClusterTasks {
     /// The tasks of a group that this node leads.
     struct Led {
-        /// A new number each time that the node becomes the leader: answers to earlier questions
-        /// are ignored.
+        /// Changes each time the node becomes the leader, so that answers to earlier requests are
+        /// ignored.
         let leadership: UInt64
         var outbox = OutboxDelivery()
         var mover = SlotMover()
         /// The group's epoch when its outbox was read.
         var epoch: UInt16 = 0
-        /// Entries were applied since the present round began.
+        /// Whether entries were applied since the current round began.
         var isStale = false
         var isSweeping = false
         var sweepCount = 0
@@ -57,17 +57,17 @@ package actor ClusterTasks {
     }
 
     struct Asked {
-        /// The group whose task asks. The question may go to another group.
+        /// The group whose task sent the request. The request may go to another group.
         let group: UInt64
         let leadership: UInt64
         let question: Question
     }
 
-    /// For metrics.
+    /// Statistics about the background tasks, for metrics.
     package struct Figures: Sendable {
-        /// Groups that this node leads and has tasks for.
+        /// The number of groups that this node leads and has tasks for.
         package var groupCount = 0
-        /// Requests without an answer so far.
+        /// The number of pending requests.
         package var askedCount = 0
 
         package init() {}
@@ -75,11 +75,11 @@ package actor ClusterTasks {
 
     /// The host owns this actor.
     unowned let host: ReplicaHost
-    /// Which shard has which drive. Nil in a cluster without drives, where leaders have no tasks.
+    /// Maps drives to shards. Nil in a cluster without drives, where leaders have no tasks.
     var slots: SlotMap?
-    /// Nil if an operator decides about memberships.
+    /// The membership reconciler. Nil if an operator manages memberships by hand.
     package internal(set) var reconciler: GroupReconciler?
-    /// Nil if nothing listens for changes of drives.
+    /// Receives drive changes. Nil if nothing listens for them.
     let watch: DriveWatch?
     var news = News()
     var led: [UInt64: Led] = [:]
@@ -87,10 +87,10 @@ package actor ClusterTasks {
     var due: Set<UInt64> = []
     /// Groups to check again after a failure, and when.
     var again: [UInt64: Int] = [:]
-    /// Pending questions, by ticket.
+    /// Pending requests, by ticket.
     var asked: [UInt64: Asked] = [:]
     var isLookingForSlots = false
-    /// When due groups are checked next.
+    /// The tick at which due groups are checked next.
     var lookTick = 0
     private var numberLast: UInt64 = 0
 
@@ -98,8 +98,8 @@ package actor ClusterTasks {
     static let lookTicks = 4
     /// Ticks between a failure and the next attempt: a second.
     static let pauseTicks = 20
-    /// Ticks until a sweep that met contradictory rows is repeated: some minutes, because each
-    /// attempt is an entry of the log.
+    /// Ticks until a sweep that met contradictory rows is repeated: several minutes, because each
+    /// attempt adds a log entry.
     static let inconsistencyPauseTicks = 10_000
     /// The limit for consecutive sweeps of one group.
     static let sweepCountMax = 100
@@ -114,7 +114,7 @@ package actor ClusterTasks {
         self.slots = slots
     }
 
-    /// Begins the tasks of a node. They end with its host.
+    /// Starts the tasks of a node. They stop with its host.
     package static func begin(
         on host: isolated ReplicaHost, slots: SlotMap?, watch: DriveWatch? = nil
     ) -> ClusterTasks {
@@ -181,8 +181,8 @@ extension GroupRequest {
             encoded(ControlCommand(actor: 0, body: body)))
     }
 
-    /// The request for a question of one of `group`'s tasks. `byteCountMax` bounds a piece of a
-    /// slot's copy.
+    /// Builds the request for one of `group`'s tasks. `byteCountMax` bounds a piece of a slot's
+    /// copy.
     init(
         _ question: ClusterTasks.Question, for group: UInt64, _ slots: SlotMap?, byteCountMax: Int
     ) {

@@ -11,7 +11,7 @@ package struct DigestComparison {
 
     package init() {}
 
-    /// Returns whether `own` is shown to differ.
+    /// Records a member's digest. Returns true if the digest of `own` is now known to be wrong.
     package mutating func add(
         _ digest: StateDigest, at index: LogIndex, from node: NodeID, own: NodeID, voters: NodeSet
     ) -> Bool {
@@ -37,7 +37,8 @@ extension ReplicaHost {
         take(digest, at: index, of: group, from: identity.node)
     }
 
-    /// A replica that differs must stop answering, and gets its state from another member.
+    /// Handles a member's digest. If the local replica differs, it stops answering and gets its
+    /// state from another member.
     func take(_ digest: StateDigest, at index: LogIndex, of group: UInt64, from node: NodeID) {
         guard let voters = groups[group]?.core.membership.configuration.incoming.voters else {
             return

@@ -2,25 +2,25 @@ internal import Raft
 internal import Schema
 
 /// The current and recent health of a node's disk. It is reported to peers, which avoid the node
-/// unless the disk is well.
+/// unless the disk is healthy.
 package enum DiskState: Equatable, Sendable, CustomStringConvertible {
     case well
     /// The disk stalls, or did so recently.
     case slow
-    /// The disk has no room now.
+    /// The disk has no space now.
     case full
     /// A recent read returned different data than was written.
     case damaged
 
     package var description: String {
         switch self {
-        case .well: "is well again: the node may lead groups"
+        case .well: "is healthy again: the node may lead groups"
         case .slow:
-            "stalls: the node leads no group if another can; look at the disk's errors and load"
+            "stalls: the node avoids leading groups; check the disk's errors and load"
         case .full:
-            "is full: the node takes no writes; free space, or move the data folder to a larger disk"
+            "is full: the node rejects writes; free space, or move the data folder to a larger disk"
         case .damaged:
-            "has lost what was written: the node leads no group if another can; replace the disk, "
+            "has lost written data: the node avoids leading groups; replace the disk, "
                 + "or check its cables and the machine's memory"
         }
     }
@@ -83,7 +83,8 @@ extension DiskState {
 }
 
 extension ReplicaHost {
-    /// False if another entry couldn't be stored. The node then leads no group that another can.
+    /// False if the disk is too full for another entry. The node then leaves leadership to other
+    /// nodes where possible.
     var takesWrites: Bool { !isLogFull && !isStoreFull && !isFlushFull }
 
     /// The journal has been busy with one batch for too long.

@@ -3,17 +3,18 @@ internal import KeyValue
 package import Raft
 internal import World
 
-/// Names the owner of a data folder. A node refuses a folder that was copied from another node or
-/// mounted in the wrong place, because it would vote and acknowledge in the other node's name.
+/// The file that names the owner of a data folder. A node refuses a folder that was copied from
+/// another node or mounted in the wrong place, because it would vote and acknowledge in the other
+/// node's name.
 ///
-/// It holds cluster (two numbers), node, incarnation and store (two), with the same meaning in
-/// every version. It is written once, when the node is created. A lost or damaged file is written
-/// again, from the store's name in each segment of the journal.
+/// The file holds the cluster ID (two numbers), node ID, incarnation and store ID (two numbers),
+/// with the same meaning in every version. It is written once, when the node is created. A lost or
+/// damaged file is rewritten from the store ID in each segment of the journal.
 struct IdentityFile {
     static let name = "identity"
     private static let file = PageFile(name: name, magic: "cairn-id", wordCount: 6)
 
-    /// Cluster, node, incarnation, store.
+    /// The file's contents: cluster ID, node ID, incarnation and store ID.
     private let words: [UInt64]
 
     init(_ setup: NodeSetup) {
@@ -41,7 +42,8 @@ struct IdentityFile {
         }
     }
 
-    /// Nil if the file is missing, damaged, or of another version.
+    /// Reads the owner from the identity file. Returns nil if the file is missing, damaged, or has
+    /// another version.
     static func owner(
         of files: any FileSystem
     ) throws(FileError) -> (incarnation: Incarnation, store: StoreID)? {
@@ -54,7 +56,7 @@ struct IdentityFile {
     }
 }
 
-/// Why a node does not start on a folder.
+/// The reason why a node refuses to start on a data folder.
 package enum IdentityError: Error, Equatable, Sendable, CustomStringConvertible {
     case otherCluster
     case otherNode(NodeID, own: NodeID)
@@ -65,19 +67,19 @@ package enum IdentityError: Error, Equatable, Sendable, CustomStringConvertible 
         let file = IdentityFile.name
         return switch self {
         case .otherCluster:
-            "this data folder belongs to a node of another cluster, by its file `\(file)`; name "
-                + "the right folder, or an empty one for a node that joins anew"
+            "this data folder belongs to a node of another cluster (see its file `\(file)`); use "
+                + "the right folder, or an empty one to join as a new node"
         case .otherNode(let found, let own):
-            "this data folder belongs to node \(found), by its file `\(file)`, and this is node "
-                + "\(own); name the right folder, or start node \(found) on it"
+            "this data folder belongs to node \(found) (see its file `\(file)`), but this is node "
+                + "\(own); use the right folder, or start node \(found) on it"
         case .otherStore:
-            "this data folder is another of this node, by its file `\(file)`, than the one that it "
-                + "had last: mount or name that. If it is lost, or this one is of a disk that was "
-                + "mounted after the others had gone on without it, empty this one, and the node "
-                + "gets its groups from them"
+            "this data folder belongs to this node (see its file `\(file)`), but is not the one it "
+                + "last used: mount or specify that one. If it is lost, or if this disk was "
+                + "mounted after the other nodes had continued without it, empty this folder, and "
+                + "the node gets its groups from them"
         case .unknownVersion(let version, let known):
-            "`\(file)` has format version \(version), and this program knows \(known) only; start "
-                + "the newer program that wrote it"
+            "`\(file)` has format version \(version), but this release only supports \(known); "
+                + "start the newer release that wrote it"
         }
     }
 }

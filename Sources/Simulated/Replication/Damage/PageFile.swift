@@ -10,8 +10,8 @@ internal import World
 ///      | magic | version | 0 | numbers, 8 bytes each | CRC-32C | zeros |
 ///      +-------+---------+---+-----------------------+---------+-------+
 ///
-/// Little-endian. The checksum covers all bytes before it, and has the same position in every
-/// version.
+/// Numbers are little-endian. The checksum covers all bytes before it, and has the same position in
+/// every version.
 struct PageFile {
     enum Found {
         case nothing
@@ -21,7 +21,7 @@ struct PageFile {
     }
 
     let name: String
-    /// Eight bytes.
+    /// Identifies the file's type. Must be eight bytes long.
     let magic: String
     let wordCount: Int
     static let versionKnown: UInt32 = 1

@@ -3,21 +3,21 @@ internal import Raft
 /// Takes one damaged replica out of service, while the others continue.
 ///
 /// A replica whose state differs or can't be read is **fenced**: its core and all its pending
-/// requests are dropped at once. Then, in order, each after the work under way on its lane:
+/// requests are dropped at once. Then, in order, each after the pending work on its lane:
 /// 0. The journal records what the replica has acknowledged, if only the state has it. This is the
 ///    case after a snapshot was installed and before the log was written.
 /// 1. A damaged state is wiped in one durable write. A good one is made durable.
 /// 2. The journal is adjusted to that state, as at a start.
-/// 3. A new core takes over. The replica must get back everything that it has acknowledged and lost
-///    before it votes (`Loss`).
+/// 3. A new core takes over. Before the replica votes, it must recover every entry that it has
+///    acknowledged and lost (`Loss`).
 ///
-/// If no other member has a copy, (1) would delete the last one, for example on a voter that waits
-/// for a snapshot. So the state is wiped only if the log is complete from the beginning, which (0)
-/// finds out. Otherwise see `keep`.
+/// If no other member has a copy, step 1 would delete the last one, for example on a voter that
+/// waits for a snapshot. So the state is wiped only if the log is complete from the beginning,
+/// which step 0 checks. Otherwise see `keep`.
 ///
-/// After a crash before (1) the damage is found again. After a crash that follows (1), the start
-/// does the work of (2) and (3). Reports of the old core's work arrive before those of (1) and (2),
-/// find no core, and are ignored.
+/// After a crash before step 1, the damage is found again. After a later crash, startup does the
+/// work of steps 2 and 3. Reports of the old core's work arrive before those of steps 1 and 2, find
+/// no core, and are ignored.
 extension ReplicaHost {
     /// A replica whose core was dropped, and that waits for the journal.
     struct Retirement {
@@ -42,7 +42,7 @@ extension ReplicaHost {
         fencedCount += 1
         if damage.isOfDisk { disk.note(.damaged, at: tick) }
         tell(.fenced(group: group, damage))
-        fenced.insert(group)  // first, so that a caller who retries at once is told to wait
+        fenced.insert(group)  // first, so that a caller that retries at once is told to wait
         letGo(group)
         retiring[group] = Retirement(isWiped: damage.isOfState, isGivenUp: isGivenUp)
         hand(
@@ -63,8 +63,8 @@ extension ReplicaHost {
         if isGivenUp { letGo(group) }
     }
 
-    /// Notes damage without repairing it, also while it is unknown whether another copy exists. The
-    /// damage will be found again. `fenceGivenUp` handles states that can't apply commands any
+    /// Records damage without repairing it, also while it is unknown whether another copy exists.
+    /// The damage will be found again. `fenceGivenUp` handles states that can't apply commands any
     /// more.
     private func spare(_ group: UInt64) {
         disk.note(.damaged, at: tick)
@@ -87,7 +87,7 @@ extension ReplicaHost {
         tell(
             .onlyCopyDamaged(
                 group: group, .logUnreadable(from: index), isGivenUp: retirement.isGivenUp))
-        // A replica that is given up stays fenced, and its data stays untouched.
+        // An abandoned replica stays fenced, and its data stays untouched.
         if !retirement.isGivenUp { enqueue(.retire(group, isWiped: false)) }
     }
 
@@ -128,12 +128,12 @@ extension ReplicaHost {
         for waiter in waiters { waiter.client.answered(waiter.ticket, .unknown) }
     }
 
-    /// Starts the new core once both lanes have finished with the replica (3).
+    /// Step 3: starts the new core once both lanes have finished with the replica.
     func reopen(_ group: UInt64, _ restart: Restart) {
         guard fenced.remove(group) != nil else { return }
         var restart = restart
-        // The peers' replicas may be quiet and their links are open, so nothing else would wake
-        // them.
+        // The peers' replicas may be quiet and their connections are open, so nothing else would
+        // wake them.
         restart.acquaintances = peers.keys.sorted()
         do throws(Violation) { try takeUp(group, restart) } catch {
             return fail(.brokenInvariant, "group \(group): \(error)")

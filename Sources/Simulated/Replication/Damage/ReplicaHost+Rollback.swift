@@ -5,14 +5,14 @@ internal import World
 /// Detects a disk that was rolled back: restored from a copy, replaced by an old disk, or missing
 /// writes that it had reported as durable.
 ///
-/// A node can't detect that itself, because its files are consistent. So each round tells the peers
-/// the last durable batch of its journal, and they remember the latest one. When the node returns,
-/// each peer reports that batch in the handshake, before anything else. If the journal ends
-/// earlier, the node has lost acknowledged writes. It compares with the end at the start, and with
-/// the present end too, since a virtual machine may be reset together with its memory. The node
-/// then proceeds as with a damaged journal, and its replicas get new incarnations. These don't
-/// count until their leaders have caught them up and reinstated them. The journal continues after
-/// the remembered batch, so this happens once.
+/// A node can't detect that itself, because its files are consistent. So each round reports the
+/// last durable batch of its journal to the peers, which remember the latest one (the journal's
+/// **mark**). When the node returns, each peer sends that mark in the handshake, before anything
+/// else. If the journal ends earlier, the node has lost acknowledged writes. The node compares the
+/// mark with the journal's end at startup, and with its current end too, since a virtual machine
+/// may be reset together with its memory. The node then proceeds as with a damaged journal, and its
+/// replicas get new incarnations. These don't count until their leaders have caught them up and
+/// reinstated them. The journal continues after the remembered batch, so this happens once.
 ///
 /// Peers save these marks every minute (`MarksFile`), in case all nodes go down. An old mark never
 /// causes a false alarm, because a journal only grows.
@@ -22,10 +22,11 @@ extension ReplicaHost {
     /// The last known position of a peer's journal.
     func remembered(of node: NodeID) -> StoreMark? { peers[node]?.mark }
 
-    /// The last batch of a peer's journal that this node has heard of, 0 for none.
+    /// The sequence number of the last journal batch that a peer has reported, or 0 if there is
+    /// none.
     package func sequenceHeard(from node: NodeID) -> UInt64 { peers[node]?.mark?.sequence ?? 0 }
 
-    /// Records the store and the process at the other end of a peer's new link.
+    /// Records the store and the process at the other end of a peer's new connection.
     func meet(_ node: NodeID, _ found: StoreMark?) {
         peers[node]?.life = found.map { ($0.incarnation, $0.life) }
     }
@@ -53,9 +54,9 @@ extension ReplicaHost {
         dueRound()
     }
 
-    // MARK: For when all nodes have been down
+    // MARK: Saved marks, for a restart of the whole cluster
 
-    /// Saves the marks when they are due and have changed. Called on every tick.
+    /// Saves the peers' journal marks when they are due and have changed. Called on every tick.
     func keepMarks() {
         guard tick >= markTick, !isKeepingMarks else { return }
         markTick = tick + settings.markTicks
@@ -72,7 +73,8 @@ extension ReplicaHost {
         }
     }
 
-    /// The last batch of a peer's journal that this node will still know of after a crash.
+    /// The last batch of a peer's journal that this node has saved, and so still knows after a
+    /// crash.
     package func sequenceKept(from node: NodeID) -> UInt64 { marksKept[node]?.sequence ?? 0 }
 }
 

@@ -18,19 +18,19 @@ package enum RestoreError: Error, CustomStringConvertible {
         switch self {
         case .damagedBlock(let group): "a block of group \(group) can't be read"
         case .damagedState(let group):
-            "the state of group \(group) does not have the digest that was kept with it"
+            "the state of group \(group) does not match its stored digest"
         case .damagedLog(let group, let index):
             "entry \(index) of group \(group) can't be read"
-        case .noRoom: "there is no room for what is restored; use a larger disk"
+        case .noRoom: "there is not enough space for the restored data; use a larger disk"
         case .otherShards(let missing, let unknown):
-            "its control group names other shards than it has: shards \(missing) are missing, "
-                + "shards \(unknown) are not named; restore another moment, or another backup"
-        case .refused(let reason): "the restored cluster refuses its own restore: \(reason)"
+            "the backup's shards don't match its control group: shards \(missing) are missing, "
+                + "shards \(unknown) are unlisted; restore another point in time or another backup"
+        case .refused(let reason): "the backup can't be restored: \(reason)"
         }
     }
 }
 
-/// A state that is put together from blocks.
+/// A group's state while it is assembled from the blocks of a backup.
 package struct Restoring: Sendable {
     let group: UInt64
     fileprivate let applied: AppliedState
@@ -46,7 +46,7 @@ package struct Restoring: Sendable {
         try forEachPair(of: body) { _, _ in }
     }
 
-    /// Whether all blocks were counted, and are undamaged.
+    /// Whether the digest shows that all blocks were added, and are undamaged.
     package var isWhole: Bool { digest == StateDigest(applied.digest) }
 
     fileprivate mutating func forEachPair(
@@ -130,7 +130,7 @@ extension Applier {
     /// Applies an operation after the replayed entries, without advancing the group's time.
     package func perform(_ group: UInt64, _ operation: [UInt8]) throws -> [UInt8] {
         guard let found = groups[group] else {
-            preconditionFailure("a group is restored before anything is done to it")
+            preconditionFailure("a group must be restored before an operation is applied")
         }
         let command = Command(kind: .errand, time: found.time, operation: operation[...])
         let entry = Entry(

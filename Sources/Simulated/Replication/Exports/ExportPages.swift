@@ -6,8 +6,8 @@ internal import Schema
 /// A state cut into blocks of pairs, in the order of their keys.
 ///
 /// Above a minimum size, the hash of a key decides whether a block ends there. So a changed pair
-/// changes only its own block, and a new pair moves only the borders next to it. A repeated copy of
-/// the state therefore transfers only what has changed.
+/// changes only its own block, and a new pair moves only the block boundaries next to it. A
+/// repeated copy of the state therefore transfers only what has changed.
 struct ExportPages {
     private let source: StateSource
     /// The minimum size of a block, except for the last one. The maximum is about eight times that.

@@ -3,10 +3,10 @@ package import Raft
 package import Schema
 internal import World
 
-/// A snapshot that is kept for a client that copies it.
+/// A snapshot of a group's state that is kept while a client copies it.
 struct Export {
     let group: UInt64
-    /// Nil until it is captured.
+    /// The exported state. Nil until it is captured.
     var source: StateSource?
     var whenOpen: (@Sendable (Result<ExportedState, NotDone>) -> Void)?
     /// When the export expires. Each read extends the deadline.
@@ -22,7 +22,7 @@ struct LogExport: Sendable {
     func finish(_ found: LogWriter.Reading) {
         guard !found.isLost || !found.entries.isEmpty else {
             return whenDone(
-                .failure(.refused(reason: "its log is damaged here; ask another member")))
+                .failure(.refused(reason: "the group's log is damaged here; try another node")))
         }
         whenDone(
             .success(
@@ -38,8 +38,9 @@ struct LogExport: Sendable {
 /// entries after it. The group continues to work meanwhile: the state is a snapshot of the store,
 /// and is read on the lane for snapshots.
 extension ReplicaHost {
-    /// Twice the largest number of groups, because an interrupted backup leaves its exports for a
-    /// while. They are cheap: all of them share the overwritten data.
+    /// The limit for open exports: twice the maximum number of groups, because an interrupted
+    /// backup leaves its exports open for a while. Exports are cheap, since they all share the
+    /// overwritten data.
     private static let exportCountMax = 8192
     /// Ticks without a read until an export expires: five minutes with the default tick. It is long
     /// because a backup reads thousands of groups in turn.
@@ -82,7 +83,7 @@ extension ReplicaHost {
         _ page: ExportPage, whenDone: @escaping @Sendable (Result<ExportedPage, NotDone>) -> Void
     ) {
         guard let source = exports[page.export]?.source, !isStopping, !hasFailed else {
-            return whenDone(.failure(.refused(reason: "the state is not held here any more")))
+            return whenDone(.failure(.refused(reason: "the export is no longer open on this node")))
         }
         exports[page.export]?.deadlineTick = tick + Self.exportTicks
         let (lane, host, blockByteCount) = (lane, self, settings.snapshotBlockByteCount)
@@ -139,7 +140,7 @@ extension ReplicaHost {
 
     func expireExports() {
         for number in exports.keys.sorted() where exports[number]?.deadlineTick ?? 0 <= tick {
-            isNotOpen(number, .refused(reason: "the state was not to be had in time"))
+            isNotOpen(number, .refused(reason: "the state could not be captured in time"))
         }
     }
 

@@ -1,12 +1,12 @@
 package import Raft
 
-/// Why a group, its members or its leader were not changed as asked.
+/// The reason why a change to a group, its membership or its leader failed.
 package enum GroupError: Error, Equatable, Sendable, CustomStringConvertible {
-    // MARK: Nothing was done
+    // MARK: The request had no effect
 
     case noGroup(UInt64)
     case exists(UInt64)
-    /// The number belonged to a group that this node was a member of.
+    /// The group number belonged to a group that this node was once a member of.
     case used(UInt64)
     /// The group is being created or removed here.
     case changing(UInt64)
@@ -23,49 +23,49 @@ package enum GroupError: Error, Equatable, Sendable, CustomStringConvertible {
     case ownNode(NodeID)
     case stopping
 
-    // MARK: It was begun
+    // MARK: The request was started
 
-    /// Another member leads, or none does.
+    /// The leadership transfer failed: another member leads, or the group has no leader.
     case transferFailed(to: NodeID)
     /// The change may have taken effect, or still may.
     case unknown
 
     package var description: String {
         switch self {
-        case .noGroup(let group): "group \(group) is not on this node; ask one of its members"
-        case .exists(let group): "group \(group) is on this node already"
+        case .noGroup(let group): "group \(group) is not on this node; use one of its members"
+        case .exists(let group): "group \(group) is already on this node"
         case .used(let group):
-            "this node had a group \(group) before, or one with a higher number; found the new one "
-                + "under the next number of all, or join if it is the same group"
+            "this node once had group \(group), or a group with a higher number; create the new "
+                + "group with the next unused number, or join if it is the same group"
         case .changing(let group):
-            "group \(group) is being made or removed on this node; wait a moment, then look again"
+            "group \(group) is being created or removed on this node; check again in a moment"
         case .tooManyGroups(let max):
-            "\(max) groups are on this node, which is the limit; use another node"
+            "this node has reached its limit of \(max) groups; use another node"
         case .noRoom(let reason): reason
         case .notAFounder(let node):
             "node \(node) is not among the founders; join the group instead"
         case .namelessStore(let node):
-            "the membership does not name node \(node)'s store; ask the node for it, then found the "
-                + "group with it"
+            "the membership lacks the incarnation of node \(node); get it from the node, then "
+                + "create the group with it"
         case .otherStore(let named, let own):
-            "the membership names store \(named) for this node, and it has \(own); ask the node "
-                + "for its store, then plan anew"
+            "the membership names incarnation \(named) for this node, which has \(own); get the "
+                + "node's incarnation, then plan again"
         case .stillMember(let node, let group):
-            "node \(node) is a member of group \(group), as far as it knows; take it out of the "
-                + "membership first, or insist, if that was done"
+            "node \(node) still considers itself a member of group \(group); remove it from the "
+                + "membership first, or force the removal if that was done"
         case .refused(let refusal): "\(refusal)"
         case .noSuccessor:
-            "no other member is fit to lead now; wait until one has caught up, or name one"
+            "no other member can lead now; wait until one has caught up, or specify one"
         case .recoveryRefused(let reason): reason
         case .peerInUse(let node, let group):
-            "node \(node) is a member of group \(group); take it out of the membership first"
-        case .ownNode(let node): "node \(node) is this one; name another"
-        case .stopping: "the node is stopping; ask another"
+            "node \(node) is a member of group \(group); remove it from the membership first"
+        case .ownNode(let node): "node \(node) is this node; specify another one"
+        case .stopping: "the node is stopping; try another node"
         case .transferFailed(let node):
-            "node \(node) did not become the leader in time; look whether it is well, then try "
+            "node \(node) did not become the leader in time; check that it is healthy, then try "
                 + "again"
         case .unknown:
-            "the leader changed meanwhile, or the answer was lost: it may have been done; look at "
+            "the leader changed or the response was lost, so the change may have been made; check "
                 + "the group's membership"
         }
     }

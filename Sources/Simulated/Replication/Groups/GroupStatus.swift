@@ -49,7 +49,7 @@ package struct GroupStatus: Sendable {
     /// hears from a leader again.
     package var isLeaderless: Bool { isVoter && leader == nil }
 
-    /// No change is under way, and the last one is committed.
+    /// Whether no membership change is in progress, and the last one is committed.
     package var isSettled: Bool {
         membership.target == nil && !membership.configuration.isJoint && membershipIndex <= commit
     }
@@ -59,7 +59,7 @@ package struct GroupStatus: Sendable {
 package struct MembershipOutline: Equatable, Sendable, CustomStringConvertible {
     package struct Step: Equatable, Sendable {
         package let configuration: Configuration
-        /// How many members may be down during this step, whichever they are.
+        /// How many members may be down during this step, no matter which ones.
         package let failureCountMax: Int
     }
 
@@ -68,7 +68,7 @@ package struct MembershipOutline: Equatable, Sendable, CustomStringConvertible {
     /// New members, which have to receive the group's whole state.
     package let newcomers: NodeSet
 
-    /// Follows the same steps as a leader (`Replica+Membership.swift`).
+    /// Computes the same steps that a leader would take (`Replica+Membership.swift`).
     package init(from membership: Membership, voters: NodeSet, learners: NodeSet = [])
         throws(ConfigurationChangeError)
     {
@@ -100,7 +100,7 @@ package struct MembershipOutline: Equatable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// `voters=(1 2 3), 1 may fail → voters=(2 3 4)&&(1 2 3), 1 may fail → …`
+    /// For example: `voters=(1 2 3), 1 may fail → voters=(2 3 4)&&(1 2 3), 1 may fail → …`
     package var description: String {
         steps.map { "\($0.configuration), \($0.failureCountMax) may fail" }
             .joined(separator: " → ")

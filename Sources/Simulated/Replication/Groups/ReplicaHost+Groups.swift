@@ -4,18 +4,18 @@ internal import World
 
 /// Creates and removes groups while the node runs.
 ///
-/// A node takes up a group only by an explicit call, never because a message names it. A message
-/// can be arbitrarily late, and can't prove that it is newer than the group's removal. So a
+/// A node starts hosting a group only by an explicit call, never because a message names it. A
+/// message can be arbitrarily late, and can't prove that it is newer than the group's removal. So a
 /// membership change has three parts: `createGroup` at the new member, `changeMembership` at the
 /// leader, and finally `removeGroup` at removed members.
 ///
 /// 1. A group exists here from its first hard state in the journal until the journal records its
 ///    removal. Its state is deleted after that, or at the next start.
-/// 2. The journal remembers removed groups (`RemovedGroups`). Their numbers can't found another
-///    group here. Records of both could not be told apart, and a late call would found the same
-///    group again with a replica that has forgotten its promises. Joining the same group again is
-///    allowed: the new incarnation doesn't count until it has caught up. So a journal may forget
-///    the removal itself, as long as it knows that the number was used.
+/// 2. The journal remembers removed groups (`RemovedGroups`). Their numbers can't be reused for a
+///    new group here. Records of both groups could not be told apart, and a late call would found
+///    the same group again with a replica that has forgotten its promises. Joining the same group
+///    again is allowed: the new incarnation doesn't count until it has caught up. So a journal may
+///    forget the removal itself, as long as it knows that the number was used.
 /// 3. Between the call and its answer the group is in `changing`, and other changes are refused.
 extension ReplicaHost {
     /// Called once, on the host's lane, when the change is durable or has failed.
@@ -90,7 +90,7 @@ extension ReplicaHost {
             removed.forget(numbers, through: through)
             isForgettingRemoved = false
         case (.forget, .refused(let error)):
-            preconditionFailure("forgetting makes room: \(error)")
+            preconditionFailure("forgetting groups only frees space: \(error)")
         case (.note(let group, _, _, _), .refused(let error)):
             preconditionFailure("group \(group): a note is never refused: \(error)")
         case (.note(let group, _, _, _), .lost(let index)):
@@ -102,7 +102,7 @@ extension ReplicaHost {
         case (.create(let group, _, _), .refused(let error)):
             changing.removeValue(forKey: group)?(.noRoom(reason: "\(error)"))
         case (.remove(let group, _), .refused(let error)):
-            preconditionFailure("group \(group): removing makes room: \(error)")
+            preconditionFailure("group \(group): removing a group only frees space: \(error)")
         case (.create(let group, let base, let incarnation), .done):
             var restart = Restart(
                 id: identity.node, incarnation: incarnation, seed: world.random.next(),

@@ -1,7 +1,7 @@
 package import Raft
 package import World
 
-/// Changes the members and the leader of a group while it works.
+/// Changes the members and the leader of a group while the group stays in service.
 ///
 /// A change names the configuration that it is based on (`GroupStatus.membershipIndex`) and the
 /// complete new membership. The leader answers once the first step is committed; later leaders
@@ -53,7 +53,7 @@ extension ReplicaHost {
         step(group, .transferLeadership(to: target))
     }
 
-    /// Transfers leadership to the best of `heirs` that can lead at once.
+    /// Transfers leadership to the best node in `heirs` that can lead at once.
     package func transferLeadership(
         _ group: UInt64, toOneOf heirs: NodeSet, whenDone: @escaping Completion
     ) {
@@ -82,7 +82,7 @@ extension ReplicaHost {
         Changes.Change(whenDone: whenDone, deadlineTick: tick + settings.requestTicks)
     }
 
-    // MARK: Answering
+    // MARK: Completing changes
 
     /// Returns whether the answer belongs to a membership change.
     func changeAnswered(_ group: UInt64, _ answer: ProposalAnswer) -> Bool {
@@ -164,8 +164,8 @@ extension ReplicaHost {
     // MARK: Peers
 
     /// Sets the address of a new or moved peer. It isn't stored here; the caller passes the
-    /// addresses at each start. An open link stays open, because a moved peer has usually connected
-    /// by itself.
+    /// addresses at each start. An open connection stays open, because a moved peer has usually
+    /// connected by itself.
     package func setPeer(_ node: NodeID, at endpoint: Endpoint) throws(GroupError) {
         guard node != identity.node else { throw .ownNode(node) }
         guard let peer = peers[node],
@@ -185,9 +185,9 @@ extension ReplicaHost {
         peers[node]?.heardTick = tick
     }
 
-    /// Pins the public keys of peers. A certificate's name isn't proof enough, because anyone who
-    /// ever had the authority's key can sign any name. Keys survive certificate renewal. A node
-    /// without a pinned key is trusted by its name, because this node may not have heard of it yet.
+    /// Pins the public keys of peers. A certificate's name isn't proof enough, because anyone that
+    /// ever had the CA's key can sign any name. Keys survive certificate renewal. A node without a
+    /// pinned key is trusted by its name, because this node may not know of it yet.
     package func setPeerKeys(_ keys: [NodeID: [UInt8]]) {
         peerKeys = keys
         for node in peers.keys.sorted() {
@@ -201,7 +201,7 @@ extension ReplicaHost {
         guard peerName != nil, let known = peerKeys[node], link.peerKey != known else {
             return true
         }
-        let reason = "it shows another key than node \(node) has"
+        let reason = "it presents a different key than the one pinned for node \(node)"
         tell(.linkRefused(link.remote, .untrusted(.invalid(reason: reason))))
         return false
     }

@@ -30,8 +30,8 @@ extension ReplicaHost {
         step(group, .recover(plan))
     }
 
-    /// The core's log contradicts entries of a newer epoch. The replica starts again without data,
-    /// as a new incarnation that doesn't count until it has caught up.
+    /// Rebuilds a replica whose log contradicts entries of a newer epoch. The replica starts again
+    /// without data, as a new incarnation that doesn't count until it has caught up.
     func rebuild(_ group: UInt64) {
         guard changing[group] == nil, groups[group] != nil else { return }
         changing[group] = { _ in }
@@ -50,9 +50,9 @@ package struct RecoverySurvey: Sendable, CustomStringConvertible {
     package let plan: RecoveryPlan
     /// Entries in the leader's log that aren't known to be committed. Recovery commits them.
     package let atRisk: ClosedRange<LogIndex>?
-    /// Members knew entries up to here to be committed, and no remaining log has them.
+    /// The last entry that members knew to be committed, but that no surviving log has.
     package let lostThrough: LogIndex?
-    /// A surviving member had entries through this index on a damaged disk, and no log has them.
+    /// The last entry that a surviving member had on a damaged disk, and that no log has.
     package let damagedThrough: LogIndex?
 
     private let lastIndex: LogIndex
@@ -74,8 +74,8 @@ package struct RecoverySurvey: Sendable, CustomStringConvertible {
         let full = reports.filter {
             membership[$0.id]?.isWitness == false && $0.membership.epoch == membership.epoch
         }
-        // Stores that went back in time may have elected each other in a later term, without the
-        // entries that were acknowledged since. So their logs count only if no reliable member
+        // Members whose disks were rolled back may have elected each other in a later term, without
+        // the entries that were acknowledged since. So their logs count only if no reliable member
         // knows as much.
         let commitLast = full.map(\.commit).max() ?? .zero
         let sound = full.filter { !$0.abstains }
@@ -119,7 +119,7 @@ package struct RecoverySurvey: Sendable, CustomStringConvertible {
             + "\(plan.epoch) with voters \(NodeSet(plan.voters.map(\.id))). "
         if let atRisk {
             text +=
-                "Entries \(atRisk.lowerBound) to \(atRisk.upperBound) were perhaps never "
+                "Entries \(atRisk.lowerBound) to \(atRisk.upperBound) may never have been "
                 + "acknowledged, and are kept. "
         }
         if let lostThrough {
@@ -127,10 +127,10 @@ package struct RecoverySurvey: Sendable, CustomStringConvertible {
         }
         if let damagedThrough {
             text +=
-                "Entries through \(damagedThrough) were on a disk that is damaged, and are lost, "
+                "Entries through \(damagedThrough) were on a damaged disk, and are lost, "
                 + "acknowledged or not. "
         }
-        return text + "What only the lost members had acknowledged is lost, and can't be listed."
+        return text + "Entries that only lost members acknowledged are lost, and can't be listed."
     }
 }
 
@@ -143,14 +143,14 @@ package enum RecoverySurveyError: Error, Equatable, Sendable, CustomStringConver
 
     package var description: String {
         switch self {
-        case .noReports: "no member has reported; ask those that are left"
+        case .noReports: "no member has reported; contact the surviving members"
         case .noFullMember:
-            "no member that is left holds data; find one, or restore a backup into a new group"
+            "no surviving member holds data; find one, or restore a backup into a new group"
         case .quorumIsLeft(let left):
             "members \(left) are a quorum, and the group works without recovery; wait for an "
                 + "election, and then replace the lost members"
         case .unheard(let members):
-            "members \(members) have not said what they have; wait until they do, or give them up"
+            "members \(members) have not reported; wait until they do, or declare them lost"
         case .tooManyRecoveries:
             "the group was recovered 65535 times; move its data to a new group"
         }

@@ -6,18 +6,18 @@ internal import World
 /// Counts how often the process has died inside the state machine at the same log entry.
 ///
 /// An entry is durable before it is applied, so an entry that crashes the node is in the log at the
-/// next start. Only the entries found at a start are watched, and all later ones cost nothing.
+/// next start. Only the entries found at startup are watched, so later entries cost nothing.
 ///
 /// 1. Before the state machine gets a watched entry, the file counts a crash at that entry. The
-///    count is taken back when the state machine returns. Neither write is synced, because the
-///    kernel outlives a crash of the process.
+///    count is reverted when the state machine returns. Neither write is synced, because the kernel
+///    outlives a crash of the process.
 /// 2. A group is halted after `crashCountMax` consecutive crashes at one entry. Crashes at any other
 ///    moment don't count.
 /// 3. A clean stop allows one more attempt. So a restart or an upgrade tries the entry again.
 /// 4. The file is only a hint, and its errors are ignored. If it is lost, counting begins again.
 ///
-/// The file has little-endian numbers of 8 bytes: the count of suspects, then group, index and crash
-/// count of each suspect. A CRC-32C of these numbers follows.
+/// The file has little-endian numbers of 8 bytes: the number of suspect entries, then the group,
+/// index and crash count of each. A CRC-32C of these numbers follows.
 struct CrashRecord {
     private struct Suspect {
         let index: LogIndex
@@ -27,7 +27,7 @@ struct CrashRecord {
     private static let fileName = "crashes"
     private static let crashCountMax: UInt64 = 3
     private static let suspectByteCount = 24
-    /// Enough for a suspect in each of 5,000 groups.
+    /// The file's size limit: enough for a suspect entry in each of 5,000 groups.
     private static let byteCountMax = 128 << 10
 
     private let file: (any File)?
@@ -52,7 +52,7 @@ struct CrashRecord {
         write(suspects)
     }
 
-    /// The entry at which each halted group has to stop (2).
+    /// The entry at which each halted group has to stop (invariant 2).
     var halts: [UInt64: LogIndex] {
         suspects.filter { $0.value.crashCount >= Self.crashCountMax }.mapValues(\.index)
     }
@@ -78,14 +78,15 @@ struct CrashRecord {
         (isWatching, needsSync) = (false, true)
     }
 
-    /// Called after each batch, so that a later power cut can't bring back a count of (1).
+    /// Syncs the file after each batch, so that a later power cut can't bring back a reverted crash
+    /// count (invariant 1).
     mutating func sync() {
         guard needsSync else { return }
         needsSync = false
         try? file?.syncData()
     }
 
-    /// Called at a clean stop (3).
+    /// Allows each halted group one more attempt. Called at a clean stop (invariant 3).
     mutating func allowRetry() {
         guard !suspects.isEmpty else { return }
         suspects = suspects.mapValues {

@@ -6,7 +6,7 @@ struct SkipDecision: Equatable, Sendable {
     let index: LogIndex
     let term: Term
 
-    /// Nil if the entry is anything else.
+    /// Decodes the decision. Returns nil for any other kind of entry.
     init?(_ entry: Entry) {
         guard case .command(let bytes) = entry.payload, let target = Command.skipTarget(of: bytes)
         else { return nil }
@@ -66,8 +66,8 @@ extension LogWriter {
         return found
     }
 
-    /// The decisions in the part of a group's log that a new core has to apply. Damaged entries come
-    /// from the leader again, and the host looks at them then.
+    /// The decisions in the part of a group's log that a new core has to apply. Damaged entries
+    /// come from the leader again, and the host checks them then.
     func decisions(of group: UInt64, _ restart: Restart) throws -> [SkipDecision] {
         var decisions: [SkipDecision] = []
         var next = max(restart.applied.index, restart.base.index) + 1

@@ -18,7 +18,7 @@ internal import World
 extension ReplicaHost {
     package func haltedEntry(of group: UInt64) -> LogIndex? { gates[group]?.haltedAt }
 
-    /// Called at the start, before any core is stepped.
+    /// Creates the gates of halted groups. Called at startup, before any core is stepped.
     func setUpGates(_ halts: [UInt64: LogIndex], _ decisions: [UInt64: [SkipDecision]]) {
         for (group, decisions) in decisions { note(decisions, of: group) }
         for (group, index) in halts.sorted(by: { $0.key < $1.key }) {
@@ -59,7 +59,7 @@ extension ReplicaHost {
     package func skipEntry(_ index: LogIndex, of group: UInt64) throws(NotDone) {
         guard let gate = gates[group], gate.haltedAt == index, leads(group) else {
             throw .refused(
-                reason: "node \(identity.node) is not a leader of group \(group) that is halted at "
+                reason: "node \(identity.node) does not lead group \(group), or is not halted at "
                     + "entry \(index); see `cairn admin status`")
         }
         guard !gate.decisions.contains(where: { $0.target == index }) else { return }
@@ -68,8 +68,8 @@ extension ReplicaHost {
         step(group, .propose(ProposalID(drawNumber()), commands))
     }
 
-    /// Replaces the skipped entries of an export by their refusals (4). Only the state knows of
-    /// decisions that were applied before this start.
+    /// Replaces the skipped entries of an export by their refusals (invariant 4). Only the state
+    /// knows of decisions that were applied before this start.
     func replaceSkipped(
         in log: ExportedLog, from first: LogIndex, of group: UInt64,
         whenDone: @escaping @Sendable (Result<ExportedLog, NotDone>) -> Void

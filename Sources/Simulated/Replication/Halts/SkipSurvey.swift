@@ -8,9 +8,9 @@ package struct SkipSurvey: Sendable {
     package enum Obstacle: Equatable, Sendable {
         /// No member is halted at the entry.
         case notHalted
-        /// These members are past the entry.
+        /// These members have already applied the entry.
         case applied(NodeSet)
-        /// The halted members are no majority of the voters.
+        /// The halted members are not a majority of the voters.
         case noMajority
         /// These members aren't known to be halted, and the operator hasn't named them.
         case unconfirmed(NodeSet)
@@ -32,7 +32,8 @@ package struct SkipSurvey: Sendable {
         }
     }
 
-    /// Nil if the entry may be skipped. The operator vouches that no member in `absent` applied it.
+    /// The reason why the entry can't be skipped, or nil if it can. The operator vouches that no
+    /// member in `absent` applied it.
     package func obstacle(voters: NodeSet, members: NodeSet, without absent: NodeSet) -> Obstacle? {
         guard !halted.isEmpty else { return .notHalted }
         guard past.isEmpty else { return .applied(past) }

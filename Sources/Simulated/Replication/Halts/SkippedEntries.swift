@@ -11,7 +11,7 @@ internal import Schema
 /// 2. An identical operation is refused for `quarantineTime`. Otherwise a client's new attempt or a
 ///    background task would crash the nodes again at once.
 /// 3. A replica that applies a decision and has no row for its target has executed that entry. Its
-///    state differs from the other replicas' states, and is given up.
+///    state differs from the other replicas' states, and is discarded.
 enum SkippedEntries {
     struct Row {
         let index: UInt64
@@ -19,15 +19,16 @@ enum SkippedEntries {
         let hash: [UInt8]
     }
 
-    /// The error of (3).
+    /// Thrown when this replica has executed an entry that the group has skipped (invariant 3).
     struct WasApplied: Error {
         let group: UInt64
         let index: LogIndex
     }
 
-    /// A day, in nanoseconds of the group's time.
+    /// How long an identical operation is refused: one day, in nanoseconds of the group's time.
     private static let quarantineTime: UInt64 = 86_400 * 1_000_000_000
-    /// A session stores this in place of an answer (1). No encoded message begins with a zero.
+    /// A session stores this in place of an answer (invariant 1). No encoded message begins with a
+    /// zero.
     static let answer: [UInt8] = [0] + Array("skipped".utf8)
 
     static func hash(_ operation: ArraySlice<UInt8>) -> [UInt8] {
@@ -51,7 +52,7 @@ enum SkippedEntries {
         return .skipped
     }
 
-    /// Whether the operation has to be refused (2).
+    /// Whether the operation must be refused because an identical one was skipped (invariant 2).
     static func isQuarantined(
         _ operation: ArraySlice<UInt8>, time: UInt64, _ state: inout GroupState
     ) throws(StoreError) -> Bool {
@@ -63,7 +64,7 @@ enum SkippedEntries {
         return rows.contains { $0.hash == hash && time - min(time, $0.time) < quarantineTime }
     }
 
-    /// The rows in the order of the log. They are read once and then cached.
+    /// The rows of all skipped entries, in log order. They are read once and then cached.
     static func rows(_ state: inout GroupState) throws(StoreError) -> [Row] {
         if let rows = state.skipped { return rows }
         let rows = try state.pairs(.sessions, KeyRange(prefix: [4]), countMax: .max).map {
@@ -96,7 +97,8 @@ extension Command {
 }
 
 extension Applier {
-    /// Nil if the state is being replaced, and so doesn't know all skipped entries of the log.
+    /// Replaces the skipped entries of an exported log by their refusals. Returns nil if the state
+    /// is being replaced, and so doesn't know all skipped entries of the log.
     func replacingSkipped(
         in log: ExportedLog, from first: LogIndex, of number: UInt64
     ) -> ExportedLog? {

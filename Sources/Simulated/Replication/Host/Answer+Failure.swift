@@ -12,7 +12,7 @@ extension Answer {
             .refused(
                 .unknown(
                     .unknown,
-                    "the outcome is not known; ask again in the same session, under the same number"
+                    "the outcome is unknown; retry in the same session with the same request number"
                 ))
         case .forgotten(let reason):
             .refused(

@@ -4,7 +4,7 @@ internal import World
 package enum Answer: Equatable, Sendable {
     case done([UInt8])
     case opened(session: UInt64)
-    /// The request was not carried out, and never will be.
+    /// The request was not executed, and never will be.
     case refused(NotDone)
     /// The request may have taken effect, or still may. Retry with the same session and number.
     case unknown
@@ -26,7 +26,7 @@ package enum Answer: Equatable, Sendable {
     }
 }
 
-/// Why it is not known whether a request was done.
+/// The reason why a request's outcome can no longer be determined.
 package enum Forgotten: Error, Equatable, Sendable, CustomStringConvertible {
     case sessionExpired
     case answerForgotten(windowCount: UInt64)
@@ -34,11 +34,11 @@ package enum Forgotten: Error, Equatable, Sendable, CustomStringConvertible {
     package var description: String {
         switch self {
         case .sessionExpired:
-            "the session is not known, or was silent for too long; open another one, and look "
-                + "whether its last requests were done"
+            "the session is unknown or has expired; open a new one, and check "
+                + "whether its last requests took effect"
         case .answerForgotten(let count):
-            "the answer to this request is no longer remembered: \(count) later ones have come, or "
-                + "their answers were long; look whether it was done"
+            "the response to this request was evicted, by \(count) later requests or by "
+                + "large responses; check whether it took effect"
         }
     }
 }
@@ -46,7 +46,7 @@ package enum Forgotten: Error, Equatable, Sendable, CustomStringConvertible {
 package enum NotDone: Error, Equatable, Sendable, CustomStringConvertible {
     case overloaded(waiting: Int, max: Int, retryAfter: Duration)
     case noLeader(retryAfter: Duration)
-    /// Leadership moves to a node with room, if there is one.
+    /// The leader's disk is full. Leadership moves to a node with free space, if there is one.
     case diskFull(retryAfter: Duration)
     case tooLarge(byteCount: Int, max: Int)
     case tooManySessions(max: UInt64)
@@ -62,27 +62,27 @@ package enum NotDone: Error, Equatable, Sendable, CustomStringConvertible {
     package var description: String {
         switch self {
         case .overloaded(let waiting, let max, let delay):
-            "overloaded: \(waiting) of \(max) requests, or of bytes of them, are waiting; try again "
+            "overloaded: \(waiting) of \(max) requests (or request bytes) are pending; try again "
                 + "after \(delay)"
         case .noLeader(let delay): "no leader is known; try again after \(delay)"
         case .diskFull(let delay):
             "the disk of the group's leader is full; free space there, or try again after \(delay)"
         case .tooLarge(let byteCount, let max):
-            "a request of \(byteCount) bytes, at most \(max) are allowed; split it"
+            "the request has \(byteCount) bytes, but the limit is \(max); split it"
         case .tooManySessions(let max):
-            "\(max) sessions are open, and all were used lately; share one among callers, or try "
+            "\(max) sessions are open and in use; share a session among callers, or try "
                 + "again in a few minutes"
-        case .malformed: "not a request of this version; upgrade the older side"
-        case .stopping: "the node is stopping; ask another"
-        case .noGroup(let group): "group \(group) is not on this node; ask another"
+        case .malformed: "the request is not valid in this version; upgrade the older side"
+        case .stopping: "the node is stopping; try another node"
+        case .noGroup(let group): "group \(group) is not on this node; try another node"
         case .witness(let group):
-            "this node is a witness of group \(group) and has no data; ask another"
+            "this node is a witness of group \(group) and has no data; try another node"
         case .rebuilding(let group, let delay):
-            "group \(group) is damaged on this node and is being rebuilt; ask another, or try again "
+            "group \(group) is damaged on this node and being rebuilt; try another node, or retry "
                 + "after \(delay)"
         case .halted(let group, let index):
             "group \(group) is halted, because entry \(index) of its log crashes the server; an "
-                + "administrator finds the next step in `cairn admin status`"
+                + "administrator can see the next step in `cairn admin status`"
         case .skipped:
             "this request crashed the server, and an administrator has cancelled it; do not repeat "
                 + "it until the server is upgraded"

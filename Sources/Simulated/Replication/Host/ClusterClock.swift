@@ -55,7 +55,7 @@ package struct GroupClock: Sendable {
 
     package init() {}
 
-    /// Advances the clock to the group's time after an applied command.
+    /// Advances the clock to the group's time after a command was applied.
     package mutating func note(_ time: UInt64, at now: Instant) {
         guard time > least(at: now) else { return }
         (self.time, at) = (time, now)

@@ -1,22 +1,22 @@
 internal import Raft
 
-/// The format versions that a program speaks, on disk and between nodes: from `min` to `max`.
+/// The format versions that a release supports, on disk and between nodes: from `min` to `max`.
 ///
 /// A release gets the next version if it writes or sends anything that the previous release doesn't
-/// understand. It still speaks the previous version, so a cluster can be upgraded node by node.
+/// understand. It still supports the previous version, so a cluster can be upgraded node by node.
 ///
-/// 1. A cluster works at one version, which the control group stores. Every node speaks it, and it
-///    never falls.
+/// 1. A cluster runs at one version, which the control group stores. Every node supports that
+///    version, and it never decreases.
 /// 2. No feature of a later version is written to a log or sent to a peer. A node's view of the
 ///    cluster's version may be stale, but is never too high.
-/// 3. A node whose program does not speak the cluster's version ends with an error. Each log entry
-///    names the version at which it was written, so a node that was down during the upgrade finds
-///    out as well.
+/// 3. A node whose release does not support the cluster's version exits with an error. Each log
+///    entry names the version at which it was written, so a node that was down during the upgrade
+///    finds out as well.
 package struct FormatVersions: Hashable, Sendable, CustomStringConvertible {
     package var min: UInt32
     package var max: UInt32
 
-    /// The versions that this program speaks.
+    /// The versions that this release supports.
     package static let program = FormatVersions(1...1)
 
     package init(_ versions: ClosedRange<UInt32>) {
@@ -30,7 +30,7 @@ package struct FormatVersions: Hashable, Sendable, CustomStringConvertible {
 
     func meets(_ other: FormatVersions) -> Bool { min <= other.max && other.min <= max }
 
-    /// The highest version that all `nodes` speak. Nil if there is none, or if `nodes` is empty.
+    /// The highest version that all `nodes` support. Nil if there is none, or if `nodes` is empty.
     package static func agreed(by nodes: [FormatVersions]) -> UInt32? {
         guard let max = nodes.map(\.max).min(), nodes.allSatisfy({ $0.min <= max }) else {
             return nil
@@ -44,30 +44,31 @@ package struct FormatVersions: Hashable, Sendable, CustomStringConvertible {
     ) -> String {
         let (old, new, needed) =
             ones.max < others.min ? (one, other, others.min) : (other, one, ones.min)
-        return "node \(one) speaks \(ones), and node \(other) \(others): they can't work "
-            + "together; start node \(old) with a release that speaks format version \(needed), or "
-            + "node \(new) with an older one if the cluster still works at a version of node \(old)"
+        return "node \(one) supports \(ones), and node \(other) \(others): they can't work "
+            + "together; start node \(old) with a release that supports format version \(needed), "
+            + "or node \(new) with an older one if node \(old) supports the cluster's version"
     }
 
-    /// The error message for (3). Nil if this program speaks the cluster's version.
+    /// The error message for an unsupported cluster version (invariant 3). Nil if this release
+    /// supports the version.
     package func refusal(ofClusterAt version: UInt32) -> String? {
         guard version < min || version > max else { return nil }
         return version > max
-            ? "the cluster works at format version \(version), and this program speaks \(max) at "
+            ? "the cluster is at format version \(version), but this release supports \(max) at "
                 + "most: start the node with the release that it ran before, or a newer one"
-            : "the cluster works at format version \(version), and this program speaks none before "
-                + "\(min): start the node with the release before this one, and upgrade all nodes to "
-                + "that first"
+            : "the cluster is at format version \(version), but this release supports none before "
+                + "\(min): start the node with the previous release, and upgrade all nodes to "
+                + "that release first"
     }
 }
 
-/// A log entry has a later format version than this program speaks (3).
+/// A log entry has a later format version than this release supports (invariant 3).
 struct EntryTooNew: Error, CustomStringConvertible {
     let version: UInt8
     let versionMax: UInt32
 
     var description: String {
-        "the log has an entry of format version \(version), and this program speaks \(versionMax) "
+        "a log entry has format version \(version), but this release supports \(versionMax) "
             + "at most: start the node with a newer release"
     }
 }
@@ -78,10 +79,10 @@ extension ReplicaHost {
         FormatVersions(Swift.max(versions.min, clusterVersion)...versions.max)
     }
 
-    /// The version that new log entries carry (3).
+    /// The version that new log entries carry (invariant 3).
     var entryVersion: UInt8 { UInt8(clamping: clusterVersion) }
 
-    /// Takes the cluster's version from the control group. Calls may be late or repeated.
+    /// Updates the cluster's format version from the control group. Calls may be late or repeated.
     package func clusterWorks(at version: UInt32) {
         guard version > clusterVersion else { return }
         if let refusal = versions.refusal(ofClusterAt: version) { return fail(.tooOld, refusal) }

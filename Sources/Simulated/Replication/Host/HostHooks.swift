@@ -1,7 +1,7 @@
 package import Raft
 package import Schema
 
-/// Tells a node's other parts about events of its replicas. Called on the host's lane, where
+/// Notifies a node's other components of events of its replicas. Called on the host's lane, where
 /// implementations may call the host: requests (`ask`), groups (`createGroup`, `removeGroup`),
 /// memberships (`changeMembership`, `transferLeadership`).
 package protocol HostHooks: AnyObject, Sendable {
@@ -9,17 +9,18 @@ package protocol HostHooks: AnyObject, Sendable {
     /// ticks; `ReplicaHost.tick` has the current count.
     func ticked()
 
-    /// Entries of a group were applied here.
+    /// Called after entries of a group were applied on this node.
     func applied(_ group: UInt64)
 
-    /// This node has begun to lead a group.
+    /// Called when this node becomes the leader of a group.
     func leads(_ group: UInt64)
 
-    /// A new link to a peer is ready. Messages on the link before it may have been lost.
+    /// Called when a new connection to a peer is ready. Messages on the previous connection may
+    /// have been lost.
     func linked(_ node: NodeID)
 
-    /// A peer has sent news of a group that it leads, or a snapshot has replaced the state of a
-    /// group.
+    /// Called when a peer reports changes in a group that it leads, or when a snapshot has replaced
+    /// the state of a group.
     func heard(_ news: GroupNews)
 
     /// The nodes that should stay in a group. Leader balancing chooses only among them. Nil allows

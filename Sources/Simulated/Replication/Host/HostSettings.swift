@@ -8,7 +8,7 @@ package struct HostSettings: Sendable {
         settings.quiescenceTicks = 100
         return settings
     }()
-    /// A link reconnects after losing several packets in a row. Retransmissions back off
+    /// A connection reconnects after losing several packets in a row. Retransmissions back off
     /// exponentially, so the next one could come long after the network has recovered.
     package var link = {
         var settings = LinkSettings()
@@ -16,7 +16,7 @@ package struct HostSettings: Sendable {
         return settings
     }()
     package var tick: Duration = .milliseconds(50)
-    /// Requests and reads of one group that may wait for their answers on this node.
+    /// The limit for one group's pending requests and reads on this node.
     package var waitingCountMax = 4096
     /// Ticks after which a caller is told that the outcome is unknown.
     package var requestTicks = 200
@@ -26,27 +26,28 @@ package struct HostSettings: Sendable {
     package var probeTicks = 10
     /// Replaces `probeTicks` while the node is idle.
     package var restProbeTicks = 60
-    /// Memory for entries of all groups. Half of it is for durable ones. When it is used up, the
-    /// node refuses requests.
+    /// The memory budget for the log entries of all groups. Half of it is for durable entries. When
+    /// it is used up, the node refuses requests.
     package var entryByteCountMax = 512 << 20
     /// The limit for the messages that are queued for one peer.
     package var byteCountQueuedMax = 32 << 20
     /// How long a commit notification waits to be sent together with another message.
     package var commitDelay: Duration = .milliseconds(2)
-    /// Ticks within which a peer must have answered the first message of a link.
+    /// The handshake timeout: ticks within which a peer must answer a connection's first message.
     package var handshakeTicks = 40
-    /// Ticks without an incoming message after which a link counts as dead. A node sends an empty
-    /// message when it has sent nothing for a quarter of this time.
+    /// Ticks without an incoming message after which a connection counts as dead. A node sends an
+    /// empty message when it has sent nothing for a quarter of this time.
     package var silenceTicksMax = 60
-    /// Ticks between link checks on an idle node. A quarter of `silenceTicksMax`, so that four
-    /// messages have to be lost before a link counts as dead.
+    /// Ticks between connection checks on an idle node. A quarter of `silenceTicksMax`, so that
+    /// four messages have to be lost before a connection counts as dead.
     package var restTicks: Int { max(1, silenceTicksMax / 4) }
     /// The longest backoff between attempts to reach a peer. It starts at one tick, and jitter may
     /// double it, to a second at most. It is short because two restarted nodes must reach each
     /// other before the third node may fail.
     package var dialTicksMax = 10
     package var digestInterval: UInt64 = 256
-    /// The journal lists all groups in each of its segments.
+    /// The limit for groups on one node, because the journal lists all groups in each of its
+    /// segments.
     package var groupCountMax = 16_384
     /// How many removed groups are remembered individually.
     package var removedCountMax = 256
@@ -57,13 +58,13 @@ package struct HostSettings: Sendable {
     package var balanceTicks = 200
     /// Ticks that a clean stop may take.
     package var stopTicks = 100
-    /// Ticks between two messages with this node's date to its peers.
+    /// Ticks between two messages that send this node's wall-clock time to its peers.
     package var dateTicks = 20
     /// How far a node's clock may differ from the cluster's date before the node reports
     /// `NodeNotice.clockDiffers`.
     package var clockTolerance: Duration = .seconds(5)
-    /// The disk bandwidth per tick for each of building, verifying, installing and scrubbing: 160
-    /// MB a second, so that other work has room.
+    /// The disk bandwidth per tick for each of building, verifying and installing snapshots, and
+    /// for scrubbing: 160 MB a second, which leaves capacity for other work.
     package var snapshotByteCountPerTick = 8 << 20
     /// The block size for comparing a snapshot with the receiver's state. One changed pair causes
     /// one block to be sent. Must be the same on all nodes.
@@ -78,7 +79,7 @@ package struct HostSettings: Sendable {
     package var markTicks = 1200
 
     package init() {
-        // Five seconds, at the usual length of a tick.
+        // Five seconds, with the default tick length.
         raft.quiescenceTicks = 100
         link.stream.keepsBuffers = true
     }
@@ -87,7 +88,8 @@ package struct HostSettings: Sendable {
     /// share the memory for entries, since quiet ones have none there. All groups share a quarter
     /// of the journal, which holds their logs.
     ///
-    /// Counts are rounded up to powers of two, so limits rarely change and are never too large.
+    /// Group counts are rounded up to powers of two, so limits rarely change and are never too
+    /// large.
     func share(groupCount: Int, awakeCount: Int, journalByteCount: Int) -> Raft.Share {
         func roundedUp(_ count: Int) -> Int {
             count <= 1 ? 1 : 1 << (Int.bitWidth - (count - 1).leadingZeroBitCount)

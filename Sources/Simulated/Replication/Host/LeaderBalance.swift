@@ -5,11 +5,11 @@ internal import World
 /// that each leads.
 ///
 /// One group moves at a time, to the node that leads the fewest. The difference has to be at least
-/// two, so that a group never moves back. If several nodes could do that at once, each acts with a
-/// probability of one in that number: otherwise all would choose the same target.
+/// two, so that a group never moves back. If n nodes could hand over a group at once, each acts
+/// with probability 1/n: otherwise all would choose the same target.
 ///
-/// A node with a bad disk (`DiskRecord`) gets no leadership, and gives up all it has. Otherwise
-/// groups would return to it between two stalls.
+/// A node with a bad disk (`DiskRecord`) gets no leadership, and hands over every group that it
+/// leads. Otherwise groups would return to it between two stalls.
 package enum LeaderBalance {
     /// A group that this node leads, and the other members that could lead it.
     package struct Candidate: Sendable {
@@ -60,7 +60,7 @@ extension ReplicaHost {
                 guard let own = core.membership[identity.node],
                     let member = core.membership[other.id]
                 else { return false }
-                // So would a member that is about to leave the group.
+                // A member that is about to leave the group would also hand leadership back.
                 guard wanted?.contains(other.id) ?? true else { return false }
                 return core.membership.configuration.incoming.voters.contains(other.id)
                     && !member.isWitness && member.priority == own.priority

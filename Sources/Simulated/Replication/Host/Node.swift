@@ -4,7 +4,7 @@ package import Raft
 internal import Schema
 package import World
 
-/// All that is needed to start a node.
+/// The configuration that is needed to start a node.
 package struct NodeSetup: Sendable {
     package var identity: NodeIdentity
     package var versions = FormatVersions.program
@@ -13,7 +13,7 @@ package struct NodeSetup: Sendable {
     package var endpoint: Endpoint
     /// The other nodes with members of this node's groups.
     package var peers: [NodeID: Endpoint] = [:]
-    /// See `ReplicaHost.nodeLast`.
+    /// The highest node number that is known to be assigned. See `ReplicaHost.nodeLast`.
     package var nodeLast = NodeID(0)
     /// The groups that a new node founds. All founders of a group get the same membership. After
     /// the first start, the node's own files list its groups.
@@ -23,9 +23,9 @@ package struct NodeSetup: Sendable {
     /// True if the node has never run, so a missing journal is created. Otherwise a missing journal
     /// counts as lost.
     package var isNew: Bool
-    /// If true, a start on a full disk is retried until there is room. Otherwise it fails.
+    /// If true, startup on a full disk is retried until there is free space. Otherwise it fails.
     package var waitsForRoom = true
-    /// The name that a node's certificate must have. Nil if links use no certificates.
+    /// The name that a node's certificate must have. Nil if connections use no certificates.
     package var peerName: (@Sendable (NodeID) -> PeerName)?
     package var settings = HostSettings()
     package var journal = JournalSettings()
@@ -57,7 +57,7 @@ package enum Node {
         try IdentityFile.owner(of: files)
     }
 
-    /// Returns at once, or throws if a thread can't be created.
+    /// Starts the node in the background and returns at once. Throws if a thread can't be created.
     ///
     /// - `openStore` runs on the state's lane, and opens or creates the store in `stateFolder`. It
     ///   runs again if that folder was damaged and has been set aside.
@@ -185,14 +185,14 @@ func isOfRoom(_ error: any Error) -> Bool {
     }
 }
 
-/// The reason why a node has stopped itself.
+/// The reason why a node has shut itself down.
 package struct NodeFailure: Error, Sendable, CustomStringConvertible {
     package enum Kind: Sendable {
         /// A bug in Cairn, or a store that returns wrong data.
         case brokenInvariant
         /// A disk, a file or a network address has failed, or the cluster has removed the node.
         case device
-        /// The program is too old for the cluster's format version (`FormatVersions`).
+        /// The release is too old for the cluster's format version (`FormatVersions`).
         case tooOld
     }
 

@@ -2,7 +2,8 @@ package import Schema
 internal import World
 
 extension ReplicaHost {
-    /// Handles a client's request to a group, whether it comes over a link or from this process.
+    /// Handles a client's request to a group, whether it comes over a connection or from this
+    /// process.
     package func ask(_ body: ClientRequestBody, ticket: UInt64, client: any RequestClient) {
         switch body {
         case .open(let open): openSession(open.group, ticket: ticket, client: client)

@@ -2,7 +2,7 @@ package import Journal
 package import Raft
 internal import World
 
-/// The current figures of a node's replicas, for metrics and status requests.
+/// The current statistics of a node's replicas, for metrics and status requests.
 package struct HostFigures: Sendable {
     package struct Peer: Sendable {
         package let node: NodeID
@@ -10,7 +10,7 @@ package struct HostFigures: Sendable {
         /// Queued bytes wait for the end of the round; unsent bytes wait for the socket.
         package let byteCountQueued: Int
         package let byteCountUnsent: Int
-        /// Measured by the kernel. Nil if there is no link.
+        /// The round-trip time, as measured by the kernel. Nil if there is no connection.
         package let roundTrip: Duration?
         package let disk: DiskState
         /// The reason why the peer and this node can't work together, if any.
@@ -29,7 +29,7 @@ package struct HostFigures: Sendable {
     package var byteCountSent = 0
     package var byteCountReceived = 0
     package var refusedLinkCount = 0
-    /// Nil before the journal was first written to.
+    /// The journal's statistics. Nil before its first write.
     package var journal: Statistics?
     package var state = Applier.Figures()
     package var checkedGroupCount = 0

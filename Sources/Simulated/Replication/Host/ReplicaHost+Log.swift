@@ -2,14 +2,14 @@ internal import Journal
 internal import Raft
 internal import World
 
-/// The host's work with the journal: one batch at a time, on the journal's lane (1).
+/// The host's work with the journal: one batch at a time, on the journal's lane (invariant 1).
 extension ReplicaHost {
     private struct LogDone: Sendable {
         var writes: [GroupWrite]
         var left = LogWriter.Remainder()
         var hasRoom = true
         var reads: [(group: UInt64, read: LogRead, found: LogWriter.Reading)]
-        /// `restart` is nil if the journal was too full to reopen the group.
+        /// The reopened groups. `restart` is nil if the journal was too full to reopen a group.
         var restarts: [(group: UInt64, found: FoundState, restart: Restart?)] = []
         var decisions: [UInt64: [SkipDecision]] = [:]
         var tasks: [(GroupTask, GroupTask.Outcome)] = []
@@ -19,7 +19,7 @@ extension ReplicaHost {
         var sequence: UInt64 = 0
         var figures: Statistics?
         var time = Duration.zero
-        /// Nil if there was nothing to disown.
+        /// Whether the journal has recorded a rollback. Nil if there was none to record.
         var isDisowned: Bool?
     }
 

@@ -18,7 +18,7 @@ struct Requests {
     /// Commands that are in the log, by index, with their terms.
     var appended: [LogIndex: (term: Term, waiter: Waiter)] = [:]
     var asked: [ReadID: [Reader]] = [:]
-    /// The start times of reads. Only recorded if the host has a meter.
+    /// The start times of reads. They are only recorded if the host collects metrics.
     var readsBegun: [ReadID: Instant] = [:]
     var waitingCount = 0
 }
@@ -31,7 +31,7 @@ struct Reader {
 }
 
 extension ReplicaHost {
-    // MARK: Asking
+    // MARK: Requests
 
     /// Opens a session, and answers with `opened`. A retry opens a second session, and the unused
     /// one expires.
@@ -60,9 +60,9 @@ extension ReplicaHost {
             group, ticket: ticket, client: client)
     }
 
-    /// Does an operation that may be repeated. The group's time becomes at least the latest time
-    /// known here, whoever leads. So an effect never has an earlier time than its cause in another
-    /// group.
+    /// Applies an idempotent operation, without a session. The group's time advances to at least
+    /// the latest time known here, whichever node leads. So an effect never has an earlier time
+    /// than its cause in another group.
     func errand(
         _ group: UInt64, _ operation: [UInt8], ticket: UInt64, client: any RequestClient
     ) {
@@ -81,8 +81,8 @@ extension ReplicaHost {
                 ticket,
                 .refused(
                     .refused(
-                        reason: "a group's time can't be moved on by more than a minute; set the "
-                            + "clocks of the nodes right")))
+                        reason: "a group's time can't advance by more than a minute; synchronise "
+                            + "the nodes' clocks")))
         }
         submit(Command(kind: .mark, number: time), group, ticket: ticket, client: client)
     }
@@ -132,7 +132,8 @@ extension ReplicaHost {
         dueRound()
     }
 
-    /// Asks only this replica, whose answer may be old. For recovery, when there is no quorum.
+    /// Queries only the local replica, whose answer may be stale. Used for recovery, when there is
+    /// no quorum.
     package func queryHere(
         _ group: UInt64, _ query: [UInt8], ticket: UInt64, client: any RequestClient
     ) {
@@ -198,7 +199,7 @@ extension ReplicaHost {
         var commands = slot.requests.commands
         slot.requests.commands = []
         slot.requests.commandWaiters = []
-        // Before the commands are shared, so that writing the time doesn't copy them.
+        // Stamp the commands before they are shared, so that writing the time doesn't copy them.
         stamp(&commands, of: group)
         var first = 0
         while first < commands.count {
@@ -224,7 +225,7 @@ extension ReplicaHost {
         for place in commands.indices { Command.stamp(&commands[place], time: time) }
     }
 
-    // MARK: Answering
+    // MARK: Responses
 
     func answer(_ group: UInt64, _ waiter: Requests.Waiter, _ answer: Answer) {
         groups[group]?.requests.waitingCount -= 1
@@ -376,7 +377,7 @@ extension ReplicaHost {
         }
     }
 
-    /// Ends the waiting queries whose time is over, or all of them when the node stops.
+    /// Ends the waiting queries that have timed out, or all of them when the node stops.
     private func endPatience() {
         for (ticket, deadlineTick) in patience.sorted(by: { $0.key.number < $1.key.number })
         where isStopping || deadlineTick <= tick {

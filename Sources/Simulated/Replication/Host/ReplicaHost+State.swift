@@ -3,8 +3,8 @@ internal import Raft
 internal import Schema
 internal import World
 
-/// The host's work with the store: one batch of jobs at a time, on the state's lane (1). Flushes
-/// run concurrently.
+/// The host's work with the store: one batch of jobs at a time, on the state's lane (invariant 1).
+/// Flushes run concurrently.
 extension ReplicaHost {
     func handToState() {
         guard !isStateBusy, let state, !jobs.isEmpty else { return }

@@ -1,7 +1,7 @@
 internal import Raft
 
-/// A clean stop: leadership moves to other nodes first, pending requests get their answers if there
-/// is time, and everything is flushed and sealed for the next start.
+/// Graceful shutdown: leadership moves to other nodes first, pending requests get their answers if
+/// there is time, and everything is flushed and sealed for the next start.
 extension ReplicaHost {
     struct Stopping {
         let deadlineTick: Int

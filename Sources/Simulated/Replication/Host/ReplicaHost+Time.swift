@@ -6,7 +6,7 @@ extension ReplicaHost {
     func timePassed() {
         guard !hasFailed else { return }
         tick += armedTicks
-        // Set first, because the work below may call `endRest`.
+        // Set this first, because the work below may call `endRest`.
         armedTicks = 1
         let diskStateBefore = diskState
         let health = lookAtDisk()
@@ -18,9 +18,9 @@ extension ReplicaHost {
         for group in groupNumbers {
             guard let core = groups[group]?.core else { continue }
             if core.isQuiescent {
-                // A quiet group stays quiet, but needs the disk's state. Its log is also truncated
-                // on a full disk, and its leader refuses proposals while it believes the disk is
-                // full.
+                // A quiescent group stays quiet, but needs the disk's state. Its log is also
+                // truncated on a full disk, and its leader refuses proposals while it believes the
+                // disk is full.
                 if core.takesWrites != health.takesWrites { step(group, .disk(health)) }
                 guard wakesLeaders, core.role == .leader else { continue }
                 step(group, .wake)
@@ -85,8 +85,8 @@ extension ReplicaHost {
         return Int(missed)
     }
 
-    /// True if no work is in progress and every group is quiet. Until input arrives, only the links
-    /// need attention.
+    /// True if no work is in progress and every group is quiet. Until input arrives, only the
+    /// connections need periodic work.
     private var isIdle: Bool {
         writes.isEmpty && logReads.isEmpty && jobs.isEmpty && !isLogBusy && !isLogFull
             && !isStateBusy && !isStateDirty && !isFlushing && !isRoundDue && tickets.isEmpty

@@ -4,7 +4,7 @@ package import Raft
 package import Schema
 package import World
 
-/// All replicas of a node: their cores, and the lanes of their log and state.
+/// All replicas of a node: their Raft cores, and the lanes of their log and state.
 ///
 /// Everything happens on one event lane. Each input is stepped at once. Its effects are collected
 /// until the end of the **round**, a job that runs after all inputs that arrived together. So the
@@ -13,10 +13,10 @@ package import World
 ///
 /// 1. The journal gets one batch at a time, and so does the state. Later effects make the next
 ///    batch. Completions return in one hop.
-/// 2. Messages that a link refuses are dropped. The cores repeat important ones.
+/// 2. Messages that a connection refuses are dropped. The cores repeat important messages.
 /// 3. Each caller gets one answer: that of the applied entry, a refusal, or "unknown" after
 ///    `requestTicks`.
-/// 4. An error of the journal or the state ends the node (`whenFailed`), which then restarts from
+/// 4. An error of the journal or the state stops the node (`whenFailed`), which then restarts from
 ///    its disk.
 package actor ReplicaHost {
     package let lane: any Lane
@@ -58,12 +58,13 @@ package actor ReplicaHost {
     var commitTimer: (any LaneTimer)?
     var areCommitsDue = false
     package internal(set) var tick = 0
-    /// When the timer was armed, and for how many ticks: more than one on an idle node.
+    /// When the timer was armed, and for how many ticks. That is more than one tick on an idle
+    /// node.
     var armedAt = Instant(nanoseconds: 0)
     var armedTicks = 1
     /// When to check next for expired requests and for changed leaders.
     var lookAroundTick = 0
-    /// The number of groups that this node led at the last count.
+    /// The number of groups that this node led when they were last counted.
     var ledCount = 0
     var balanceTick = 0
     var clusterClock = ClusterClock()
@@ -88,8 +89,8 @@ package actor ReplicaHost {
     var reopenings: [(group: UInt64, found: FoundState)] = []
     /// Damaged replicas without another copy that have been reported.
     var damagedCopies: Set<UInt64> = []
-    /// The damage of groups that apply no more entries, while it is unknown whether another copy
-    /// exists.
+    /// The damage of groups that have stopped applying entries, while it is unknown whether another
+    /// copy exists.
     var givenUp: [UInt64: Damage] = [:]
     /// The last reported reason for each group whose rows contradict each other.
     var inconsistencies: [UInt64: String] = [:]
@@ -105,7 +106,8 @@ package actor ReplicaHost {
     var isKeepingMarks = false
     /// When to scrub the next part of the journal.
     var scrubTick = 0
-    /// The journal has lost its batches through this number, and has yet to record that.
+    /// After a rollback: the last batch that the journal has lost, until the journal has recorded
+    /// the loss.
     var disownedThrough: UInt64?
     var isLogBusy = false
     var isLogFull = false
@@ -126,7 +128,7 @@ package actor ReplicaHost {
     var isFlushing = false
     /// The groups in the running flush, except those whose cores were dropped since.
     var flushing: Set<UInt64> = []
-    /// The store had no room when it was last written to, or flushed.
+    /// Whether the store ran out of space in its last write, and in its last flush.
     var isStoreFull = false
     var isFlushFull = false
     /// Jobs to retry at the next tick.
@@ -141,7 +143,7 @@ package actor ReplicaHost {
     var snapshotJobs: [SnapshotJob] = []
     var isSnapshotLaneBusy = false
     var hasSnapshotTasks = false
-    /// The terms of the snapshot pull that the core is handling now.
+    /// The options of the snapshot pull that the core is handling now.
     var pullTerms = PullTerms()
     /// Groups whose state is being replaced. The installation continues at the next tick.
     var installing: Set<UInt64> = []
@@ -178,14 +180,15 @@ package actor ReplicaHost {
     /// SHA-256 of the public keys of other nodes, as far as they are known (`setPeerKeys`).
     var peerKeys: [NodeID: [UInt8]] = [:]
     var strangers: [Stranger] = []
-    /// Connections that ended before they were links: other certificates, half handshakes.
+    /// The number of incoming connections that were rejected, for example for a wrong certificate
+    /// or an incomplete handshake.
     package internal(set) var refusedLinkCount = 0
-    /// Totals sent to peers, for metrics: frames, and the groups' messages in them.
+    /// Counters for metrics: the frames sent to peers, and the groups' messages in them.
     package internal(set) var sentRoundCount = 0
     package internal(set) var sentMessageCount = 0
     var byteCountSent = 0
     var byteCountReceived = 0
-    /// The latest figures from the journal and the state.
+    /// The latest statistics from the journal and the state.
     var journalFigures: Statistics?
     var stateFigures = Applier.Figures()
     var listener: (any Listener)?
@@ -200,7 +203,8 @@ package actor ReplicaHost {
         unsafe lane.asUnownedSerialExecutor()
     }
 
-    /// A class, so that reading a field doesn't copy the whole core.
+    /// One replica and its pending requests. It is a class, so that reading a field doesn't copy
+    /// the whole core.
     final class Group {
         var core: Replica
         var requests = Requests()
@@ -210,7 +214,7 @@ package actor ReplicaHost {
         var stopwatch = Stopwatch()
         /// The entries that the journal has lost. Cleared once they are recovered.
         var loss: Loss
-        /// For leases: the time through which the core was given ticks.
+        /// The time through which the core has been given ticks. Leases depend on it.
         var tickedThrough: Instant
         /// This group's part of the host's `entryByteCount`.
         var entryByteCount = 0
@@ -256,7 +260,7 @@ package actor ReplicaHost {
         numberNext = world.random.next() >> 1
     }
 
-    /// Starts the groups that were found on disk, and the clock.
+    /// Starts the groups that were found on disk, and the host's timer.
     func start(
         _ restarts: [UInt64: Restart], removed: RemovedGroups, log: LogWriter, state: Applier,
         in stateFolder: StateFolder, snapshots: SnapshotKeeper, marks: [NodeID: StoreMark],

@@ -6,17 +6,18 @@ package import World
 package protocol ReplicaMeter: AnyObject, Sendable {
     func logWorked(_ work: LogWork)
     func stateWorked(_ work: StateWork)
-    /// `time` is the duration of the whole batch that applied the entries.
+    /// Called after entries were applied. `time` is the duration of the whole batch that applied
+    /// the entries.
     func applied(_ group: UInt64, _ entries: [AppliedEntry], in time: Duration)
-    /// The applied state is now durable in the store.
+    /// Called when the applied state has become durable in the store.
     func flushed(in time: Duration)
-    /// A batch of commands that were proposed together has been answered.
+    /// Called when a batch of commands that were proposed together has been answered.
     func answered(_ times: CommandTimes)
-    /// A batch of reads that arrived together is being answered.
+    /// Called when a batch of reads that arrived together is answered.
     func answeredReads(_ count: Int, in time: Duration)
 }
 
-/// One batch of the journal.
+/// The size and timing of one journal write.
 package struct LogWork: Sendable {
     package let entryCount: Int
     package let byteCount: Int
@@ -25,7 +26,7 @@ package struct LogWork: Sendable {
     package let syncTime: Duration
 }
 
-/// One batch of the state machines.
+/// The size and timing of one batch of state machine work.
 package struct StateWork: Sendable {
     package let entryCount: Int
     package let queryCount: Int
@@ -40,7 +41,7 @@ package struct CommandTimes: Sendable {
     /// The index and term of the last command.
     package internal(set) var index = LogIndex.zero
     package internal(set) var term = Term.zero
-    /// The commands that a caller traces.
+    /// The commands that are part of a client's trace.
     package internal(set) var traced: [(index: LogIndex, trace: CommandTrace)] = []
     /// When the first command arrived.
     package let received: Instant
@@ -71,7 +72,7 @@ extension CommandTimes {
     }
 }
 
-/// Follows the commands of one group through their stages, for a meter.
+/// Tracks the commands of one group through their stages, for metrics.
 struct Stopwatch {
     /// The arrival time of the first command that isn't proposed yet.
     var received: Instant?
@@ -79,8 +80,8 @@ struct Stopwatch {
     /// Batches that are in the log, in index order.
     private var appended: [CommandTimes] = []
 
-    /// More than the batches that are ever in flight. It bounds the batches whose answers were
-    /// lost.
+    /// The limit for tracked batches, above the number that is ever in flight. It bounds the memory
+    /// for batches whose answers were lost.
     private static let countMax = 1024
 
     mutating func propose(_ id: ProposalID, count: Int, of group: UInt64, at now: Instant) {

@@ -1,9 +1,9 @@
 internal import Schema
 internal import World
 
-/// Messages that only advance a commit index. The group's next append carries the index too, and
-/// under load follows soon. So they wait for it, at most `commitDelay`, and followers wake up once
-/// instead of twice per entry.
+/// Delays messages that only advance a commit index. The group's next append carries the index too,
+/// and under load follows soon. So they wait for it, at most `commitDelay`, and followers wake up
+/// once instead of twice per entry.
 ///
 /// A peer that forwards commands gets them at once, because its callers wait. Any other message of
 /// the group is sent after the delayed one, so a read that is ready finds the entries that it must

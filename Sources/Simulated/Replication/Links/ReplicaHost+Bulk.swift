@@ -2,10 +2,10 @@ internal import Raft
 internal import Schema
 internal import World
 
-/// Links for bulk data: parts of snapshots and rows of moving slots. They are separate, so that no
-/// heartbeat, vote or entry waits behind such data. The sender opens a link for one direction, and
-/// closes it when it is idle. If the peer can't be reached at its known address, the data goes over
-/// the normal link.
+/// Connections for bulk data: parts of snapshots and rows of moving slots. They are separate, so
+/// that no heartbeat, vote or entry waits behind such data. The sender opens a connection for one
+/// direction, and closes it when it is idle. If the peer can't be reached at its known address, the
+/// data goes over the normal connection.
 struct BulkLink {
     enum Cargo {
         case piece(GroupMessage)
@@ -15,14 +15,15 @@ struct BulkLink {
         case answer(ClientAnswer)
     }
 
-    /// Shorter requests and answers go over the normal link.
+    /// The minimum size for the bulk connection. Smaller requests and answers use the normal
+    /// connection.
     static let byteCountMin = 64 << 10
     private static let waitingCountMax = 64
 
     let link: any MessageLink
     let deadlineTick: Int
     var isReady = false
-    /// When something was last sent.
+    /// The tick at which data was last sent.
     var sentTick: Int
     private(set) var waiting: [Cargo] = []
 
@@ -32,7 +33,8 @@ struct BulkLink {
         sentTick = tick
     }
 
-    /// Drops the cargo if the queue is full. As after any network loss, it is requested again.
+    /// Queues a payload, or drops it if the queue is full. As after any network loss, it is
+    /// requested again.
     mutating func add(_ cargo: Cargo) {
         if waiting.count < Self.waitingCountMax { waiting.append(cargo) }
     }
@@ -71,7 +73,8 @@ extension ReplicaHost {
         send(cargo, on: bulk.link)
     }
 
-    /// Handles an accepted handshake. Returns false if `link` isn't the peer's bulk link.
+    /// Handles an accepted handshake. Returns false if `connection` isn't the peer's bulk
+    /// connection.
     func bulkIsReady(_ node: NodeID, _ link: any MessageLink) -> Bool {
         guard let peer = peers[node], peer.bulk?.link === link else { return false }
         peer.bulk?.isReady = true
@@ -89,7 +92,7 @@ extension ReplicaHost {
         }
     }
 
-    /// Handles a closed link. Returns false if it isn't a bulk link.
+    /// Handles a closed connection. Returns false if it isn't a bulk connection.
     func bulkClosed(_ link: any MessageLink) -> Bool {
         for peer in peers.values {
             if let bulk = peer.bulk, bulk.link === link {

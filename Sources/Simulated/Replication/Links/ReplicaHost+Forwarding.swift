@@ -4,24 +4,26 @@ internal import World
 
 /// Client requests that go through a peer, because this node has no usable replica of their group.
 ///
-/// 1. A command keeps its session and number, so the group does it once through any peer.
+/// 1. A command keeps its session and number, so the group executes it once, whichever peer
+///    forwards it.
 /// 2. A peer answers from its own replica or refuses. It never forwards the request again.
 /// 3. After such a refusal the next peer is asked at once, each peer at most once.
-/// 4. The outcome is unknown if the link closes or the answer is late. The client then retries, and
-///    another peer is asked.
+/// 4. The outcome is unknown if the connection closes or the answer is late. The client then
+///    retries, and another peer is asked.
 /// 5. If a replica is halted and no peer serves the group, the client is told of the halt.
 struct Forwarding {
     struct Request {
         let group: UInt64
         let body: ClientRequestBody
         let whenAnswered: (ClientAnswerBody) -> Void
-        /// Peers that may still be asked: (3).
+        /// The number of peers that may still be tried (invariant 3).
         var peerCountLeft: Int
-        /// The refusal of a halted replica: (5).
+        /// The refusal from a halted replica, if there was one (invariant 5).
         var halt: Failure?
     }
 
-    /// Bytes of requests under way. Half of a link's buffer, so the link never drops a request.
+    /// The limit for the bytes of requests in flight. It is half of a connection's buffer, so the
+    /// connection never drops a request.
     static let byteCountMax = 4 << 20
 
     /// Requests in flight, by the ticket that was sent to the peer.
@@ -41,7 +43,8 @@ extension ReplicaHost {
         }
     }
 
-    /// Asks the group through a peer. `whenAnswered` is called once, on the host's lane.
+    /// Sends a request to the group through a peer. `whenAnswered` is called once, on the host's
+    /// lane.
     package func forward(
         _ body: ClientRequestBody, to group: UInt64,
         whenAnswered: @escaping (ClientAnswerBody) -> Void
@@ -62,7 +65,7 @@ extension ReplicaHost {
     private func refusalToForward(_ body: ClientRequestBody) -> NotDone? {
         if isStopping { return .stopping }
         let byteCount = body.byteCount
-        // A query doesn't go into the log, so only the link limits it.
+        // A query doesn't go into the log, so only the connection limits it.
         var byteCountMax = settings.link.byteCountMessageMax / 2
         if case .command = body { byteCountMax = settings.raft.commandByteCountMax }
         guard byteCount <= byteCountMax else {
@@ -100,14 +103,14 @@ extension ReplicaHost {
             request.peerCountLeft -= 1
             if failure.reason == .halted { request.halt = failure }
             if failure.remedy == .askAnotherNode || failure.reason == .halted {
-                if request.peerCountLeft > 0 { return forward(request) }  // (3)
+                if request.peerCountLeft > 0 { return forward(request) }  // Invariant 3: next peer.
                 return request.whenAnswered(.refused(request.halt ?? failure))
             }
         }
         request.whenAnswered(answer)
     }
 
-    /// Answers "unknown" for requests that are late or whose link has closed (4).
+    /// Answers "unknown" for requests that are late or whose connection has closed (invariant 4).
     func expireForwarding() {
         let lost = forwarding.sent.filter {
             $0.value.deadlineTick <= tick || peers[$0.value.peer]?.isReady != true
@@ -115,7 +118,7 @@ extension ReplicaHost {
         for ticket in lost.keys.sorted() { forwardingAnswered(ticket, Answer.unknown.body) }
     }
 
-    /// Answers a forwarded request from this node's replica, or refuses it (2).
+    /// Answers a forwarded request from this node's replica, or refuses it (invariant 2).
     func carryOut(_ request: ClientRequest, for node: NodeID) {
         let client = ForwardingPeer(node, of: self)
         if let group = request.body.group, !serves(group) {
@@ -128,7 +131,7 @@ extension ReplicaHost {
     fileprivate func send(_ answer: Answer, _ ticket: UInt64, to node: NodeID) {
         var byteCount = 0
         if case .done(let bytes) = answer { byteCount = bytes.count }
-        // Leaves room for the frame around the answer.
+        // Leaves space for the frame around the answer.
         guard byteCount + 64 <= settings.link.byteCountMessageMax else {
             return send(.unknown, ticket, to: node)
         }
@@ -154,7 +157,7 @@ private final class ForwardingPeer: RequestClient {
 }
 
 extension ClientRequestBody {
-    /// Nil for requests that `ReplicaHost.ask` doesn't take.
+    /// The request's target group. Nil for requests that `ReplicaHost.ask` doesn't handle.
     package var group: UInt64? {
         switch self {
         case .open(let open): open.group

@@ -3,36 +3,36 @@ package import Raft
 package import Schema
 internal import World
 
-/// The connection to one other node. Of two nodes the lower one dials, so they share one link,
-/// apart from bulk data (`BulkLink`). The higher one dials after a long silence, because its own
-/// address may have changed.
+/// The connection to one other node. The node with the lower ID dials, so two nodes share one
+/// connection, apart from bulk data (`BulkLink`). The node with the higher ID dials after a long
+/// silence, because its own address may have changed.
 ///
 /// The first byte of each message is its type: `H` a Hello, `A` the answer to it, `R` a round, `D`
-/// the sender's date (nanoseconds since 1970, 8 bytes, little-endian), `E` an errand and `T` its
-/// answer, `Q` a forwarded request and `P` its answer, `N` news of a group.
-/// Before the handshake is complete, a link carries only the first two.
+/// the sender's date (nanoseconds since 1970, 8 bytes, little-endian), `E` a relayed call and `T`
+/// its answer, `Q` a forwarded request and `P` its answer, `N` a group's change notification.
+/// Before the handshake is complete, a connection carries only the first two.
 ///
 /// A node that was down doesn't know newer nodes, although one of them may lead its groups now. So
 /// a node without a leader accepts connections from nodes with higher numbers than it knows.
 final class Peer {
-    /// Nil for a node that has connected but isn't known yet. It is forgotten with its link, unless
-    /// it is in a group.
+    /// The peer's address. Nil for a node that has connected but isn't known yet. Such a peer is
+    /// dropped with its connection, unless it is in a group.
     var endpoint: Endpoint?
     var link: (any MessageLink)?
     var isReady = false
     var handshakeDeadlineTick = 0
     var bulk: BulkLink?
     var bulkDialTick = 0
-    /// The bulk link that the peer has opened.
+    /// The bulk connection that the peer has opened.
     var bulkFrom: (any MessageLink)?
-    /// When something was last sent, and last heard.
+    /// The ticks at which a message was last sent and last received.
     var sentTick = 0
     var heardTick = 0
-    /// The store and the process at the other end of the link.
+    /// The store and the process at the other end of the connection.
     var life: (incarnation: UInt64, life: UInt64)?
     /// The last known position of the peer's journal.
     var mark: StoreMark?
-    /// The number of groups that the peer leads. Nil until it has reported that on this link.
+    /// The number of groups that the peer leads. Nil until it has reported that on this connection.
     var ledCount: Int?
     /// The reason why the last handshake found the peer incompatible, if it did.
     var mismatch: String?
@@ -42,7 +42,7 @@ final class Peer {
     var dialDelayTicks = 1
     var queued: [GroupMessage] = []
     var byteCountQueued = 0
-    /// Held messages, by group. See `holdsBack`.
+    /// The delayed commit notifications, by group. See `holdsBack`.
     var commits: [UInt64: GroupMessage] = [:]
     /// When the peer last forwarded a command.
     var forwardedTick = Int.min / 2
@@ -51,12 +51,13 @@ final class Peer {
         self.endpoint = endpoint
     }
 
-    /// Sent by a stopping node instead of the number of groups it leads, so that it gets no more.
+    /// A stopping node sends this instead of the number of groups it leads, so that no leadership
+    /// is transferred to it.
     static let stoppingCount = UInt32.max
     var isStopping: Bool { ledCount == Int(Self.stoppingCount) }
 }
 
-/// An incoming link whose peer hasn't identified itself yet.
+/// An incoming connection whose peer hasn't identified itself yet.
 struct Stranger {
     let link: any MessageLink
     let deadlineTick: Int
@@ -74,10 +75,11 @@ private enum FrameKind: UInt8 {
     case news = 0x4E
 }
 
-/// Enters the host's isolation for a link. Holds the host for as long as the link is open.
+/// Passes a connection's events to the host, in the host's isolation. Retains the host for as long
+/// as the connection is open.
 private final class LinkEntrance: LinkHandler {
     private let host: ReplicaHost
-    /// The node that was dialled; nil for a link that came in.
+    /// The node that was dialled; nil for an incoming connection.
     private let dialled: NodeID?
     private let traffic: TrafficClass
 
@@ -104,7 +106,7 @@ private final class LinkEntrance: LinkHandler {
 }
 
 extension ReplicaHost {
-    /// The limit for the messages in one round. It keeps a frame well below the link's limit.
+    /// The limit for the messages in one round. It keeps a frame well below the connection's limit.
     private static let byteCountRoundMax = 1 << 20
     private static let strangerCountMax = 64
 
@@ -157,7 +159,7 @@ extension ReplicaHost {
             handler: LinkEntrance(host: self, dialled: node, traffic))
     }
 
-    /// Silence is the only sign of a peer that has vanished without closing the link.
+    /// Silence is the only sign of a peer that has vanished without closing the connection.
     private func keepAlive(_ node: NodeID, _ peer: Peer, _ link: any MessageLink) {
         if tick - peer.heardTick >= settings.silenceTicksMax { return link.abort() }
         guard tick - peer.sentTick >= settings.silenceTicksMax / 4 else { return }
@@ -359,7 +361,8 @@ extension ReplicaHost {
             sendRound([], on: link)  // reports this node's status
         }
         hooks?.linked(node)
-        // The peer may have restarted and look for its leaders. Waking its groups avoids elections.
+        // The peer may have restarted and be looking for its leaders. Waking its groups avoids
+        // elections.
         for group in groupNumbers {
             guard let core = groups[group]?.core, core.isQuiescent, core.role == .leader,
                 core.membership[node] != nil
@@ -369,7 +372,7 @@ extension ReplicaHost {
         dueRound()
     }
 
-    /// The peers whose links are ready.
+    /// The peers whose connections are ready.
     package var peersReached: NodeSet { NodeSet(peers.filter(\.value.isReady).keys) }
 
     func tellDate() {
@@ -435,7 +438,8 @@ extension ReplicaHost {
         sentRoundCount += 1
         sentMessageCount += messages.count
         let count = isStopping ? Peer.stoppingCount : UInt32(truncatingIfNeeded: ledCount)
-        // After a rollback, peers must remember the lost position until it is durably disowned.
+        // After a rollback, peers must remember the lost position until the journal has durably
+        // recorded the loss.
         let round = Round(
             messages: messages, leaderCount: count, disk: diskState.wire,
             sequence: sequence > 0 && disownedThrough == nil ? sequence : nil)
@@ -452,13 +456,14 @@ extension ReplicaHost {
         }
     }
 
-    /// Chooses the link by the size of the payload.
+    /// Sends a payload over the normal or the bulk connection, depending on its size.
     func send(_ cargo: BulkLink.Cargo, byteCount: Int, to node: NodeID) {
         guard byteCount < BulkLink.byteCountMin else { return send(cargo, to: node) }
         if let peer = peers[node], peer.isReady, let link = peer.link { send(cargo, on: link) }
     }
 
-    /// The peer's `HostHooks.heard` gets it, unless the link closes first.
+    /// Sends a change notification. The peer's `HostHooks.heard` receives it, unless the connection
+    /// closes first.
     package func send(_ news: GroupNews, to node: NodeID) {
         if let peer = peers[node], peer.isReady, let link = peer.link {
             send(.news, news, on: link)
@@ -474,7 +479,7 @@ extension ReplicaHost {
         for stranger in strangers { stranger.link.abort() }
     }
 
-    /// A message that the link refuses is lost, as on any network.
+    /// A message that the connection refuses is lost, as on any network.
     private func send(_ kind: FrameKind, _ message: some Schema.Message, on link: any MessageLink) {
         frame.removeAll(keepingCapacity: true)
         do throws(SchemaError) {
@@ -513,7 +518,8 @@ extension ReplicaHost {
                     from: message.from, to: message.to, incarnation: message.incarnation,
                     term: message.term, body: .propose(id, commands))
             }
-            // The core passes a pull on without its terms, so the host keeps them during the step.
+            // The core passes a pull on without its options, so the host keeps them during the
+            // step.
             if case .snapshotPull(let pull) = wire.body { pullTerms = PullTerms(pull) }
             step(group, .receive(message))
             pullTerms = PullTerms()
@@ -547,7 +553,7 @@ extension ReplicaHost {
 }
 
 extension GroupMessage {
-    /// An estimate for limits, slightly above the size on the wire.
+    /// A size estimate for enforcing limits, slightly above the size on the wire.
     var byteCountAbout: Int {
         switch body {
         case .append(let append): append.entries.reduce(128) { $0 + $1.payload.count + 24 }

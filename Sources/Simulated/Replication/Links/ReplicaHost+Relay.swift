@@ -15,10 +15,11 @@ package struct GroupRequest: Sendable {
     }
 }
 
-/// Requests that one node carries out for another.
+/// Requests that one node executes for another.
 ///
-/// A node without a replica of the group asks a peer. It keeps to the peer that answered last, and
-/// otherwise tries the peers in turn. A request without an answer by its deadline has failed.
+/// A node without a replica of the group sends the request to a peer. It sticks with the peer that
+/// answered last, and otherwise tries the peers in turn. A request without an answer by its
+/// deadline has failed.
 struct Relay {
     struct Request {
         let group: UInt64
@@ -32,13 +33,13 @@ struct Relay {
     var sent: [UInt64: Request] = [:]
     /// Requests received from peers, by this node's own ticket.
     var received: [UInt64: (node: NodeID, ticket: UInt64)] = [:]
-    /// The peer to ask, for each group.
+    /// The preferred peer for each group.
     var peers: [UInt64: NodeID] = [:]
 }
 
 extension ReplicaHost: RequestClient {
-    /// Asks this node's replica of the group, or a peer if there is none here. Queries are
-    /// linearizable. Operations must be safe to repeat.
+    /// Sends a request to this node's replica of the group, or to a peer if there is none here.
+    /// Queries are linearizable. Operations must be safe to repeat.
     package func ask(_ request: GroupRequest, ticket: UInt64, client: any RequestClient) {
         if let slot = groups[request.group], !slot.core.isWitness {
             return carryOut(request, ticket: ticket, client: client)
@@ -64,7 +65,8 @@ extension ReplicaHost: RequestClient {
         }
     }
 
-    /// The peer to ask about a group. Each node begins with its neighbour, which spreads the load.
+    /// The peer that receives this node's requests for a group. Each node starts with its
+    /// neighbour, which spreads the load.
     func relayPeer(for group: UInt64) -> NodeID? {
         let known = relay.peers[group]
         if let known, peers[known]?.isReady == true { return known }
@@ -72,12 +74,12 @@ extension ReplicaHost: RequestClient {
         return relay.peers[group]
     }
 
-    /// Goes on to the next peer, unless another request has done so already.
+    /// Switches to the next peer, unless another request has done so already.
     func leaveRelayPeer(_ node: NodeID, of group: UInt64) {
         if relay.peers[group] == node { relay.peers[group] = nextPeer(after: node) }
     }
 
-    /// Reachable peers take turns in the order of their numbers.
+    /// The next reachable peer, round-robin in the order of node IDs.
     private func nextPeer(after node: NodeID) -> NodeID? {
         let ready = peers.filter(\.value.isReady).keys.sorted()
         return ready.first { node < $0 } ?? ready.first
@@ -95,8 +97,8 @@ extension ReplicaHost: RequestClient {
         request.client.answered(request.ticket, answer)
     }
 
-    /// Carries out a peer's request. Like any request, it is refused on overload or if the group
-    /// isn't here.
+    /// Executes a peer's request. Like any request, it is refused on overload or if the group isn't
+    /// here.
     func carryOut(_ call: ErrandCall, for node: NodeID) {
         timeSeen = max(timeSeen, call.after ?? 0)
         let ticket = drawNumber()

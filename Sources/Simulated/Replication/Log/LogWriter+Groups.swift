@@ -20,7 +20,7 @@ enum GroupTask: Sendable {
         /// Nothing was done, because the journal is full at the moment.
         case tryAgain
         case refused(JournalError)
-        /// This entry can't be read.
+        /// The entry at this index can't be read.
         case lost(LogIndex)
     }
 }
@@ -113,7 +113,7 @@ extension LogWriter {
             numbers: known.filter { $0.value.absence == .removed }.map(\.key))
     }
 
-    /// An error ends the process.
+    /// Executes a task. A thrown error terminates the process.
     func carryOut(_ task: GroupTask) throws -> GroupTask.Outcome {
         switch task {
         case .create(let group, let base, let incarnation):
@@ -134,7 +134,7 @@ extension LogWriter {
             promises[group] = nil
         case .forget(let numbers, let through):
             for number in numbers {
-                // It may have been joined again meanwhile.
+                // The node may have rejoined the group in the meantime.
                 guard let log = journal.state(of: number),
                     decoded(GroupHardState.self, log.hardState.opaque)?.absence == .removed
                 else { continue }
@@ -168,7 +168,7 @@ extension LogWriter {
     func amend(_ group: UInt64, _ change: (inout GroupHardState) -> Void) throws(JournalError) {
         guard let state = journal.state(of: group)?.hardState,
             var kept = decoded(GroupHardState.self, state.opaque)
-        else { preconditionFailure("group \(group) was taken up, so its hard state can be read") }
+        else { preconditionFailure("group \(group) was opened, so its hard state is readable") }
         change(&kept)
         try batch.set(
             StoredHardState(

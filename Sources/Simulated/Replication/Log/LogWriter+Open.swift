@@ -89,7 +89,7 @@ extension LogWriter {
         _ group: UInt64, _ state: FoundState, _ origin: Origin, _ journal: Journal, _ batch: Batch
     ) throws -> Restart {
         while true {
-            batch.removeAll()  // left from an attempt that found no room
+            batch.removeAll()  // discards leftovers of an attempt that ran out of space
             var restart = Restart(
                 id: origin.identity.node, incarnation: origin.identity.incarnation,
                 seed: origin.random.next())
@@ -155,10 +155,10 @@ extension LogWriter {
             && membership(of: log, from: keptBase, journal).isOnlyCopy(at: restart.id)
         if isOnlyCopy, isBehind || state.isLost { throw OpenError.onlyCopyLost(group: group) }
         guard !isBehind, log.isVouched || isOnlyCopy else {
-            // The log is unreliable. Lost records may have truncated entries that are still here,
-            // so these may not be a prefix of any leader's log. Or the state was abandoned. The
-            // missing entries come from the leader; until then this member has acknowledged more
-            // than it has.
+            // The log is unreliable: either the state was abandoned, or lost records may have
+            // truncated entries that are still here. Those entries may not be a prefix of any
+            // leader's log. The missing entries come from the leader; until then this member has
+            // acknowledged more than it has.
             restart.loss.add(through: last, term: lastTerm)
             restart.hardState.commit = .zero
             restart.base = applied
@@ -259,7 +259,8 @@ extension LogWriter {
                     GroupHardState(commit: restart.hardState.commit, base, restart.loss))))
     }
 
-    /// Returns false if an entry turns out to be lost.
+    /// Reads the log's size and its membership entries into `restart`. Returns false if an entry
+    /// turns out to be lost.
     private static func readEntries(
         of group: UInt64, _ journal: Journal, into restart: inout Restart
     ) throws -> Bool {
@@ -306,15 +307,15 @@ enum OpenError: Error, CustomStringConvertible {
     var description: String {
         switch self {
         case .noRoom(let count):
-            "the journal has no room for \(count) groups; free space, or use larger segments"
+            "the journal has no space for \(count) groups; free space, or use larger segments"
         case .onlyCopyLost(let group):
             "the state of group \(group) is damaged or gone, and no other node has a copy; its log was "
-                + "left as it is. Put the folder `\(StateFolder.name)` back if it was moved, or is on a "
-                + "disk that is not mounted; or else restore a backup. What is damaged is kept, as "
-                + "`\(StateFolder.asideName)` if the whole store is"
+                + "kept. Put the folder `\(StateFolder.name)` back if it was moved, or is on a "
+                + "disk that is not mounted; otherwise restore a backup. Damaged data is kept, in "
+                + "`\(StateFolder.asideName)` if the whole store is damaged"
         case .unreadable(let group):
-            "the journal's records of group \(group) are of a version that this program does not "
-                + "know; start the newer program that wrote them"
+            "the journal's records of group \(group) have a version that this release does not "
+                + "support; start the newer release that wrote them"
         }
     }
 }

@@ -11,8 +11,8 @@ package struct GroupWrite: Sendable {
     let write: Write
 }
 
-/// Owns the journal, on its blocking lane. Whatever all groups have written since the last batch
-/// goes into one batch and is made durable by one sync.
+/// Owns the journal, on its blocking lane. The writes of all groups since the last batch go into
+/// one batch and are made durable by one sync.
 package actor LogWriter {
     private let lane: any Lane
     let journal: Journal
@@ -29,7 +29,7 @@ package actor LogWriter {
     /// The last term and vote that were made durable ahead of a group's entries, which didn't fit.
     /// Older writes that are retried later must not undo them.
     var promises: [UInt64: Raft.HardState] = [:]
-    /// The tails as they were before the current batch.
+    /// The groups' log bounds from before the current batch, for undoing a failed write.
     private var undo: [(group: UInt64, tail: Tail)] = []
     private var coder = Coder()
     private let probed = AlignedBuffer(capacity: AlignedBuffer.alignment)
@@ -66,10 +66,10 @@ package actor LogWriter {
         var promised: [(group: UInt64, number: WriteNumber)] = []
     }
 
-    /// Returns an empty remainder unless the journal is full. Then each group's writes are durable
-    /// up to the first one with entries, and terms and votes of the others are durable as well. The
-    /// journal is told which entries the groups no longer need. The rest has to be written again.
-    /// An error ends the process.
+    /// Writes a batch durably. Returns an empty remainder unless the journal is full. Then each
+    /// group's writes are durable up to the first one with entries, and terms and votes of the
+    /// others are durable as well. The journal is told which entries the groups no longer need. The
+    /// rest has to be written again. A thrown error terminates the process.
     func write(_ writes: [GroupWrite]) throws(JournalError) -> Remainder {
         var durableCount = 0
         for (place, write) in writes.enumerated() {
@@ -99,7 +99,7 @@ package actor LogWriter {
     }
 
     /// A full journal still accepts writes without entries, so that a node can vote and follow.
-    /// Releases make room, so they are written first, even if they are queued after writes that
+    /// Releases free space, so they are written first, even if they are queued after writes that
     /// don't fit.
     private func writeWithoutEntries(_ writes: [GroupWrite], _ first: Int)
         throws(JournalError) -> Remainder
@@ -213,7 +213,7 @@ package actor LogWriter {
         return bytes
     }
 
-    /// Entries from the disk.
+    /// The result of reading log entries from disk.
     struct Reading: Sendable {
         var entries: Entries = []
         /// True if the following entries are unreadable. If false, an empty result means that the
@@ -221,8 +221,9 @@ package actor LogWriter {
         var isLost = false
     }
 
-    /// Applies the byte limit again, because the journal counts only payloads. The core also counts
-    /// an overhead per entry, and expects the result to be within its limit.
+    /// Reads log entries, and applies the byte limit again, because the journal counts only
+    /// payloads. The core also counts an overhead per entry, and expects the result to be within
+    /// its limit.
     func read(_ read: LogRead, of group: UInt64) throws(JournalError) -> Reading {
         let stored: StoredEntries
         do {
@@ -251,7 +252,7 @@ package actor LogWriter {
     }
 
     /// Checks that the disk still accepts writes after a time without any. Returns false if the
-    /// disk responds but has no room for future writes.
+    /// disk responds but has no space for future writes.
     func probe() throws(JournalError) -> Bool {
         do throws(FileError) {
             let file = try files.open("probe", OpenMode(.createIfMissing))
@@ -292,7 +293,8 @@ package actor LogWriter {
         return first.sorted { $0.key < $1.key }.map { ($0.key, LogIndex($0.value)) }
     }
 
-    /// False if the journal is too full just now.
+    /// Records that the batches through `sequence` were lost in a rollback. Returns false if the
+    /// journal is too full at the moment.
     func disown(through sequence: UInt64) throws(JournalError) -> Bool {
         do { try journal.disown(through: sequence) } catch {
             guard error.isOfRoom else { throw error }

@@ -13,7 +13,7 @@ struct Installing: Sendable {
 }
 
 extension Applier {
-    /// Captures a group's state for a snapshot or a check. Nil while the state is being replaced.
+    /// Captures a group's state for a snapshot or a scrub. Nil while the state is being replaced.
     func source(_ number: UInt64) -> StateSource? {
         guard let group = groups[number], installing[number] == nil else { return nil }
         return StateSource(
@@ -80,7 +80,7 @@ extension Applier {
         return false
     }
 
-    /// The next block; nil at the end.
+    /// The snapshot's next block, or nil at the end.
     private func body(of step: Installing) throws -> [UInt8]? {
         do throws(FileError) {
             return try SnapshotFile.body(at: step.offset, of: step.path, in: folder.files)

@@ -37,7 +37,7 @@ struct HeldBlocks: Sendable {
         }
     }
 
-    /// The terms for a pull that begins at offset `start`.
+    /// The options for a pull that begins at offset `start`.
     mutating func pull(from start: Int, byteCountMax: Int, blockByteCount: Int) -> PullTerms {
         blocks = []
         guard start == offset else { return PullTerms() }
@@ -83,8 +83,8 @@ struct HeldBlocks: Sendable {
         return bytes.count == byteCount ? bytes : nil
     }
 
-    /// These bytes were added to the file. The first `heldByteCount` came from the receiver's own
-    /// state.
+    /// Records that these bytes were added to the file. The first `heldByteCount` came from the
+    /// receiver's own state.
     mutating func stored(_ bytes: [UInt8], heldByteCount: Int) {
         missCount = heldByteCount > 0 ? 0 : missCount + 1
         blocks = []
@@ -113,11 +113,13 @@ struct HeldBlocks: Sendable {
     }
 }
 
-/// Extra data of a pull: the blocks that needn't be sent, and how many others are wanted.
+/// The options of a snapshot pull request: the blocks that needn't be sent, and how many others are
+/// wanted.
 package struct PullTerms: Sendable {
     /// The checksums of the next blocks as the receiver built them, 32 bytes each.
     var sums: [UInt8] = []
-    /// Nil requests as many bytes as fit, regardless of block boundaries.
+    /// The maximum number of blocks to send. Nil requests as many bytes as fit, regardless of block
+    /// boundaries.
     var blockCountMax: Int?
 }
 

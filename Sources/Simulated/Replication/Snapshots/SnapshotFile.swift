@@ -4,13 +4,14 @@ internal import Raft
 internal import Schema
 internal import World
 
-/// A snapshot as it is stored and sent: the same bytes from every replica that makes it.
+/// The format in which a snapshot is stored and sent. Every replica produces the same bytes.
 ///
 ///     block   [ byte count (4) | CRC-32C of the body (4) | body ]
 ///     file    [ block: AppliedState | block: pairs | … ]
 ///     pairs   [ key's byte count (4) | value's (4) | key | value ] …
 ///
-/// Numbers are little-endian. Pairs ascend; a key is one of `GroupKeys` without its group.
+/// Numbers are little-endian. Pairs are in ascending key order. Keys are `GroupKeys` keys without
+/// the group prefix.
 enum SnapshotFile {
     /// A built file has one checksum for each page of this size.
     private static let pageByteCount = AlignedBuffer.alignment
@@ -18,7 +19,7 @@ enum SnapshotFile {
 
     struct Damaged: Error {}
 
-    /// Adds a pair to the body of a block. The key is without its group.
+    /// Adds a pair to the body of a block. The key has no group prefix.
     static func append(_ key: ArraySlice<UInt8>, _ value: [UInt8], to pairs: inout [UInt8]) {
         pairs.append(littleEndian: UInt32(key.count))
         pairs.append(littleEndian: UInt32(value.count))
@@ -61,7 +62,8 @@ enum SnapshotFile {
         }
     }
 
-    /// Like `read`, for a built file. Nil if a page doesn't match its checksum.
+    /// Like `read`, for a snapshot file that was built here. Returns nil if a page doesn't match
+    /// its checksum.
     static func readBuilt(
         _ path: String, at offset: Int, byteCountMax: Int, sums: [UInt32], in files: any FileSystem
     ) throws(FileError) -> [UInt8]? {

@@ -31,7 +31,8 @@ struct SnapshotFolder: Sendable {
         try files.syncFolder(".")
     }
 
-    /// Ignores errors: a file that can't be removed only takes up space until the next start.
+    /// Removes a file and ignores errors: a file that can't be removed only takes up space until
+    /// the next start.
     func remove(_ file: String) {
         do throws(FileError) { try files.remove(file) } catch {}
     }

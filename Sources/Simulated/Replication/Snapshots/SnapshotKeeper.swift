@@ -34,7 +34,7 @@ package enum SnapshotJob: Sendable {
     case remove(UInt64)
     case goOn
 
-    /// Nil for all groups.
+    /// The job's group. Nil if the job concerns all groups.
     var group: UInt64? {
         switch self {
         case .build(let source), .check(let source): source.group
@@ -63,7 +63,7 @@ package enum SnapshotReport: Sendable {
     case damaged(UInt64, Damage)
 }
 
-/// Where a pull begins, and the message that goes out for it.
+/// The position at which a snapshot pull starts, and the message that requests it.
 package struct SnapshotPlace: Sendable {
     let id: SnapshotID
     let offset: UInt64
@@ -84,8 +84,8 @@ package struct PulledPiece: Sendable {
 ///    damaged file is rebuilt instead of sent.
 /// 2. An incoming file grows only by the piece that continues it. A late or duplicate piece changes
 ///    nothing.
-/// 3. A file is verified as a whole (blocks, place, digest) before anything of the state that it is
-///    to replace is touched.
+/// 3. A file is verified as a whole (blocks, log position, digest) before the state that it
+///    replaces is touched.
 package actor SnapshotKeeper {
     private let lane: any Lane
     private let folder: SnapshotFolder
@@ -119,7 +119,7 @@ package actor SnapshotKeeper {
     /// Whether `goOn` has anything to do.
     package var isBusy: Bool { !tasks.isEmpty }
 
-    /// An error ends the process.
+    /// Executes the jobs. A thrown error terminates the process.
     package func carryOut(_ jobs: [SnapshotJob]) throws(FileError) -> [SnapshotReport] {
         var reports: [SnapshotReport] = []
         for job in jobs { try carryOut(job, &reports) }
@@ -146,7 +146,7 @@ package actor SnapshotKeeper {
         case .compare(let group, let place, let source):
             reports.append(try compare(group, place, source))
         case .store(let group, let id, let offset, let piece, let byteCountLeft):
-            // Requires room for the whole rest, so that at least one of several incoming snapshots
+            // Requires space for the whole rest, so that at least one of several incoming snapshots
             // can finish.
             guard try SnapshotFolder.hasRoom(for: byteCountLeft, in: folder.files),
                 let byteCount = try store(group, id, offset: Int(offset), piece)
@@ -179,7 +179,7 @@ package actor SnapshotKeeper {
         guard !tasks.isEmpty else { return }
         let outcome = tasks[0].goOn(byteCountMax: byteCountMaxAtOnce)
         guard let outcome else {
-            // Tasks take turns.
+            // Tasks run round-robin.
             return tasks.append(tasks.removeFirst())
         }
         let task = tasks.removeFirst()
@@ -190,7 +190,7 @@ package actor SnapshotKeeper {
             reports.append(.built(task.group, build.source.id.index, byteCount: byteCount))
         case .notBuilt:
             guard let build = task as? SnapshotBuild else { break }
-            // The build is requested again later, when a full disk may have room.
+            // The build is requested again later, when a full disk may have space.
             removeBuilt(build.path)
             reports.append(.built(task.group, build.source.id.index, byteCount: nil))
         case .verified(let description): reports.append(.verified(task.group, description))
@@ -227,7 +227,7 @@ package actor SnapshotKeeper {
         return .compared(group, place, terms)
     }
 
-    /// Nil if the file is gone or damaged (1).
+    /// Reads a piece of a built snapshot. Returns nil if the file is gone or damaged (invariant 1).
     private func piece(
         _ group: UInt64, _ id: SnapshotID, offset: Int, byteCountMax: Int, _ terms: PullTerms
     ) -> PulledPiece? {
@@ -252,8 +252,8 @@ package actor SnapshotKeeper {
         return PulledPiece(heldByteCount: heldByteCount, bytes: terms.wanted(of: bytes))
     }
 
-    /// Returns the number of bytes stored so far. Returns nil if the disk is full; the piece is
-    /// then requested again.
+    /// Appends a received piece, and returns the number of bytes stored so far. Returns nil if the
+    /// disk is full; the piece is then requested again.
     private func store(_ group: UInt64, _ id: SnapshotID, offset: Int, _ piece: PulledPiece)
         throws(FileError) -> Int?
     {
@@ -261,7 +261,7 @@ package actor SnapshotKeeper {
             let file = try folder.files.open(
                 folder.incoming(group, id), OpenMode(.createIfMissing))
             let byteCount = try file.byteCount()
-            guard byteCount == offset else { return byteCount }  // (2)
+            guard byteCount == offset else { return byteCount }  // Invariant 2: append only.
             var bytes = piece.bytes
             if piece.heldByteCount > 0 {
                 guard let blocks = held[group], blocks.id == id,
@@ -277,7 +277,7 @@ package actor SnapshotKeeper {
                 _ = unsafe buffer.append(bytes.span.bytes)
                 try file.write([buffer], at: offset)
             } catch {
-                // Part of it may have been written.
+                // Part of the piece may have been written.
                 try file.truncate(byteCount: offset)
                 throw error
             }

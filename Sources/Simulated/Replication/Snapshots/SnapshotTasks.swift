@@ -19,9 +19,9 @@ enum SnapshotOutcome {
     case damaged(Damage)
 
     static let digestDiffers = SnapshotOutcome.damaged(
-        .stateUnreadable(reason: "its pairs don't have the digest kept with them"))
+        .stateUnreadable(reason: "its rows don't match the stored digest"))
     static let placeDiffers = SnapshotOutcome.damaged(
-        .stateUnreadable(reason: "the row that says how far it is applied is another"))
+        .stateUnreadable(reason: "the row with its applied index has an unexpected value"))
 }
 
 /// Writes a state into a file. A file with a wrong digest is never sent, because every receiver

@@ -6,7 +6,7 @@ internal import World
 /// A group's stored state at the time when its core is created.
 package struct FoundState: Sendable {
     let applied: LogBase
-    /// The store had later state, which is damaged or gone.
+    /// True if the store had a later state, which is damaged or gone.
     var isLost = false
     /// The part of an incoming snapshot that is already on disk.
     let stored: SnapshotPart?
@@ -61,7 +61,8 @@ extension Applier {
                         return false
                     }
                 } catch {
-                    // A group that neither the journal nor the store can name is completely lost.
+                    // A group that neither the journal nor the store can identify is completely
+                    // lost.
                     guard error.kind == .corrupt else { throw error }
                 }
             }
@@ -118,7 +119,8 @@ extension Applier {
         damaged.remove(number)
     }
 
-    /// Nil if an interrupted replacement can't be finished, so the rows aren't a valid state.
+    /// Loads a group's stored state. Returns nil if an interrupted replacement can't be finished,
+    /// so the rows aren't a valid state.
     private func stored(_ number: UInt64) throws -> Group? {
         let keys = GroupKeys(group: number)
         if let row = try store.read(keys.replacement) {
@@ -134,7 +136,7 @@ extension Applier {
         guard let applied = decoded(AppliedState.self, row),
             let group = Group(keys, applied, on: store)
         else {
-            throw StoreError(.corrupt, "the row that says how far group \(number) is applied")
+            throw StoreError(.corrupt, "the applied index of group \(number) can't be decoded")
         }
         return group
     }

@@ -8,7 +8,7 @@ package import World
 package enum StateJob: Sendable {
     case apply(UInt64, Entries)
     case query(UInt64, ReadTicket, [UInt8], Awaited? = nil)
-    /// Answers a waiting query with the present answer.
+    /// Answers a waiting query with its current result.
     case endWaiting(UInt64, ReadTicket)
     case writeOut
     /// Sets the applied changes aside, so that `flush` can write them in the background.
@@ -24,7 +24,7 @@ package enum StateJob: Sendable {
     /// Deletes a group's state permanently.
     case remove(UInt64)
 
-    /// Nil if the job concerns all groups.
+    /// The job's group. Nil if the job concerns all groups.
     var group: UInt64? {
         switch self {
         case .apply(let group, _), .query(let group, _, _, _), .endWaiting(let group, _),
@@ -62,9 +62,10 @@ package enum StateJob: Sendable {
 package enum StatePurpose: Sendable {
     case snapshot
     case check
-    /// To find the parts of a snapshot that this node already has, before pulling it.
+    /// The state is captured to find the parts of a snapshot that this node already has, before
+    /// pulling it.
     case comparison(SnapshotPlace)
-    /// To export the state.
+    /// The state is captured for a backup export.
     case export(UInt64)
 }
 
@@ -80,7 +81,7 @@ package struct ReadTicket: Hashable, Sendable {
 package enum StateReport: Sendable {
     case applied(UInt64, through: LogIndex, time: UInt64, [AppliedEntry])
     case answered(ReadTicket, [UInt8])
-    /// The state is being replaced.
+    /// The query wasn't answered, because the state is being replaced.
     case notAnswered(ReadTicket)
     /// The changes are in the store, and are durable after `flush`.
     case writtenOut([(group: UInt64, through: LogIndex)])
@@ -92,7 +93,7 @@ package enum StateReport: Sendable {
     case installing(UInt64)
     case installed(UInt64, SnapshotID)
     case digest(UInt64, index: LogIndex, StateDigest)
-    /// The state is damaged. If it is given up, the group's jobs are skipped until it is retired.
+    /// The state is damaged. If it is abandoned, the group's jobs are skipped until it is retired.
     case damaged(UInt64, Damage, isGivenUp: Bool)
     /// A command or query had no effect, because rows of the state contradict each other. The cause
     /// is either a bug, which affects all replicas alike, or silent damage, which the digests
@@ -110,10 +111,10 @@ package struct AppliedEntry: Sendable {
 }
 
 /// Owns the state of all groups of a node, on a blocking lane. Changes of many groups share one
-/// write, which includes each group's applied index. So after a crash state and index agree. Many
+/// write, which includes each group's applied index. So state and index agree after a crash. Many
 /// batches share a write, which `flush` makes on a lane of its own. Until then the changes are in
 /// memory, where all readers find them. Jobs that need them in the store wait for the write, so
-/// only one writes at a time.
+/// there is only one writer at a time.
 package actor Applier {
     private let lane: any Lane
     let store: any Store
@@ -131,13 +132,13 @@ package actor Applier {
     /// Queries that wait for a changed answer.
     var waiting: [UInt64: [Waiting]] = [:]
     var outcome = Outcome()
-    /// The store had no room when it was last written to.
+    /// Whether the store ran out of space in its last write.
     private var isFull = false
     /// Groups whose damage is reported, and that aren't retired yet.
     var damaged: Set<UInt64> = []
-    /// Nil while a backup is restored.
+    /// The crash counts for replayed entries. Nil while a backup is restored.
     var crashes: CrashRecord?
-    /// Groups compare their digests after each entry whose index is a multiple of it.
+    /// Groups compare their digests after each entry whose index is a multiple of this interval.
     private let digestInterval: UInt64
     /// The limit for the `KnownHashes` of all groups. The default holds about 250,000 hashes.
     private let byteCountKnownMax: Int
@@ -150,11 +151,11 @@ package actor Applier {
     private var asidePlaces: [(group: UInt64, through: LogIndex)] = []
     /// The size of the changes that are neither written nor set aside.
     private var byteCountPending = 0
-    /// The highest format version that this program speaks.
+    /// The highest format version that this release supports.
     private let versionMax: UInt32
     /// An upper bound for the number of sessions in all groups' tables.
     private var sessionCount = 0
-    /// By default, as many sessions as fit in 48 MiB.
+    /// The limit for cached sessions. By default, as many as fit in 48 MiB.
     private let sessionCountMax: Int
 
     /// A flush is due when the pending changes of all groups reach this size. It is large because
@@ -167,7 +168,7 @@ package actor Applier {
     private struct Aside: Sendable {
         /// For each group in order: the row with its applied index, and its changes.
         var groups: [(key: [UInt8], applied: [UInt8], changes: Changes)] = []
-        /// Kept to reuse its memory.
+        /// The batch is kept to reuse its memory.
         var batch = WriteBatch()
     }
 
@@ -175,7 +176,7 @@ package actor Applier {
         var base: LogBase
         var time: UInt64 = 0
         var machine: MachineState
-        /// The group has applied entries that aren't in the store yet.
+        /// Whether the group has applied entries that aren't in the store yet.
         var isAhead = false
     }
 
@@ -209,7 +210,7 @@ package actor Applier {
         package init() {}
     }
 
-    /// The result of a batch of jobs. If the store is full, jobs that need room have no effect and
+    /// The result of a batch of jobs. If the store is full, jobs that need space have no effect and
     /// are returned in `left`. The caller resubmits them in the same order.
     package struct Outcome: Sendable {
         package var reports: [StateReport] = []
@@ -217,16 +218,16 @@ package actor Applier {
         package var isFull = false
         /// The latest time of all groups. No report has a later time.
         package var timeLatest: UInt64 = 0
-        /// Enough changes are pending to be set aside.
+        /// Whether enough changes are pending to start a flush.
         package var isFlushDue = false
         package var figures = Figures()
 
         package init() {}
     }
 
-    /// Carries out a batch. An error ends the process: memory and disk may disagree, and only a
-    /// restart from disk fixes that. Damage to one group's rows is only reported. That group is
-    /// skipped from then on, and the others continue.
+    /// Executes a batch of jobs. A thrown error terminates the process: memory and disk may
+    /// disagree, and only a restart from disk fixes that. Damage to one group's rows is only
+    /// reported. That group is skipped from then on, and the others continue.
     package func carryOut(_ jobs: [StateJob]) throws -> Outcome {
         outcome = Outcome()
         forgetAsideIfWritten()
@@ -294,7 +295,8 @@ package actor Applier {
         try store.flush()
     }
 
-    /// If two lanes call this at once, the second waits for the first.
+    /// Writes the changes that are set aside. If two lanes call this at once, the second waits for
+    /// the first.
     private nonisolated func writeAside() throws(StoreError) {
         try aside.withLock { aside throws(StoreError) in
             guard !aside.groups.isEmpty else { return }
@@ -333,7 +335,7 @@ package actor Applier {
         case .endWaiting(let group, let ticket): endWaiting(ticket, of: group)
         case .writeOut: outcome.reports.append(.writtenOut(places))
         case .setAside:
-            // Tests here whether the store has room again, rather than leaving that to later jobs.
+            // Tests here whether the store has space again, rather than leaving that to later jobs.
             if isFull { _ = try writeOut() }
             let isAll = asideGroups.isEmpty
             if isAll { setAside() }
@@ -417,7 +419,7 @@ package actor Applier {
     private func apply(
         _ bytes: [UInt8], _ index: UInt64, _ group: inout Group
     ) throws -> (Sessions.Outcome, CommandTrace?) {
-        // An older program might apply the command differently from the other replicas.
+        // An older release might apply the command differently from the other replicas.
         guard Command.version(of: bytes) <= versionMax else {
             throw EntryTooNew(version: Command.version(of: bytes), versionMax: versionMax)
         }
@@ -474,8 +476,8 @@ package actor Applier {
         }
     }
 
-    /// Nil if the machine's rows contradict each other. All replicas continue then, because fencing
-    /// them would lose all copies at once.
+    /// Applies an operation to the state machine. Returns nil if the machine's rows contradict each
+    /// other. All replicas continue then, because fencing them would lose all copies at once.
     private func operate(
         _ command: Command, _ index: UInt64, _ group: inout Group
     ) throws(StoreError) -> [UInt8]? {

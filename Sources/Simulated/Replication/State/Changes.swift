@@ -24,7 +24,7 @@ struct Changes: ChangedValues, Sendable {
 
     private var keys = SortedKeys()
     private var values: [UInt8] = []
-    /// Indexed by the keys' numbers.
+    /// The changes, indexed by the keys' numbers.
     private var changes: [Change] = []
 
     var isEmpty: Bool { changes.isEmpty }
@@ -68,7 +68,7 @@ struct Changes: ChangedValues, Sendable {
 
     func known(_ key: RawSpan) -> PairKnown? { keys.number(of: key).map { changes[$0].known } }
 
-    /// Nil where the pair was removed.
+    /// Calls `body` with a change's value. Returns nil if the pair was removed.
     func withValue<Result>(_ number: Int, _ body: (RawSpan) -> Result) -> Result? {
         let change = changes[number]
         guard case .pair = change.known else { return nil }
@@ -119,7 +119,7 @@ struct Changes: ChangedValues, Sendable {
 
 /// A read-only view of fixed changes on top of a store.
 struct ChangedStore: StoreReader {
-    /// Must be sorted.
+    /// The changes, which must be sorted.
     let changes: Changes
     let base: any StoreReader
 

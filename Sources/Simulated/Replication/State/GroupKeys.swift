@@ -1,6 +1,6 @@
 package import KeyValue
 
-/// Where a group's rows lie in its node's store:
+/// The layout of a group's keys in the node's store:
 ///
 ///     group (8 bytes, big-endian) | space (1 byte) | key
 ///
@@ -50,13 +50,13 @@ package struct GroupKeys: Sendable {
             to: range.upper.map { key(space, $0) } ?? prefix + [space.rawValue + 1])
     }
 
-    /// All of the state, without the bookkeeping.
+    /// The key range of the whole state, without the bookkeeping rows.
     var state: KeyRange {
         KeyRange(
             from: prefix + [Space.sessions.rawValue], to: prefix + [Space.machine.rawValue + 1])
     }
 
-    /// Rows of the state machine whose own keys begin with `prefix`.
+    /// The key range of the state machine's rows whose own keys begin with `prefix`.
     package func machineRows(from prefix: [UInt8]) -> KeyRange {
         range(.machine, KeyRange(prefix: prefix))
     }

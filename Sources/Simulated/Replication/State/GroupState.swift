@@ -63,15 +63,15 @@ package struct GroupState {
         put(full, value, isKnownElsewhere: false)
     }
 
-    /// Adds a key that has no value yet, which saves a look-up.
+    /// Adds a key that has no value yet, which saves a lookup.
     mutating func insert(_ space: GroupKeys.Space, _ key: [UInt8], _ value: [UInt8]) {
         keys.write(space, key, into: &full)
-        assert(pending.isAbsent(full), "\(full) is there already")
+        assert(pending.isAbsent(full), "\(full) already exists")
         put(full, value, isKnownElsewhere: false)
     }
 
-    /// For a pair whose previous value is known, which saves a look-up. Returns the hash of the new
-    /// pair.
+    /// Overwrites a pair whose previous value is known, which saves a lookup. Returns the hash of
+    /// the new pair.
     @discardableResult
     mutating func put(
         _ space: GroupKeys.Space, _ key: [UInt8], _ value: [UInt8], replacing old: PairHash?

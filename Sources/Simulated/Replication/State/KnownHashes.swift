@@ -3,7 +3,7 @@ internal import KeyValue
 /// The hashes of recently written pairs. The digest of a state needs the old hash of each changed
 /// pair; without this cache it would be read from the store.
 ///
-/// It has two halves, and the older one is dropped as a whole.
+/// The cache has two halves, and the older one is dropped as a whole.
 struct KnownHashes {
     private struct Half {
         var keys = KeyTable()

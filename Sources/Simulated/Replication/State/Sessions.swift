@@ -4,15 +4,15 @@ internal import KeyValue
 /// twice. Sessions are part of the replicated state, so all replicas agree on them.
 ///
 ///     0 | session             → last seen (8), the highest number whose answer was evicted (8)
-///     1 | session | place (1) → number of a request (8), its answer
+///     1 | session | slot (1)  → number of a request (8), its answer
 ///     2 | last seen | session → nothing; sorts the longest idle session first
 ///     3                       → how many sessions there are (8)
 ///     4 | index               → see `SkippedEntries`
 ///
-/// All numbers are big-endian. A request's place is its number modulo `windowCount`, so a new
-/// answer overwrites the oldest, and nothing has to be removed. A session's ID is the index of the
-/// entry that opened it. The upper 16 bits hold the group's epoch, because a recovery may shorten
-/// the log. So no ID is used twice, and a late duplicate of an open command can't revive an expired
+/// All numbers are big-endian. A request's slot is its number modulo `windowCount`, so a new answer
+/// overwrites the oldest, and nothing has to be removed. A session's ID is the index of the entry
+/// that opened it. The upper 16 bits hold the group's epoch, because a recovery may shorten the
+/// log. So no ID is used twice, and a late duplicate of an open command can't revive an expired
 /// session.
 ///
 /// 1. A request number is executed at most once. Its answer is kept until `windowCount` higher
@@ -20,15 +20,15 @@ internal import KeyValue
 ///    evicted lowest number first, but the highest always stays. An evicted number is refused.
 /// 2. A session expires after `timeout` of the group's time without activity. Its requests are then
 ///    refused, executed or not. A session that was last seen at time 0, when the date was unknown,
-///    is removed only by (3).
+///    is removed only by (invariant 3).
 /// 3. There are at most `countMax` sessions. A new session evicts the one that has been idle
 ///    longest, or is refused if that one was active within `evictionAge`.
 package enum Sessions {
-    /// Requests that a client may have under way at a time.
+    /// The number of requests that a client may have in flight at a time.
     package static let windowCount: UInt64 = 64
     /// The limit for the stored answers of one session.
     package static let answerByteCountMax = 64 << 10
-    /// Nanoseconds of the group's time.
+    /// How long an idle session lives, in nanoseconds of the group's time.
     package static let timeout: UInt64 = 3_600 * 1_000_000_000
     package static let countMax: UInt64 = 16_384
     package static let evictionAge = timeout / 12
@@ -38,7 +38,7 @@ package enum Sessions {
     /// Nanoseconds after which an idle client should renew its session. This allows for two lost
     /// renewals, and for differences between the leaders' clocks.
     package static let renewInterval = timeout / 4
-    /// The most sessions that one command expires, so that no command takes long.
+    /// The maximum number of sessions that one command expires, so that no command takes long.
     private static let expiredCountMax = 8
 
     /// The result of a command. The bytes are returned to the caller.
@@ -49,13 +49,14 @@ package enum Sessions {
         case expired
         /// The request is older than the answers that are remembered.
         case forgotten
-        /// There is no room for another session.
+        /// The limit for sessions is reached.
         case tooManySessions
-        /// The entry isn't a valid command, or has a version that this program doesn't know.
+        /// The entry isn't a valid command, or has a version that this release doesn't know.
         case malformed
-        /// Nothing was done: the machine's rows contradict each other.
+        /// The command had no effect, because the machine's rows contradict each other.
         case inconsistent
-        /// Nothing was done: an operator has skipped this entry, or an identical one.
+        /// The command had no effect, because an operator has skipped this entry, or an identical
+        /// one.
         case skipped
     }
 
@@ -64,7 +65,7 @@ package enum Sessions {
         let order = try state.pairs(
             .sessions, KeyRange(from: orderPrefix(lastSeen: 1), to: [3]),
             countMax: expiredCountMax + 1)
-        // No session can be seen earlier than this from now on.
+        // From now on, no session can have an earlier last-seen time.
         state.sessions.oldestSeen = time
         for (place, pair) in order.enumerated() {
             let lastSeen = pair.key.bigEndian(at: 1)
@@ -159,7 +160,7 @@ package enum Sessions {
     ) throws(StoreError) {
         let place = place(of: number)
         guard let old = try known(session, &state).map({ $0.hash(at: place) }) else {
-            preconditionFailure("it was there before the request was executed")
+            preconditionFailure("the session existed before the request was executed")
         }
         var row: [UInt8] = []
         row.reserveCapacity(8 + answer.count)
@@ -261,7 +262,7 @@ package struct SessionTable: Sendable {
         private(set) var highest: UInt64 = 0
         /// The total size of the answers.
         private(set) var byteCount = 0
-        /// Indexed by place. Places past the end or with number 0 have no row.
+        /// The stored answers, indexed by slot. Slots past the end or with number 0 have no row.
         private var answers: [(number: UInt64, byteCount: Int, hash: PairHash)] = []
 
         init(lastSeen: UInt64, forgottenThrough: UInt64 = 0) {
@@ -309,7 +310,7 @@ package struct SessionTable: Sendable {
     /// Empties the cache. Sessions are reloaded on use.
     mutating func removeAll() { sessions = [:] }
 
-    // These change a session in place, to avoid copying its answers.
+    // This method and the next change a session in place, to avoid copying its answers.
 
     mutating func see(_ session: UInt64, time: UInt64) {
         sessions[session]?.lastSeen = time

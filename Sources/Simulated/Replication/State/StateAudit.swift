@@ -9,7 +9,7 @@ package struct StateAudit: Equatable, Sendable {
     package let kept: StateDigest
     package let counted: StateDigest
 
-    /// Nil if there is no state, or one that is being replaced.
+    /// Checks a group's state. Returns nil if there is no state, or if it is being replaced.
     package init?(of group: UInt64, in store: any Store) throws(StoreError) {
         let keys = GroupKeys(group: group)
         guard let row = try store.read(keys.applied), try store.read(keys.replacement) == nil,

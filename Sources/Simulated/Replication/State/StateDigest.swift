@@ -4,8 +4,8 @@ package import Schema
 /// The sum of the hashes of all pairs of a state. It doesn't depend on the order of the writes, and
 /// a change costs two hashes, however large the state is.
 ///
-/// Four sums of 64 bits, each over its part of SHA-256. It detects accidental differences, not an
-/// attacker who can choose the pairs.
+/// The digest is four 64-bit sums, each over one quarter of the pairs' SHA-256 hashes. It detects
+/// accidental differences, not an attacker who can choose the pairs.
 package struct StateDigest: Hashable, Sendable {
     private var sums: (UInt64, UInt64, UInt64, UInt64) = (0, 0, 0, 0)
 
@@ -68,7 +68,8 @@ struct PairHash: Equatable, Sendable {
     fileprivate let words: (UInt64, UInt64, UInt64, UInt64)
 
     init(_ key: RawSpan, _ value: RawSpan) {
-        // The key's length first, so that no byte can pass from the key to the value unnoticed.
+        // The key's length is hashed first, so that no byte can move from the key to the value
+        // unnoticed.
         var keyByteCount = UInt64(key.byteCount).littleEndian
         let digest = unsafe withUnsafeBytes(of: &keyByteCount) { count in
             unsafe SHA256.digest(of: count.bytes, key, value)

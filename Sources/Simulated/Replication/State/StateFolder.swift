@@ -11,14 +11,15 @@ internal import World
 ///
 /// 1. The loss of the store is recorded before an empty one is created. The record stays until the
 ///    node has started completely, which may take several attempts.
-/// 2. Only damage leads to this. A store that is locked, unreadable by permission or out of space
-///    is left as it is.
+/// 2. Only a damaged store is set aside. A store that is locked, unreadable because of permissions
+///    or out of space is left as it is.
 struct StateFolder: Sendable {
     static let name = "state"
     /// The name prefix of stores that are set aside.
     static let asideName = "state-damaged"
     private static let lossName = "state-lost"
-    /// A file in the store's folder, so that it moves along when the folder is set aside.
+    /// The name of the file that marks a store as damaged. The file is in the store's folder, so
+    /// that it moves along when the folder is set aside.
     private static let condemnation = "condemned"
 
     let files: any FileSystem
@@ -28,7 +29,7 @@ struct StateFolder: Sendable {
     struct Opened {
         let store: any Store
         var notice: NodeNotice?
-        /// The store has lost the node's earlier data, or may have.
+        /// Whether the store has lost, or may have lost, the node's earlier data.
         let isLost: Bool
     }
 
@@ -43,8 +44,8 @@ struct StateFolder: Sendable {
                 store: try openStore(), notice: isMissing ? .storeMissing : nil,
                 isLost: isMissing || names.contains(Self.lossName))
         } catch {
-            guard error.kind == .corrupt else { throw error }  // (2)
-            try writeDown(Self.lossName)  // (1)
+            guard error.kind == .corrupt else { throw error }  // Invariant 2: only damage.
+            try writeDown(Self.lossName)  // Invariant 1: record the loss first.
             let (folder, byteCount) = try setAside()
             let notice = NodeNotice.storeSetAside(
                 folder: folder, byteCount: byteCount, reason: error.reason)
@@ -67,7 +68,7 @@ struct StateFolder: Sendable {
         try files.syncFolder(".")
     }
 
-    /// Called when an error ends the node. If the error is damage, marks the store to be set aside
+    /// Called when an error stops the node. If the error is damage, marks the store to be set aside
     /// at the next start, which might otherwise notice it only while serving. If the mark can't be
     /// written, the node will hit the damage again.
     func condemn(after error: any Error) {
@@ -84,7 +85,7 @@ struct StateFolder: Sendable {
         } catch {}
     }
 
-    /// The reason why the store was condemned, or nil if it wasn't.
+    /// The reason why the store was marked as damaged, or nil if it wasn't.
     private func condemned() throws(StoreError) -> String? {
         let buffer = AlignedBuffer(capacity: AlignedBuffer.alignment)
         do throws(FileError) {
@@ -101,7 +102,7 @@ struct StateFolder: Sendable {
         return buffer.withBytes { String(decoding: [UInt8](copying: $0), as: UTF8.self) }
     }
 
-    /// Returns the folder's new name and its size.
+    /// Moves the store's folder aside. Returns its new name and its size.
     private func setAside() throws(FileError) -> (folder: String, byteCount: Int) {
         let byteCount = (try? byteCount(of: Self.name)) ?? 0
         let folder = Self.asideName((try asideNumbers().last ?? 0) + 1)

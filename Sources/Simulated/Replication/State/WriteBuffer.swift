@@ -6,7 +6,7 @@ internal import KeyValue
 /// Changes that are set aside for a background write form a middle layer. That layer is never
 /// modified, and newer changes take precedence over it.
 ///
-/// A class, because it should never be copied. A command that may be abandoned works on
+/// This is a class, because it should never be copied. A command that may be abandoned works on
 /// `PendingWrites` on top of this buffer.
 final class WriteBuffer: StoreReader {
     private let base: any StoreReader
@@ -48,7 +48,7 @@ final class WriteBuffer: StoreReader {
         changes.sort()
         aside?.sort()
         let below = aside.map { ChangedStore(changes: $0, base: base) } ?? base
-        // A shared copy, because `body` may read the buffer.
+        // Scan a copy, because `body` may read the buffer.
         let changes = changes
         try changes.scan(range, descending: descending, over: below, body)
     }
@@ -76,7 +76,7 @@ final class WriteBuffer: StoreReader {
         return aside
     }
 
-    /// The buffer was written, and its memory can be used again.
+    /// Drops the changes that were set aside once they are written, and reuses their memory.
     func forgetAside(keeping hashes: inout KnownHashes) {
         guard var written = aside.take() else { return }
         written.removeAll(keeping: &hashes)

@@ -1,16 +1,16 @@
 package import Schema
 
-/// A name that also works in files where Raft and the schema have conflicting names.
+/// An alias for use in files where Raft and the schema have conflicting names.
 package typealias CommandTrace = RequestTrace
 
 /// A log entry's command for the state machine. Its layout:
 ///
 ///      0   1   format version of the cluster when the command was written
-///      1   1   kind: 1 open a session, 2 a request, 3 renew a session, 4 an errand, 5 a mark,
+///      1   1   kind: 1 open a session, 2 a request, 3 renew a session, 4 sessionless, 5 a mark,
 ///              6 skip an entry, 7 a skipped entry; with 128 added if there is a trace
 ///      2   8   time: nanoseconds since 1970, little-endian, by the leader's clock
 ///     10   8   session, little-endian; 0 where one is opened
-///     18   8   number of the request within its session; for an errand or a mark, the
+///     18   8   number of the request within its session; for kinds 4 and 5, the
 ///              minimum to which the group's time advances
 ///
 /// then the optional trace of the request:
@@ -20,7 +20,7 @@ package typealias CommandTrace = RequestTrace
 ///
 /// and then the state machine's operation.
 ///
-/// The time has a fixed place, because a leader writes it into commands of other nodes.
+/// The time has a fixed offset, because a leader writes it into commands that other nodes forward.
 package struct Command: Equatable, Sendable {
     package enum Kind: UInt8, Sendable {
         case openSession = 1
@@ -33,8 +33,8 @@ package struct Command: Equatable, Sendable {
         case mark = 5
         /// An operator's decision to skip the earlier entry whose index is in `number`.
         case skip = 6
-        /// Stands for a skipped entry, and has the hash of its operation. No log contains it, except
-        /// in a backup.
+        /// A placeholder for a skipped entry, with the hash of its operation. No log contains it,
+        /// except in a backup.
         case skipped = 7
     }
 
@@ -93,7 +93,7 @@ package struct Command: Equatable, Sendable {
     /// The format version of an encoded command.
     static func version(of bytes: [UInt8]) -> UInt8 { bytes.first ?? 0 }
 
-    /// Nil if the bytes aren't a valid command.
+    /// Decodes a command. Returns nil if the bytes aren't a valid command.
     package init?(_ bytes: [UInt8]) {
         guard bytes.count >= Self.headerByteCount, bytes[0] > 0,
             let kind = Kind(rawValue: bytes[1] & ~Self.traceFlag)

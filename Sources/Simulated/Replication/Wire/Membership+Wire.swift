@@ -26,7 +26,7 @@ extension GroupMembership {
 }
 
 extension Membership {
-    /// Nil for an invalid membership, which no leader would propose.
+    /// Decodes a membership. Returns nil for an invalid membership, which no leader would propose.
     package init?(_ wire: GroupMembership) {
         guard let epoch = UInt16(exactly: wire.epoch) else { return nil }
         var members: [Member] = []

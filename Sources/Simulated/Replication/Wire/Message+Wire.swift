@@ -1,8 +1,8 @@
 package import Raft
 package import Schema
 
-/// The wire form of a group's message. Sender and receiver are taken from the link, never from the
-/// message.
+/// The wire form of a group's message. Sender and receiver are taken from the connection, never
+/// from the message.
 ///
 /// Payloads are shared with the entries they come from until they are encoded, and decoded ones are
 /// shared with the entries they become.
@@ -12,8 +12,9 @@ extension Raft.Message {
             group: group, incarnation: incarnation.rawValue, term: term.rawValue, body: body.wire)
     }
 
-    /// Nil for messages that aren't for the core, such as snapshot pieces and digests. Also nil for
-    /// invalid messages, which come from a sender's bug or undetected damage in transit.
+    /// Decodes a message. Returns nil for messages that aren't for the core, such as snapshot
+    /// pieces and digests. Also nil for invalid messages, which come from a sender's bug or
+    /// undetected damage in transit.
     package init?(_ wire: GroupMessage, from: NodeID, to: NodeID) {
         guard let body = Body(wire.body) else { return nil }
         self.init(
@@ -154,8 +155,8 @@ extension LogEntry {
     }
 }
 
-/// Nil unless the entries are valid for a log: terms must not decrease, and indexes must be in
-/// range.
+/// Decodes entries. Returns nil unless they are valid for a log: terms must not decrease, and
+/// indexes must be in range.
 private func entries(_ wire: [LogEntry], after previous: UInt64) -> Entries? {
     guard previous < UInt64(Int64.max) - UInt64(wire.count) else { return nil }
     var entries: [Raft.Entry] = []
@@ -222,7 +223,7 @@ extension ProposalOutcome {
 }
 
 extension Raft.Refusal {
-    /// Nil for refusals of membership changes, which are never forwarded.
+    /// The wire form. Nil for refusals of membership changes, which are never forwarded.
     fileprivate var wire: ProposalRefused? {
         switch self {
         case .notLeader(let leader):

@@ -9,7 +9,8 @@ extension StorageClient {
     /// The size limit of one answer.
     private static let byteCountMaxAnswered = 4 << 20
 
-    /// The bytes of the first of these chunks, as many as fit into an answer. `duration` is for each step.
+    /// Reads as many of these chunks as fit in one answer, in order. `duration` is the timeout of
+    /// each step.
     package func contents(of read: ClientReadChunks, within duration: Duration) async
         -> ChunkContents
     {
@@ -42,8 +43,9 @@ extension StorageClient {
         return contents
     }
 
-    /// Also of a single, condemned or deleted copy: a backup covers earlier moments too. 0 if the chunk
-    /// doesn't exist, and nil if too few owners answer to say so.
+    /// Returns a chunk's size even if its only replica is condemned or deleted, because a backup
+    /// also covers earlier times. Returns 0 if the chunk doesn't exist, and nil if too few owners
+    /// answer.
     private func byteCountOfAnyCopy(_ id: Digest, until deadline: Instant) async -> Int? {
         guard let view else { return nil }
         let states = await states(of: id, at: Set(view.owners(of: id)))
@@ -53,7 +55,7 @@ extension StorageClient {
         let owners = view.current.owners(of: id.partition)
         guard
             owners.count(where: { states[$0] == nil }) < PlacementView.copyCountNeeded(of: owners),
-            // Unlike the question above, this one fails if the placement has changed.
+            // Unlike the query above, this one fails if the placement has changed.
             let stored = try? await storedByteCounts(of: [id], until: deadline),
             self.view?.epoch == view.epoch
         else { return nil }

@@ -4,11 +4,12 @@ internal import KeyValue
 package import Schema
 internal import World
 
-// What storage nodes ask each other to keep chunks safe and to delete garbage.
+// Requests between storage nodes, for repair and garbage collection.
 extension StorageClient {
     private static let answerTime = Duration.seconds(10)
 
-    /// What each of the nodes holds; without those that don't answer, or don't know that epoch.
+    /// Returns each node's partition digests. Omits nodes that don't answer, or don't know that
+    /// epoch.
     func digests(
         of nodes: Set<UInt64>, since epoch: UInt64 = 0
     ) async -> [UInt64: [PartitionDigests.Partition]] {
@@ -50,7 +51,7 @@ extension StorageClient {
         _ = try await ask(node, .deleteChunks(delete), until: now + Self.answerTime)
     }
 
-    /// What each storage node has of a chunk; without those that don't answer.
+    /// Returns a chunk's state on each storage node that answers.
     package func states(of chunk: Digest) async -> [UInt64: ChunkState] {
         let nodes = Set(view?.addresses.keys.map { $0 } ?? []).union(local == nil ? [] : [own])
         return await states(of: chunk, at: nodes)
@@ -81,7 +82,7 @@ extension StorageClient {
         }
     }
 
-    /// Whether the disk of each node has failed; without the nodes that don't say.
+    /// Whether the disk of each node has failed. Omits nodes that don't answer.
     package func diskFailures() async -> [UInt64: Bool] {
         guard let view else { return [:] }
         return await gather(Set(view.addresses.keys)) { (client, node) -> Bool? in
@@ -94,7 +95,7 @@ extension StorageClient {
         }
     }
 
-    /// Asks nodes at the same time.
+    /// Queries the nodes concurrently.
     private func gather<Answer: Sendable>(
         _ nodes: Set<UInt64>,
         _ ask: @escaping @Sendable (isolated StorageClient, UInt64) async -> Answer?
@@ -116,7 +117,7 @@ extension [Digest] {
         return bytes
     }
 
-    /// Nil unless the bytes are whole digests.
+    /// Fails unless the length is a multiple of the digest size.
     init?(splitting bytes: [UInt8]) {
         guard bytes.count % Digest.byteCount == 0 else { return nil }
         self = stride(from: 0, to: bytes.count, by: Digest.byteCount).compactMap { start in

@@ -6,7 +6,7 @@ internal import Placement
 internal import Schema
 package import World
 
-/// Bytes of a chunk, as they were read.
+/// The result of a chunk read: a range in a buffer.
 package struct ChunkBytes: Sendable {
     package let buffer: AlignedBuffer
     package let range: Range<Int>
@@ -14,14 +14,15 @@ package struct ChunkBytes: Sendable {
     package var byteCount: Int { range.count }
 }
 
-// Storing and reading copies.
+// Storing and reading replicas.
 //
-// 1. A chunk is sent to all of its owners at once. It counts when two of them have it on disk: in a
-//    cluster of one node, one. While the placement changes, two owners in each table have to.
-// 2. An owner that misses its copy is owed it. The others get to know that, and send it later.
-// 3. A read asks the nearest owner first, and the next one as soon as that one fails or is slow.
+// 1. A chunk is sent to all of its owners at once. The write succeeds when two have it on disk, or
+//    one in a single-node cluster. During a placement change, it needs two owners in each table.
+// 2. If an owner misses the write, the other owners record that they owe it a replica, and send it
+//    later (hinted handoff).
+// 3. A read tries the nearest owner first, and the next one as soon as that one fails or is slow.
 extension StorageClient {
-    /// (1). After an error, some copies may be stored.
+    /// Stores a chunk on a quorum of its owners (rule 1). After an error, some replicas may exist.
     package func store(_ chunk: ChunkBuffer, until deadline: Instant) async throws(StorageError) {
         while true {
             guard let view else {
@@ -32,14 +33,14 @@ extension StorageClient {
             do throws(StorageError) {
                 return try await store(chunk, by: view, until: deadline)
             } catch {
-                // The placement has changed, and this node hears of it in a moment.
+                // The placement has changed, and this node learns of it in a moment.
                 guard error.kind == .refused(.stale), now < deadline else { throw error }
                 if self.view?.epoch == view.epoch { await newView(until: deadline) }
             }
         }
     }
 
-    /// `store` in a task of its own, on this lane.
+    /// Runs `store` in a new task on this lane.
     package func storing(
         _ chunk: ChunkBuffer, until deadline: Instant
     ) -> Task<Void, any Error> {
@@ -81,7 +82,8 @@ extension StorageClient {
         _ chunk: ChunkBuffer, at node: UInt64, _ epoch: UInt64, until deadline: Instant
     ) async throws(StorageError) {
         if node == own, let local {
-            // The buffer is still being sent to others, and its copy on disk gets another header.
+            // The buffer is still being sent to others, and its replica on disk gets another
+            // header.
             let capacity = ChunkBuffer.capacity(for: chunk.byteCount)
             guard let buffer = pool.buffer(capacity: capacity) else { throw Self.noMemory }
             let copy = ChunkBuffer(chunk.id, in: buffer)
@@ -94,7 +96,8 @@ extension StorageClient {
         _ = try await ask(node, .store(piece), sending: chunk, until: deadline)
     }
 
-    /// (2). If this fails, the comparison of partitions finds the missing copy.
+    /// Records owed replicas (rule 2). If this fails, the comparison of partitions finds the
+    /// missing replica.
     private func owe(
         _ chunk: Digest, _ attempt: StoreAttempt, until deadline: Instant
     ) async {
@@ -113,7 +116,8 @@ extension StorageClient {
 
     // MARK: Reading
 
-    /// (3). `fromOthers` passes over this node's own copy.
+    /// Reads a range from the first owner that delivers it (rule 3). `fromOthers` skips the local
+    /// replica.
     package func read(
         _ id: Digest, _ range: Range<Int>, until deadline: Instant,
         fromOthers: Bool = false, isLastCopy: Bool = false
@@ -124,7 +128,7 @@ extension StorageClient {
             $0 == own ? !fromOthers : view.addresses[$0] != nil
         }
         guard !nodes.isEmpty else {
-            throw StorageError(.refused(.missing), "no other node has a copy of chunk \(id)")
+            throw StorageError(.refused(.missing), "no other node has a replica of chunk \(id)")
         }
         var order = nodes.filter { $0 == own }
         for node in nodes.shuffled(by: id) where !order.contains(node) { order.append(node) }
@@ -169,13 +173,13 @@ extension StorageClient {
         }
     }
 
-    /// A copy that takes longer gets a competitor.
+    /// The hedging delay: after this long, the request is also sent to another owner.
     static let patience = Duration.milliseconds(300)
 
     private func readNext(_ read: ReadChunk, _ attempt: ReadAttempt, _ deadline: Instant) {
         guard let node = attempt.next() else { return }
         Task(executorPreference: lane) { await self.read(read, at: node, attempt, deadline) }
-        // Busy nodes send chunks for upkeep slowly on purpose.
+        // Busy nodes send chunks for maintenance slowly on purpose.
         ring(at: now + Self.patience * (read.purpose == .upkeep && isBusy ? 8 : 1)) { [self] in
             if attempt.isLast(node) { readNext(read, attempt, deadline) }
         }
@@ -207,16 +211,17 @@ extension StorageClient {
         guard case .piece(let piece) = reply.body, let bytes = reply.bytes else { throw .malformed }
         if let checksum = piece.checksum {
             guard bytes.withBytes({ CRC32C.checksum(of: $0) }) == checksum else {
-                throw StorageError(.noAnswer, "chunk \(id) was damaged on its way")
+                throw StorageError(.noAnswer, "chunk \(id) was corrupted in transit")
             }
         }
         return ChunkBytes(buffer: bytes, range: 0..<bytes.byteCount)
     }
 
-    // MARK: Asking
+    // MARK: Copying and listing
 
-    /// Gives new copies to those of the chunks that have too few, or are condemned: they were stored some
-    /// time ago, and may be collected by now. `duration` is for each step.
+    /// Stores again those chunks that are under-replicated or condemned. Garbage collection may
+    /// have started on chunks that were uploaded a while ago. `duration` is the timeout of each
+    /// step.
     package func keepStored(
         _ chunks: [(id: Digest, byteCount: Int)], within duration: Duration
     ) async throws(StorageError) {
@@ -236,17 +241,18 @@ extension StorageClient {
             id, 0..<byteCount, until: deadline, fromOthers: fromOthers,
             isLastCopy: isLastCopy)
         let capacity = ChunkBuffer.capacity(for: byteCount)
-        // The pool bounds these copies anyway, through the buffers that were read into.
+        // The pool already limits these allocations, through the read buffers.
         let buffer = pool.buffer(capacity: capacity) ?? AlignedBuffer(capacity: capacity)
         let chunk = ChunkBuffer(id, in: buffer)
         _ = bytes.buffer.withBytes { chunk.append($0.extracting(bytes.range)) }
-        // The length may be a client's word, and a part of a chunk must not be stored under its name.
+        // The length may come from a client, and a part of a chunk must not be stored under the
+        // whole chunk's hash.
         guard chunk.isGenuine else { throw .malformed }
         _ = chunk.checksum  // computed here, and not on the disk's lane
         return chunk
     }
 
-    /// All chunks that a node has of a partition, with their lengths.
+    /// Lists a node's chunks in one partition, with their lengths.
     func list(
         _ partition: Int, at node: UInt64, _ epoch: UInt64, until deadline: Instant
     ) async throws(StorageError) -> [Digest: Int] {
@@ -273,7 +279,7 @@ extension StorageClient {
     }
 }
 
-/// A chunk on its way to its owners.
+/// Tracks the writes of one chunk to its owners.
 ///
 /// `@unchecked Sendable`: used in the client's isolation only.
 private final class StoreAttempt: @unchecked Sendable {
@@ -281,7 +287,7 @@ private final class StoreAttempt: @unchecked Sendable {
     private(set) var pending: Set<UInt64>
     private(set) var stored: Set<UInt64> = []
     private(set) var failures: [UInt64: StorageError] = [:]
-    /// Called once: nil if the chunk counts as stored.
+    /// Called once, with nil if enough owners have stored the chunk.
     var whenDecided: ((StorageError?) -> Void)?
 
     init(_ tables: [[UInt64]]) {
@@ -307,7 +313,8 @@ private final class StoreAttempt: @unchecked Sendable {
         }
     }
 
-    /// A full disk and an old placement are told apart, since each needs another answer.
+    /// The error to report. A stale placement and a full disk take precedence, because the caller
+    /// handles each differently.
     private var reason: StorageError {
         let known = failures.sorted { $0.key < $1.key }.map(\.value)
         for code in [StorageFailureCode.stale, .full] {
@@ -315,11 +322,11 @@ private final class StoreAttempt: @unchecked Sendable {
         }
         let reasons = known.map(\.description).joined(separator: "; ")
         return StorageError(
-            .tooFewCopies, "too few storage nodes have taken the chunk: \(reasons)")
+            .tooFewCopies, "too few storage nodes accepted the chunk: \(reasons)")
     }
 }
 
-/// A read that goes from copy to copy.
+/// Tracks a read that tries one replica after another.
 ///
 /// `@unchecked Sendable`: used in the client's isolation only.
 private final class ReadAttempt: @unchecked Sendable {
@@ -355,7 +362,8 @@ private final class ReadAttempt: @unchecked Sendable {
             let isMissing = failures.allSatisfy { $0.kind == .refused(.missing) }
             kind = .refused(isMissing ? .missing : .damaged)
         }
-        whenDecided?(.failure(StorageError(kind, "no storage node has a good copy: \(reasons)")))
+        whenDecided?(
+            .failure(StorageError(kind, "no storage node has an intact replica: \(reasons)")))
         whenDecided = nil
     }
 }

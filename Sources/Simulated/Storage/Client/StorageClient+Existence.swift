@@ -5,14 +5,14 @@ internal import Placement
 internal import Schema
 package import World
 
-// Asking whether chunks are stored.
+// Checking whether chunks are stored.
 //
-// 1. As many owners are asked first as have to have a copy. The others are asked if one of these lacks
-//    a chunk, fails or is slow.
-// 2. No answer isn't "missing".
+// 1. Only a write quorum of owners is queried first. The others are queried if one of these lacks a
+//    chunk, fails or is slow.
+// 2. An owner that doesn't answer never makes a chunk count as missing.
 extension StorageClient {
-    /// The lengths of chunks that have as many copies as they need; nil for others. Fails if too few owners
-    /// answer to say so.
+    /// Returns each chunk's length if it has enough replicas, and nil otherwise. Throws if too few
+    /// owners answer to decide.
     package func storedByteCounts(
         of ids: [Digest], until deadline: Instant
     ) async throws(StorageError) -> [Int?] {
@@ -91,16 +91,16 @@ extension ChunkLengths {
     }
 }
 
-/// Which owners have chunks, as far as they have said so. Uses bits instead of an array per chunk.
+/// Tracks which owners have confirmed each chunk. Uses bit sets instead of an array per chunk.
 ///
 /// `@unchecked Sendable`: used in the client's isolation only.
 private final class CopyCount: @unchecked Sendable {
-    /// A node, and the places in `ids` of the chunks that it is asked about.
+    /// A node, and the indices in `ids` of the chunks that it is asked about.
     typealias Question = (node: UInt64, places: [Int])
 
-    /// Sets of a chunk's owners have a bit for each place in `owners`.
+    /// Sets of a chunk's owners have a bit for each index in `owners`.
     private struct Chunk {
-        /// Three of the current table, then three of the next one. 0 is nobody.
+        /// Three owners from the current table, then three from the next one. 0 means no owner.
         var owners = [6 of UInt64](repeating: 0)
         var asked: UInt8 = 0
         var holders: UInt8 = 0
@@ -112,12 +112,12 @@ private final class CopyCount: @unchecked Sendable {
     }
 
     let ids: [Digest]
-    /// (1).
+    /// The first round of queries (rule 1).
     private(set) var first: [Question] = []
-    /// Called once.
+    /// Called once, when the result is known.
     var whenDone: (() -> Void)?
     private var chunks: [Chunk] = []
-    /// The copies that are needed in the current table and in the next one.
+    /// The replicas that are needed in the current table and in the next one.
     private let needed: (current: Int, next: Int)
     private var failures: [UInt64: StorageError] = [:]
     private var answerCountMissing = 0
@@ -143,7 +143,7 @@ private final class CopyCount: @unchecked Sendable {
                 Self.ask(chunks[place].owners[seat], about: &chunks[place], place, &first)
             }
         }
-        // The others work on their answers while this node looks at its own chunks.
+        // The local query comes last, so that the other nodes work in parallel with it.
         self.first = first.filter { $0.node != nearest } + first.filter { $0.node == nearest }
         self.chunks = chunks
         answerCountMissing = first.count
@@ -204,7 +204,7 @@ private final class CopyCount: @unchecked Sendable {
         whenDone != nil && !hasAskedAll && (answerCountMissing == 0 || !failures.isEmpty)
     }
 
-    /// Whom to ask about chunks that may have too few copies.
+    /// Returns the queries to the remaining owners, for chunks that may have too few replicas.
     func takeRest() -> [Question] {
         guard whenDone != nil, !hasAskedAll else { return [] }
         hasAskedAll = true
@@ -227,7 +227,7 @@ private final class CopyCount: @unchecked Sendable {
             if isEnough(chunk.holders | silent),
                 let failure = failures.first(where: { chunk.bits(of: $0.key) != 0 })
             {
-                throw failure.value  // (2)
+                throw failure.value  // Rule 2: unknown is not missing.
             }
             return nil
         }

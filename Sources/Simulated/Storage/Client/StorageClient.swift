@@ -3,17 +3,18 @@ internal import Crypto
 internal import Schema
 package import World
 
-/// Reaches the storage nodes of a cluster, to store and read chunks there.
+/// A client that stores and reads chunks on the cluster's storage nodes.
 ///
-/// `StorageClient+Chunks` has the rules of copies. This file has the links, one to each node. A request
-/// fails when its link ends or its time is over. Then the node may have done it or not.
+/// `StorageClient+Chunks` has the replication rules. This file manages one connection to each node.
+/// A request fails when its connection closes or its deadline passes, and its outcome is then
+/// unknown.
 package actor StorageClient {
     let own: UInt64
-    /// This process's own storage node, which needs no link.
+    /// This process's own storage node, which needs no connection.
     let local: StorageNode?
     let lane: any Lane
     package nonisolated let pool: BufferPool
-    /// Storage nodes read for such a client beside people's requests, not before them.
+    /// Whether this client's requests are background work, which yields to user requests.
     let isForUpkeep: Bool
     private let network: any MessageNetwork
     private let peerName: @Sendable (UInt64) -> PeerName?
@@ -29,7 +30,7 @@ package actor StorageClient {
     /// Delayed calls, for example to ask another node for a chunk.
     private var alarms: [Alarm] = []
 
-    /// How often deadlines are compared.
+    /// The interval between deadline checks.
     private static let tick = Duration.milliseconds(50)
     /// After a failed connection, requests to the node fail at once for this long.
     private static let pause = Duration.milliseconds(500)
@@ -39,14 +40,14 @@ package actor StorageClient {
         var isOpen = false
         var isPaused = false
         var failedAt: Instant?
-        /// Calls that wait for the link or for room on it.
+        /// Calls that wait for the connection to open, or for space in its send buffer.
         var sending: [Sending] = []
     }
 
     private struct Sending {
         let ticket: UInt64
         let call: StorageCallCall
-        /// Sent in pieces, if the call stores one.
+        /// The chunk of a store call, which is sent in pieces.
         let chunk: ChunkBuffer?
         var offset = 0
     }
@@ -55,7 +56,7 @@ package actor StorageClient {
         let node: UInt64
         let deadline: Instant
         let begin: Instant
-        /// For the bytes that were asked for, and how many these are.
+        /// The buffer for the requested bytes, and their expected count.
         let buffer: AlignedBuffer?
         let byteCount: Int
         let whenDone: (Result<Reply, StorageError>) -> Void
@@ -75,7 +76,8 @@ package actor StorageClient {
         unsafe lane.asUnownedSerialExecutor()
     }
 
-    /// `peerName` is what a node's certificate has to show; nil where links have no names.
+    /// `peerName` returns the name that a node's certificate must have, or nil on a network without
+    /// certificates.
     package init(
         _ own: UInt64, local: StorageNode?, on lane: any Lane, over network: any MessageNetwork,
         byteCountMax: Int, isForUpkeep: Bool = false,
@@ -96,7 +98,7 @@ package actor StorageClient {
 
     var now: Instant { lane.clock.now() }
 
-    /// Whether people keep this node busy, or a node that has answered lately.
+    /// Whether this node, or a node that answered recently, is under user load.
     var isBusy: Bool { local?.demand.isBusy == true || now < peersBusyUntil }
 
     // MARK: Placement
@@ -112,7 +114,7 @@ package actor StorageClient {
         for waiter in waiters { waiter.resume() }
     }
 
-    /// Waits for news about the placement, at most for a while.
+    /// Waits up to a second for a placement update.
     func newView(until deadline: Instant) async {
         await withCheckedContinuation { continuation in
             viewWaiters.append(continuation)
@@ -153,7 +155,7 @@ package actor StorageClient {
     }
 
     static let noMemory = StorageError(
-        .refused(.busy), "too many chunks are under way on this node; try again in a moment")
+        .refused(.busy), "too many chunks are in flight on this node; try again in a moment")
 
     private func end(_ ticket: UInt64, _ result: Result<Reply, StorageError>) {
         requests.removeValue(forKey: ticket)?.whenDone(result)
@@ -163,11 +165,11 @@ package actor StorageClient {
         StorageError(.noAnswer, "storage node \(node) doesn't answer (\(reason))")
     }
 
-    // MARK: Links
+    // MARK: Connections
 
     private func connect(to node: UInt64, _ peer: Peer) {
         if let failedAt = peer.failedAt, now - failedAt < Self.pause {
-            return linkEnded(node, "it was not reached just now")
+            return linkEnded(node, "a recent connection attempt failed")
         }
         guard let address = view?.addresses[node] else {
             return linkEnded(node, "its address is unknown")
@@ -230,7 +232,7 @@ package actor StorageClient {
         }
     }
 
-    /// Enters the client's isolation for a link.
+    /// Forwards a connection's events to the client actor.
     private final class LinkEntrance: LinkHandler {
         private let client: StorageClient
         private let node: UInt64
@@ -301,7 +303,7 @@ package actor StorageClient {
         let now = now
         for (ticket, request) in requests.sorted(by: { $0.key < $1.key })
         where request.deadline <= now {
-            end(ticket, .failure(noAnswer(of: request.node, "its time is over")))
+            end(ticket, .failure(noAnswer(of: request.node, "timed out")))
         }
         let due = alarms.filter { $0.due <= now }
         alarms.removeAll { $0.due <= now }

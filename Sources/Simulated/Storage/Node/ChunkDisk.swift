@@ -17,7 +17,7 @@ actor ChunkDisk {
         self.lane = lane
     }
 
-    /// Reads what a crash may have left behind the index. Returns a reader for each of the lanes.
+    /// Opens the store, which runs crash recovery. Returns a reader for each lane.
     func open(
         _ disk: StorageNode.Disk, _ settings: ChunkStore.Settings, readers lanes: [any Lane]
     ) throws(ChunkError) -> ([ChunkReading], ChunkInventory) {
@@ -32,7 +32,8 @@ actor ChunkDisk {
     /// All of the chunks are durable when this returns.
     func write(_ chunks: [ChunkBuffer]) throws(ChunkError) { try store?.write(chunks, at: time) }
 
-    /// Lets other chunks pass. False if nothing was stored, and the chunk has to go to `write`.
+    /// Writes a chunk in slices, so that other writes can run in between. Returns false if nothing
+    /// was stored, and the caller must use `write`.
     func writeInSlices(_ chunk: ChunkBuffer) async throws(ChunkError) -> Bool {
         guard try store?.beginSlices(of: chunk) == true else { return false }
         while let outcome = try store?.writeSlice() {
@@ -42,7 +43,7 @@ actor ChunkDisk {
         return false
     }
 
-    /// In place of a copy that can't be read.
+    /// Replaces an unreadable replica.
     func replace(_ chunk: ChunkBuffer) throws(ChunkError) {
         try store?.write([chunk], at: time, areReplaced: true)
     }
@@ -59,7 +60,7 @@ actor ChunkDisk {
 
     var digests: PartitionDigests { store?.digests ?? PartitionDigests() }
 
-    /// For chunks.
+    /// The free space that is available for chunks.
     var byteCountFree: Int { store?.byteCountFree ?? 0 }
 
     /// Nanoseconds since 1970, by this machine's clock.
@@ -87,18 +88,18 @@ actor ChunkDisk {
 
     func purge(_ chunks: [Digest]) throws(ChunkError) { try store?.purge(chunks) }
 
-    // MARK: Verification
+    // MARK: Scrubbing
 
     func verification() throws(ChunkError) -> VerificationProgress {
         try store?.verification() ?? VerificationProgress(last: nil, began: time)
     }
 
-    /// Without a last chunk, another round begins.
+    /// Saves the scrub's progress. If `last` is nil, a new scrub begins.
     func verified(through last: Digest?, since began: UInt64) throws(ChunkError) {
         try store?.put(VerificationProgress(last: last, began: last == nil ? time : began))
     }
 
-    // MARK: Copies that others lack
+    // MARK: Owed replicas
 
     func owe(_ chunk: Digest, to node: UInt64) throws(ChunkError) {
         try owed?.add(chunk, for: node)
@@ -147,11 +148,12 @@ actor ChunkReading {
     }
 }
 
-/// Which other owners lack which chunks, in the store of the index:
+/// The replicas that this node must still send to other owners (hinted handoff). They are kept in
+/// the index's store:
 ///
 ///     03 node (8 bytes, big-endian) chunk (32 bytes)   → nothing
 ///
-/// If this is lost with the index, the comparison of partitions finds the missing copies.
+/// If this is lost with the index, the comparison of partitions finds the missing replicas.
 struct OwedCopies {
     private let store: any Store
 

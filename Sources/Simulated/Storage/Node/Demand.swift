@@ -1,13 +1,15 @@
 internal import Synchronization
 internal import World
 
-/// Counts people's requests at a node, so that upkeep can give way to them. Used from any thread.
+/// Measures the rate of user requests on a node, so that maintenance can yield to them.
+/// Thread-safe.
 package final class Demand: Sendable {
-    /// Requests within a second that make a node busy. A few clients that poll stay below it.
+    /// The requests per second that make a node busy. A few polling clients stay below this.
     private static let requestCountMin = 10
-    /// How long a node counts as busy after that. Longer than the pause between two slow copies.
+    /// How long a node then counts as busy. This is longer than the pause between two throttled
+    /// transfers.
     static let busyTime = Duration.seconds(5)
-    /// Between two slices of a chunk that upkeep reads or writes on a busy node.
+    /// The pause between two slices of a maintenance read or write on a busy node.
     static let slicePause = Duration.milliseconds(10)
 
     private struct State {
@@ -37,11 +39,11 @@ package final class Demand: Sendable {
     func slowsDown(_ purpose: ReadPurpose) -> Bool { purpose == .upkeep && isBusy }
 }
 
-/// The reason for reading a chunk. It decides whether the read gives way to people's requests.
+/// The reason for reading a chunk. It decides whether the read yields to user requests.
 enum ReadPurpose {
     case request
-    /// Repair, verification or a move: slow while the node is busy.
+    /// Repair, scrub or rebalancing: throttled while the node is busy.
     case upkeep
-    /// Repair of a chunk with one copy left: never slowed down.
+    /// Repair of a chunk with one replica left: never throttled.
     case lastCopy
 }

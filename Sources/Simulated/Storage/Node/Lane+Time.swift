@@ -1,7 +1,7 @@
 internal import World
 
 extension Lane {
-    /// Nanoseconds since 1970.
+    /// The wall-clock time, in nanoseconds since 1970.
     var time: UInt64 { UInt64(clamping: clock.wallTime().nanosecondsSince1970) }
 
     /// Lets other jobs run for a while. The caller has to be an actor of this lane.

@@ -4,24 +4,25 @@ internal import KeyValue
 internal import Schema
 package import World
 
-/// A link to a gateway or another storage node.
+/// An incoming connection from a gateway or another storage node.
 ///
 /// `@unchecked Sendable`: used in the node's isolation only.
 final class StorageCaller: @unchecked Sendable {
     let link: any MessageLink
-    /// Chunks that come in, by their tickets.
+    /// The chunks that are being received, by ticket.
     var arriving: [UInt64: ChunkBuffer] = [:]
-    /// Chunks that go out, a piece of each in turn.
+    /// The chunks that are being sent, interleaved piece by piece.
     var leaving: [Leaving] = []
     var isPaused = false
-    /// Sends the next piece of a chunk that gives way.
+    /// The timer that sends the next piece of a throttled chunk.
     var timer: (any LaneTimer)?
 
     struct Leaving {
         let ticket: UInt64
         let chunk: ChunkBuffer
         let range: Range<Int>
-        /// Goes out in small pieces with pauses, since people's requests need the same lane.
+        /// Whether the chunk is sent in small pieces with pauses, because user requests share the
+        /// lane.
         let givesWay: Bool
         var offset = 0
     }
@@ -31,7 +32,7 @@ final class StorageCaller: @unchecked Sendable {
     }
 }
 
-/// Enters the node's isolation for a link.
+/// Forwards a connection's events to the node actor.
 private final class CallerEntrance: LinkHandler {
     private let node: StorageNode
 
@@ -57,7 +58,7 @@ private final class CallerEntrance: LinkHandler {
 }
 
 extension StorageNode {
-    /// `isMember` says whether the cluster still has the node at the other end.
+    /// Starts accepting connections. `isMember` checks that the peer still belongs to the cluster.
     package func listen(
         at endpoint: Endpoint, over network: any MessageNetwork,
         isMember: @escaping @Sendable (any MessageLink) -> Bool,
@@ -158,7 +159,8 @@ extension StorageNode {
         }
     }
 
-    /// Replies with what `body` returns or throws; nil means that it replies itself.
+    /// Replies with the result or error of `body`. If `body` returns nil, it sends the reply
+    /// itself.
     private func answer(
         _ ticket: UInt64, _ caller: StorageCaller,
         _ body:
@@ -180,7 +182,7 @@ extension StorageNode {
     }
 
     private func send(_ reply: StorageReplyReply, _ ticket: UInt64, _ caller: StorageCaller) {
-        // Refused only if the link is closed, or by a caller that never reads.
+        // The send is refused only if the connection is closed, or the caller never reads.
         let outcome = frame.send(
             StorageReply(ticket: ticket, isBusy: demand.isBusy, reply: reply), on: caller.link)
         if outcome == .refused { caller.link.abort() }
@@ -258,7 +260,7 @@ extension StorageNode {
         stride(from: 0, to: number.bitWidth, by: 8).map { UInt8(truncatingIfNeeded: number >> $0) }
     }
 
-    /// Of 8 bytes each.
+    /// Decodes little-endian 64-bit integers.
     static func numbers(_ bytes: [UInt8]) -> [UInt64] {
         stride(from: 0, to: bytes.count, by: 8).map { start in
             (0..<8).reduce(0) { $0 | UInt64(bytes[start + $1]) << (8 * UInt64($1)) }
@@ -280,5 +282,5 @@ extension ChunkState {
 }
 
 extension StorageError {
-    static let malformed = StorageError(.refused(.malformed), "not a request for this chunk")
+    static let malformed = StorageError(.refused(.malformed), "malformed chunk request or reply")
 }

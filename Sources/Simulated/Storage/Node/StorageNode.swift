@@ -7,17 +7,19 @@ package import World
 
 /// A storage node: keeps chunks on its disk, and serves them to gateways and other storage nodes.
 ///
-/// 1. `store` returns when the chunk is durable. Chunks that arrive during a write make the next group.
+/// 1. `store` returns when the chunk is durable. Chunks that arrive during a write form the next
+///    batch.
 /// 2. Callers that know only an older placement are refused: they might write to former owners only.
-/// 3. Chunks under way are in buffers of one pool. When it is used up, callers are told to wait.
-/// 4. A node whose disk has failed vouches for no chunk, so its replicas don't count. It still lists
+/// 3. Chunks in flight use buffers from one pool. When the pool is exhausted, callers are told to
+///    retry.
+/// 4. A node whose disk has failed confirms no chunk, so its replicas don't count. It still lists
 ///    and reads them, because it may have the last one.
 package actor StorageNode {
     package struct Settings: Sendable {
         package var chunks = ChunkStore.Settings()
-        /// Memory for chunks under way.
+        /// The memory limit for chunks in flight.
         package var byteCountMax = 128 << 20
-        /// For people's requests. Repair and verification have another one.
+        /// The number of reader lanes for user requests. Repair and scrub share one more.
         package var readerCount = 2
 
         package init() {}
@@ -47,17 +49,18 @@ package actor StorageNode {
     private var readerNext = 0
     private let upkeepReader: ChunkReading
     private(set) var epoch: UInt64 = 0
-    /// From then on the others may take this node for lost. Nil for never.
+    /// When this node's lease expires, after which other nodes may consider it lost. Nil means no
+    /// expiry.
     private var servesUntil: Instant?
     private var waiting: [Waiting] = []
     private var isWriting = false
-    /// Written since the last checkpoint. After a crash, the node reads them before it starts.
+    /// The bytes written since the last checkpoint, which recovery must scan after a crash.
     private(set) var byteCountUnsaved = 0
-    /// Copies that could not be read, and are to be replaced.
+    /// Replicas that could not be read, and are to be replaced.
     private var damaged: Set<Digest> = []
     /// Chunks of files that a read through this node has found on no owner.
     private(set) var lostChunks: Set<Digest> = []
-    /// Why the disk is out of service: (4).
+    /// The error that took the disk out of service (rule 4).
     package private(set) var diskFailure: String?
     var callers: [ObjectIdentifier: StorageCaller] = [:]
     var listener: (any Listener)?
@@ -87,14 +90,14 @@ package actor StorageNode {
         pool = BufferPool(byteCountMax: settings.byteCountMax)
     }
 
-    /// Opens the disk, which after a crash reads what was written last.
+    /// Opens the disk, recovers it after a crash, and returns the running node.
     package static func start(
         _ node: UInt64, _ disk: Disk, on lane: any Lane, makeLane: World.LaneMaker,
         _ settings: Settings = Settings()
     ) async throws -> StorageNode {
         let writer = ChunkDisk(on: try makeLane("chunks", true))
         let lanes = try (0..<settings.readerCount).map { try makeLane("chunk-reader-\($0)", true) }
-        let upkeepLane = try makeLane("chunk-upkeep", true)
+        let upkeepLane = try makeLane("chunk-repair", true)
         let (readers, inventory) = try await writer.open(
             disk, settings.chunks, readers: lanes + [upkeepLane])
         return StorageNode(
@@ -103,22 +106,22 @@ package actor StorageNode {
             settings)
     }
 
-    /// (2).
+    /// Rule 2: callers with an older placement epoch are refused.
     package func follow(_ epoch: UInt64) { self.epoch = max(self.epoch, epoch) }
 
-    /// Ends the links of nodes that the cluster has removed.
+    /// Closes the connections of nodes that the cluster has removed.
     package func closeStrangers(_ isMember: (any MessageLink) -> Bool) {
         for caller in callers.values where !isMember(caller.link) { caller.link.close() }
     }
 
-    /// Gateways ask for the problems of the whole process, to show them to administrators.
+    /// Sets the source of this process's problems, which gateways fetch for administrators.
     package func tellProblems(_ problems: @escaping @Sendable () async -> NodeProblems) {
         self.problems = problems
     }
 
     package func serve(until end: Instant) { servesUntil = end }
 
-    /// (2).
+    /// Rule 2: callers with an older placement epoch are refused.
     func check(_ epoch: UInt64) throws(StorageError) {
         try checkDisk()
         if let servesUntil, lane.clock.now() >= servesUntil {
@@ -133,20 +136,20 @@ package actor StorageNode {
         }
     }
 
-    /// (4).
+    /// Throws if the disk has failed (rule 4).
     func checkDisk() throws(StorageError) {
         guard let diskFailure else { return }
         throw StorageError(.refused(.disk), "the disk of node \(node) has failed: \(diskFailure)")
     }
 
-    /// To be called every second.
+    /// Checks the disk's health. Call this every second.
     func probeDisk() async {
         diskFailure = await disk.probe().map { String("\($0)".prefix(250)) }
     }
 
     // MARK: Storing
 
-    /// (1).
+    /// Returns when the chunk is durable (rule 1).
     func store(
         _ chunk: ChunkBuffer, _ epoch: UInt64, givesWay: Bool = false
     ) async throws(StorageError) {
@@ -194,8 +197,8 @@ package actor StorageNode {
         return readers[readerNext]
     }
 
-    /// With its checksum verified. With `revives`, a chunk that was deleted, and is still kept, comes back:
-    /// after a restore or a recovery, files may refer to it again.
+    /// Reads a chunk and verifies its checksum. With `revives`, a deleted chunk that is not purged
+    /// yet is stored again, because files may refer to it after a restore or a recovery.
     func read(
         _ id: Digest, revives: Bool = true, for purpose: ReadPurpose
     ) async throws(StorageError) -> ChunkBuffer {
@@ -205,7 +208,7 @@ package actor StorageNode {
         do throws(ChunkError) {
             if let chunk = try await reader.read(id, pool, inSlices: inSlices) { return chunk }
             if revives, let chunk = try await reader.read(id, pool, evenIfDeleted: true) {
-                try? await disk.write([copy(of: chunk)])  // not on a full disk
+                try? await disk.write([copy(of: chunk)])  // may fail on a full disk
                 return chunk
             }
         } catch {
@@ -229,14 +232,14 @@ package actor StorageNode {
         }
     }
 
-    /// Nil for chunks that aren't stored here.
+    /// Returns each chunk's length, or nil if it isn't stored here.
     func byteCounts(of ids: [Digest], _ epoch: UInt64) throws(StorageError) -> [Int?] {
         try check(epoch)
         return inventory.byteCounts(of: ids, at: lane.time)
     }
 
-    /// The chunks of a partition. This node has to know the caller's placement, and so refuses older
-    /// writers from now on: the list has every chunk that they could store here.
+    /// Lists the chunks of a partition. This node has to know the caller's placement, and so
+    /// refuses older writers from now on: the list has every chunk that they could store here.
     func list(
         _ partition: Int, after id: Digest?, _ epoch: UInt64
     ) async throws(StorageError) -> (chunks: [(Digest, Int)], hasMore: Bool) {
@@ -254,14 +257,14 @@ package actor StorageNode {
         return (found, found.count == countMax)
     }
 
-    /// All chunks, in the order of their names.
+    /// Lists a page of all chunks, in hash order.
     func list(after id: Digest?, countMax: Int) async throws(StorageError) -> [(Digest, Int)] {
         do throws(ChunkError) {
             return try await upkeepReader.list(after: id, through: nil, countMax: countMax)
         } catch { throw StorageError(error) }
     }
 
-    /// Of all chunks. For tests: a disk may have millions.
+    /// The hashes of all chunks. Only for tests, because a disk may have millions.
     package func names() async -> [Digest] {
         ((try? await list(after: nil, countMax: .max)) ?? []).map(\.0)
     }
@@ -276,13 +279,13 @@ package actor StorageNode {
         get async { await disk.digests }
     }
 
-    /// The digests as evidence of replicas: (4).
+    /// Returns the digests as proof of replicas, or throws if the disk has failed (rule 4).
     func vouchedDigests() async throws(StorageError) -> PartitionDigests {
         try checkDisk()
         return await disk.digests
     }
 
-    /// A report names no more lost chunks than these.
+    /// The maximum number of lost chunks in a report.
     static let lostCountMax = 100
 
     func markLost(_ id: Digest) {
@@ -296,12 +299,12 @@ package actor StorageNode {
         return damaged.sorted()
     }
 
-    /// In place of a copy that can't be read.
+    /// Replaces an unreadable replica.
     func replace(_ chunk: ChunkBuffer) async throws(StorageError) {
         do throws(ChunkError) { try await disk.replace(chunk) } catch { throw StorageError(error) }
     }
 
-    /// Chunks that others own by that placement.
+    /// Removes chunks that other nodes own in that placement.
     func drop(_ chunks: [Digest], _ epoch: UInt64) async throws(StorageError) {
         try check(epoch)
         do throws(ChunkError) { try await disk.remove(chunks) } catch { throw StorageError(error) }
@@ -338,7 +341,7 @@ package actor StorageNode {
         do throws(ChunkError) { try await disk.delete(chunks) } catch { throw StorageError(error) }
     }
 
-    /// Deleted chunks, some at a time; and how many there are in all.
+    /// Returns a page of deleted chunks, and the totals of all deleted chunks.
     func deleted(
         olderThan age: Duration, after last: Digest?
     ) async throws(StorageError) -> (due: [Digest], count: Int, byteCount: Int) {
@@ -351,7 +354,7 @@ package actor StorageNode {
         do throws(ChunkError) { try await disk.purge(chunks) } catch { throw StorageError(error) }
     }
 
-    // MARK: Copies that others lack
+    // MARK: Owed replicas
 
     func owe(_ chunk: Digest, to node: UInt64) async throws(StorageError) {
         do throws(ChunkError) { try await disk.owe(chunk, to: node) } catch {
@@ -371,9 +374,9 @@ package actor StorageNode {
         }
     }
 
-    // MARK: Upkeep
+    // MARK: Maintenance
 
-    /// Bounds what the next start has to read again. To be called every few minutes and before a stop.
+    /// Limits how much the next start must scan. Call this every few minutes, and before stopping.
     package func checkpoint() async throws(StorageError) {
         let byteCount = byteCountUnsaved
         do throws(ChunkError) { try await disk.checkpoint() } catch { throw StorageError(error) }
@@ -396,7 +399,7 @@ extension StorageError {
 extension Digest {
     var partition: Int { PlacementTable.partition(bytes[0], bytes[1]) }
 
-    /// The name just before those of a partition; nil for the first partition.
+    /// The hash just before a partition's range; nil for the first partition.
     static func last(before partition: Int) -> Digest? {
         guard partition > 0 else { return nil }
         let start = partition << 4 - 1

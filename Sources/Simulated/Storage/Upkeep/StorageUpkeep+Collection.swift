@@ -4,46 +4,49 @@ internal import Placement
 internal import Schema
 internal import World
 
-// Deleting chunks that no file refers to. Deleting a chunk that is still needed would lose data,
-// and each of these rules prevents a way to that.
+// Garbage collection: deleting chunks that no file refers to. Deleting a needed chunk would lose
+// data, and each of these rules prevents one way in which that could happen.
 //
 // 1. One owner of a partition collects its garbage (`PlacementView.collector`).
-// 2. All owners condemn a chunk, except in (6) and (7), and each answers with a number. From then on they say
-//    "missing" to whoever asks if the chunk is stored. So a new file that names it sends the bytes again.
+// 2. All owners condemn a chunk, except under rules 6 and 7, and each returns a number. They then
+//    report the chunk as missing, so a new file that contains it uploads the bytes again.
 // 3. The collector waits, by the clocks of all shards, until no save relies on an older check.
-// 4. Then it asks all shards whether a file refers to the chunk. Without an answer of each it deletes nothing.
-// 5. The deletion quotes the numbers. An owner that has got the bytes again leaves them alone.
-// 6. Collection goes on while the placement changes, because full disks can't finish the change otherwise.
-//    It doesn't wait for a silent node that leaves the placement. That node's copy is not deleted.
-// 7. A new owner may fetch a chunk after it was condemned. So it also collects its own copies.
+// 4. Then it asks all shards whether a file refers to the chunk. It deletes nothing unless every
+//    shard answers.
+// 5. The deletion presents the numbers. An owner that has received the chunk again keeps it.
+// 6. Collection continues while the placement changes, because full disks can't finish the change
+//    otherwise. It doesn't wait for an unreachable node that leaves the placement. That node's
+//    replica is not deleted.
+// 7. A new owner may fetch a chunk after it was condemned. So it also collects its own replicas.
 extension StorageUpkeep {
     struct Garbage {
-        /// Condemned chunks, and the numbers by which owners know that.
+        /// A batch of condemned chunks, with each owner's condemnation numbers.
         struct Condemned {
             let chunks: [Digest]
             let numbers: [UInt64: [UInt64]]
             let epoch: UInt64
-            /// By all shards' clocks: (3).
+            /// The time that all shards' clocks must reach before the deletion (rule 3).
             let due: UInt64
         }
 
         var condemned: [Condemned] = []
-        /// Their chunks. Searches skip them, because a new condemnation would void the old one.
+        /// All chunks in `condemned`. Searches skip them, because a new condemnation would void the
+        /// old one.
         var waiting: Set<Digest> = []
-        /// Found without a file by the last search. An upload that is under way names its chunks later, so
-        /// only what the next search finds again is condemned.
+        /// The chunks that the previous search found unreferenced. An upload in progress adds its
+        /// references later, so a chunk is condemned only if two searches in a row find it.
         var suspected: Set<Digest> = []
-        /// By this search.
+        /// The chunks that the current search has found unreferenced.
         var found: Set<Digest> = []
-        /// Only another owner has them: they missed a deletion.
+        /// Chunks that only one other owner has, because it missed their deletion.
         var strays: Set<Digest> = []
         /// Nodes that leave the placement, and didn't answer when this search began.
         var silent: Set<UInt64> = []
     }
 
-    /// Chunks that shards are asked about at a time. Each answer takes a shard some milliseconds.
+    /// The number of chunks in one reference query. Each query takes a shard a few milliseconds.
     private static let askedCount = 64
-    /// They take 50 MB.
+    /// The limit on tracked chunks, which take 50 MB of memory.
     private static let suspectedCountMax = 1_000_000
 
     func keepCollecting() async {
@@ -51,7 +54,7 @@ extension StorageUpkeep {
             await restFromCollecting()
             guard !isOver, let view = await client.view else { continue }
             let leaving = view.leavingNodes
-            garbage.silent = await leaving.subtracting(client.digests(of: leaving).keys)  // (6)
+            garbage.silent = await leaving.subtracting(client.digests(of: leaving).keys)  // Rule 6
             garbage.found = []
             await condemnGarbage(view)
             garbage.suspected = garbage.found
@@ -66,7 +69,7 @@ extension StorageUpkeep {
         }
     }
 
-    /// The disk may fill up at any time, and then nobody can wait for hours.
+    /// Waits for the next search. Returns early if the disk becomes nearly full.
     private func restFromCollecting() async {
         let step = min(settings.collectionInterval, .seconds(10))
         var rested = Duration.zero
@@ -77,7 +80,7 @@ extension StorageUpkeep {
         } while !isOver && rested < settings.collectionInterval
     }
 
-    /// (1) and (2).
+    /// Finds unreferenced chunks and condemns them (rules 1 and 2).
     private func condemnGarbage(_ view: PlacementView) async {
         var last: Digest?
         while !isOver, await client.view?.epoch == view.epoch,
@@ -97,7 +100,7 @@ extension StorageUpkeep {
             view.collector(of: chunk.partition) == client.own
         }
         func owners(of chunk: Digest) -> [UInt64] {
-            guard isCollector(chunk) else { return [client.own] }  // (7)
+            guard isCollector(chunk) else { return [client.own] }  // Rule 7: local replica only.
             return Set(view.owners(of: chunk)).subtracting(garbage.silent).sorted()
         }
         let own = chunks.filter {
@@ -134,7 +137,7 @@ extension StorageUpkeep {
         garbage.waiting.formUnion(chunks)
     }
 
-    /// (3) to (5).
+    /// Deletes condemned chunks that are due and still unreferenced (rules 3 to 5).
     private func deleteGarbage() async {
         guard let times = await groups.times(), let view = await client.view else { return }
         let due = garbage.condemned.filter { $0.due <= times.lowerBound }
@@ -157,7 +160,8 @@ extension StorageUpkeep {
 
     // MARK: Deleted chunks
 
-    /// They are kept for a restore that goes back in time, as long as there is room.
+    /// Purges old deleted chunks. They are retained for point-in-time restores while there is
+    /// space.
     func keepPurging() async {
         while !isOver {
             await pause(settings.purgeInterval)

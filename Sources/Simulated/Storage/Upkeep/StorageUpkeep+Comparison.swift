@@ -4,17 +4,17 @@ internal import Placement
 internal import Schema
 internal import World
 
-// Finding chunks that owners lack.
+// Anti-entropy: finding and repairing replicas that owners lack.
 //
-// 1. Owners tell each other digests of what they hold. Where these differ twice in a row, since uploads are
-//    always on their way to one or the other, lists are compared.
+// 1. Owners exchange digests of their partitions. They compare chunk lists only if the digests
+//    differ twice in a row, because uploads in flight cause brief differences.
 // 2. Each owner fetches its own missing chunks, beginning with the chunks that have the fewest
-//    copies.
-// 3. Of each partition, the first owner that answers counts the chunks. A chunk is below the target
+//    replicas.
+// 3. The first reachable owner of each partition counts its chunks. A chunk is below the target
 //    unless every owner has shown that it has it. If an owner doesn't answer, all chunks of the
 //    partition count as below the target.
-// 4. A chunk that this node has deleted comes back only if two others have it: one alone has missed the
-//    deletion.
+// 4. A chunk that this node has deleted is fetched again only if two other owners have it. A single
+//    holder has missed the deletion.
 // 5. While a cluster grows to more replicas, the owners of the next table set the target.
 extension StorageUpkeep {
     func keepComparing() async {
@@ -25,14 +25,15 @@ extension StorageUpkeep {
             }
             let isNew = countedView?.hasSameTables(as: view) != true
             let isQuiet = await compare(view) && !isNew && view.next == nil
-            // Readers get a moment to hear of a new placement before former owners drop chunks.
+            // Readers get a moment to learn of a new placement before former owners drop chunks.
             if !isNew { await passOn(view) }
             let interval = isQuiet ? settings.comparisonInterval : settings.comparisonIntervalShort
             await pause(interval) { !$0.hasSameTables(as: view) }
         }
     }
 
-    /// Whether all chunks have all of their copies.
+    /// Compares and repairs this node's partitions. Returns whether all chunks are fully
+    /// replicated.
     private func compare(_ view: PlacementView) async -> Bool {
         let began = client.lane.time
         let own = client.own
@@ -50,7 +51,7 @@ extension StorageUpkeep {
         var differing = partitions.filter(differ)
         if !differing.isEmpty {
             await pause(.seconds(1))
-            digests = await client.digests(of: owners)  // (1)
+            digests = await client.digests(of: owners)  // Rule 1: compare twice.
             differing = differing.filter(differ)
         }
         guard !isOver, digests[own] != nil, await client.view?.epoch == view.epoch else {
@@ -66,12 +67,12 @@ extension StorageUpkeep {
             }
             guard let next = larger?.owners(of: partition) else { continue }
             let counts = (owners + next).map { Int(digests[$0]?[partition].count ?? 0) }
-            uncopiedCount += (counts.max() ?? 0) - (counts.suffix(next.count).min() ?? 0)  // (5)
+            uncopiedCount += (counts.max() ?? 0) - (counts.suffix(next.count).min() ?? 0)  // Rule 5
         }
         backlogs.comparison = differing.isEmpty ? nil : await backlog(in: differing, digests)
         belowTargetCount += await getMissing(
             in: mostEndangeredFirst(differing, digests), digests.keys, view)
-        // A full node goes on reporting the copies that it can't take.
+        // A full node continues reporting the replicas that it can't take.
         if await node.byteCountFree >= ChunkBuffer.byteCountMax { backlogs.comparison = nil }
         guard await isCurrent(view) else { return false }
         figures.partitionCount = UInt32(countedCount)
@@ -81,18 +82,19 @@ extension StorageUpkeep {
         return belowTargetCount == 0 && differing.isEmpty
     }
 
-    /// (2). Returns how many chunks are below the target, of those that this node counts.
+    /// Fetches missing chunks (rule 2). Returns the number of under-replicated chunks in the
+    /// partitions that this node counts.
     private func getMissing(
         in partitions: [Int], _ answering: some Collection<UInt64>, _ view: PlacementView
     ) async -> Int {
         var belowTargetCount = 0
         var unreadable: Set<Digest> = []
         defer { self.unreadable = unreadable }
-        // As many as fit into memory.
+        // Work in batches of partitions whose lists fit in memory.
         for start in stride(from: 0, to: partitions.count, by: 256) {
             var missing: [Missing] = []
             for (place, partition) in partitions[start...].prefix(256).enumerated() {
-                // Thousands of lists in a row would delay people. All pauses together take a minute.
+                // Thousands of lists in a row would delay users. All pauses together take a minute.
                 if place % 4 == 3, await client.isBusy { await pause(.milliseconds(40)) }
                 let owners = view.current.owners(of: partition)
                 var lists: [UInt64: [Digest: Int]] = [:]
@@ -105,7 +107,7 @@ extension StorageUpkeep {
                 let all = lists.values.reduce(into: [:]) { $0.merge($1) { one, _ in one } }
                 for (id, byteCount) in all {
                     let copyCount = lists.values.count { $0[id] != nil }
-                    if copyCount < 2, known[id] == nil, await hasDeleted(id) {  // (4)
+                    if copyCount < 2, known[id] == nil, await hasDeleted(id) {  // Rule 4
                         if view.collector(of: partition) == client.own { garbage.strays.insert(id) }
                         continue
                     }
@@ -125,16 +127,16 @@ extension StorageUpkeep {
         (try? await node.state(of: id))?.deleted != nil
     }
 
-    // MARK: Damaged copies
+    // MARK: Damaged replicas
 
-    /// Those that were found by reading them.
+    /// Repairs the replicas that reads have found damaged.
     func repairDamaged(_ view: PlacementView) async {
         for id in await node.takeDamaged() + unrepaired.keys.sorted() { await repair(id, view) }
     }
 
     private func repair(_ id: Digest, _ view: PlacementView) async {
         guard let byteCount = (try? await node.state(of: id))?.byteCount else {
-            // Deleted meanwhile, or another owner's.
+            // The chunk was deleted meanwhile, or has moved to another owner.
             unrepaired[id] = nil
             return
         }

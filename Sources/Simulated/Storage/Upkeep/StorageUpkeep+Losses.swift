@@ -7,15 +7,16 @@ internal import World
 // Finding chunks that files refer to and no node has. Owners compare only what they hold. If all of them
 // start with disks that aren't mounted, they agree that nothing is missing.
 //
-// 1. The first owner of a partition asks, once the owners agree.
+// 1. The first owner of a partition searches, once the owners agree.
 // 2. A chunk whose bytes are kept after a deletion isn't lost: `keepPurging` brings it back.
-// 3. Uploads under way refer to chunks that are still to come, so they don't count.
+// 3. Uploads in progress refer to chunks that are still to come, so they don't count.
 // 4. A node searches as soon as it can after its start, and again when its partitions change. Until
-//    then nobody knows whether chunks are lost.
+//    then it is unknown whether chunks are lost.
 // 5. A chunk that a download couldn't find counts as lost until it can be read, or no file needs it.
 extension StorageUpkeep {
     private static let intervalWhileMissing = Duration.seconds(60)
-    /// An accident takes all chunks or few. In both cases these are enough to tell people.
+    /// An accident loses either all chunks or a few. In both cases, this many are enough to alert
+    /// the operator.
     private static let missingCountMax = 1_000
 
     func keepSearchingLosses() async {
@@ -23,7 +24,7 @@ extension StorageUpkeep {
         var backoff = Self.pollInterval
         while !isOver {
             guard let view = await client.view, countedView?.hasSameTables(as: view) == true,
-                figures.belowTargetCount == 0  // (1)
+                figures.belowTargetCount == 0  // Rule 1: the owners agree.
             else {
                 await pause(Self.pollInterval)
                 continue
@@ -38,12 +39,12 @@ extension StorageUpkeep {
             (missing, searchedTable, backoff) = (found, view.current, Self.pollInterval)
             figures.searched = began
             await pause(found.isEmpty ? settings.lossInterval : soon) { latest in
-                self.isSearchDue || latest.current != view.current  // (4)
+                self.isSearchDue || latest.current != view.current  // Rule 4
             }
         }
     }
 
-    /// (5).
+    /// Clears the lost mark of chunks that are readable again, or no longer needed (rule 5).
     func recheckLostChunks() async {
         let chunks = await node.lostChunks.sorted()
         guard !chunks.isEmpty, let areInFiles = await groups.areInFiles(chunks) else { return }
@@ -54,7 +55,7 @@ extension StorageUpkeep {
         }
     }
 
-    /// Nil if that can't be told now.
+    /// Returns the referenced chunks that no node has, or nil if the search could not finish.
     private func findMissing(_ view: PlacementView) async -> Set<Digest>? {
         guard view.current.members.contains(where: { $0.node == client.own }) else { return [] }
         var found: Set<Digest> = []
@@ -73,17 +74,17 @@ extension StorageUpkeep {
             }
             guard !absent.isEmpty else { continue }
             guard let areInFiles = await groups.areInFiles(absent) else { return nil }
-            found.formUnion(zip(absent, areInFiles).filter(\.1).map(\.0))  // (3)
+            found.formUnion(zip(absent, areInFiles).filter(\.1).map(\.0))  // Rule 3
         }
         return await client.view?.current == view.current ? found : nil
     }
 
-    /// Nil if an owner doesn't answer.
+    /// Returns whether no node has the chunk, or nil if an owner doesn't answer.
     private func isNowhere(_ id: Digest, _ view: PlacementView) async -> Bool? {
         let states = await client.states(of: id)
         guard view.current.owners(of: id.partition).allSatisfy({ states[$0] != nil }) else {
             return nil
         }
-        return states.values.allSatisfy { $0.byteCount == nil && $0.deleted == nil }  // (2)
+        return states.values.allSatisfy { $0.byteCount == nil && $0.deleted == nil }  // Rule 2
     }
 }

@@ -4,16 +4,16 @@ internal import Placement
 internal import Schema
 internal import World
 
-// Following the placement.
+// Rebalancing: moving chunks when the placement changes.
 //
-// 1. A partition of the next placement is confirmed when this node has every chunk that counts. A chunk that
-//    counts has `copyCountNeeded` copies in the current table, so the lists of enough owners name all of them,
-//    even if one owner doesn't answer. The owners refuse writers of older placements before they answer, and
-//    newer writers send their chunks to this node as well.
+// 1. A partition of the next placement is confirmed when this node has every acknowledged chunk.
+//    Such a chunk has `copyCountNeeded` replicas in the current table, so the lists of enough
+//    owners include all of them, even if one owner doesn't answer. The owners refuse writers of
+//    older placements before they answer, and newer writers send their chunks to this node as well.
 // 2. A node that the cluster has removed is not waited for. Nor is a chunk that is damaged at all of its
 //    owners: they keep it, and report it as lost.
-// 3. Chunks that this node doesn't own go to the owners that lack them. Then they are dropped, once the new
-//    placement counts alone.
+// 3. Chunks that this node doesn't own go to the owners that lack them. They are dropped once the
+//    placement change has finished.
 extension StorageUpkeep {
     // MARK: New partitions
 
@@ -31,7 +31,7 @@ extension StorageUpkeep {
         missing = mostEndangeredFirst(missing, digests)
         backlogs.placement = await backlog(in: missing, digests)
         defer { backlogs.placement = nil }
-        // The control group hears of some at a time.
+        // Confirm partitions to the control group in batches.
         for start in stride(from: 0, to: missing.count, by: 64) {
             var done: [Int] = []
             for partition in missing[start..<min(start + 64, missing.count)] where !isOver {
@@ -47,7 +47,8 @@ extension StorageUpkeep {
         }
     }
 
-    /// (1) and (2). Whether this node now has all chunks of the partition. `digests` are those of former owners.
+    /// Fetches a partition's chunks (rules 1 and 2), and returns whether this node now has all of
+    /// them. `digests` come from the former owners.
     private func takeOver(
         _ partition: Int, _ digests: [UInt64: [PartitionDigests.Partition]], _ view: PlacementView
     ) async -> Bool {
@@ -55,11 +56,11 @@ extension StorageUpkeep {
         let owners = all.filter { view.addresses[$0] != nil }
         let copyCountMin = max(1, PlacementView.copyCountNeeded(of: all) - all.count + owners.count)
         var listCountMissing = max(0, owners.count - copyCountMin + 1)
-        // Most partitions of a small cluster are empty, and need no lists. Equal digests wouldn't do: a copy
-        // that this node has from before may be condemned.
+        // Most partitions of a small cluster are empty, and need no lists. Equal digests wouldn't
+        // do: a replica that this node has from before may be condemned.
         let known = owners.compactMap { digests[$0]?[partition] }
         if known.count >= listCountMissing, known.allSatisfy({ $0.count == 0 }) { return true }
-        // Thousands of lists in a row would delay people.
+        // Thousands of lists in a row would delay users.
         if await client.isBusy { await pace(0, givesWay: true) }
         var lists: [[Digest: Int]] = []
         // All owners are asked, because the disk of one may be new and still incomplete.
@@ -82,7 +83,7 @@ extension StorageUpkeep {
         return await fetch(wanted, view).values.allSatisfy { $0 == .lost }
     }
 
-    // MARK: Owed copies
+    // MARK: Owed replicas
 
     func payCopies(_ view: PlacementView) async {
         guard let owed = try? await node.owedCopies(countMax: 100) else { return }
@@ -96,7 +97,7 @@ extension StorageUpkeep {
                     await pace(copy.byteCount, givesWay: client.isBusy)
                 }
             } catch {
-                // Others of the same node would only wait as long.
+                // The other replicas owed to this node would fail in the same way.
                 if error.kind == .noAnswer || error.kind == .refused(.disk) { return }
                 // A chunk that was deleted meanwhile isn't owed any more.
                 guard error.kind == .refused(.missing) else { continue }
@@ -105,9 +106,9 @@ extension StorageUpkeep {
         }
     }
 
-    // MARK: Chunks of others
+    // MARK: Handoff
 
-    /// (3).
+    /// Hands chunks that this node no longer owns to their owners, and drops them (rule 3).
     func passOn(_ view: PlacementView) async {
         guard view.next == nil else { return }
         let own = client.own
@@ -122,7 +123,7 @@ extension StorageUpkeep {
                 var dropped: [Digest] = []
                 for (id, _) in page.chunks where await passOn(id, view) {
                     dropped.append(id)
-                    // Not long after the owners were asked.
+                    // Drop in small batches, while the owners' answers are still recent.
                     guard dropped.count == 16 else { continue }
                     try? await node.drop(dropped, view.epoch)
                     dropped = []
@@ -137,7 +138,7 @@ extension StorageUpkeep {
         }
     }
 
-    /// Whether this node may drop its copy: all owners have the chunk, or it is damaged garbage.
+    /// Whether this node may drop its replica: all owners have the chunk, or it is damaged garbage.
     private func passOn(_ id: Digest, _ view: PlacementView) async -> Bool {
         for owner in view.current.owners(of: id.partition) {
             let deadline = await client.now + Self.answerTime

@@ -3,12 +3,12 @@ internal import Crypto
 internal import Schema
 internal import World
 
-// Reading everything again, since disks lose bits without saying so. The pace is that of one round in
-// `verificationTime`, unless somebody has asked for a round of its own. A round goes on after a restart.
+// Scrubbing: reading every chunk again to detect silent corruption. A scrub is spread over
+// `verificationTime`, unless an operator has requested one. It resumes after a restart.
 extension StorageUpkeep {
     enum VerificationPace { case usual, begin, fast }
 
-    /// Begins a round at full speed, which slows down only while people keep the nodes busy.
+    /// Starts a scrub at full speed, which is throttled only under user load.
     package func verify() {
         verificationPace = .begin
         isSearchDue = true

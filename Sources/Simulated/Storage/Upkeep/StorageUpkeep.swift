@@ -4,55 +4,56 @@ internal import Placement
 package import Schema
 internal import World
 
-/// What a storage node does without being asked, each in an extension of its own:
+/// The background tasks of a storage node, each in its own extension:
 ///
-/// - `+Placement`: gets the chunks of partitions that the next placement gives it, sends owed copies to their
-///   owners, and passes on what it doesn't own any more.
-/// - `+Comparison`: compares its chunks with the other owners', and gets what it lacks.
-/// - `+Verification`: reads everything again, and replaces damaged copies.
-/// - `+Collection`: deletes chunks that no file refers to.
+/// - `+Placement`: fetches the partitions that the next placement assigns to this node, sends owed
+///   replicas, and hands off chunks that it no longer owns.
+/// - `+Comparison`: compares its chunks with the other owners', and fetches missing replicas.
+/// - `+Scrub`: reads every chunk again, and replaces damaged replicas.
+/// - `+GarbageCollection`: deletes chunks that no file refers to.
 /// - `+Losses`: finds chunks that files refer to and no node has.
 package actor StorageUpkeep {
     package struct Settings: Sendable {
-        /// Between two comparisons with the other owners. After one that has found something, the next comes
-        /// sooner.
+        /// The interval between comparisons with the other owners. The short one applies after a
+        /// comparison has found a difference.
         package var comparisonInterval = Duration.seconds(15)
         package var comparisonIntervalShort = Duration.seconds(5)
-        /// Bytes a second that are copied at most.
+        /// The maximum repair rate, in bytes per second.
         package var repairRate = 64 << 20
-        /// The same while people keep the nodes busy (`Demand`).
+        /// The maximum repair rate under user load (`Demand`).
         package var repairRateBusy = 4 << 20
-        /// For all chunks to be read once.
+        /// The time in which a scrub reads every chunk once.
         package var verificationTime = Duration.seconds(30 * 86_400)
-        /// Bytes a second that are read at least.
+        /// The minimum scrub rate, in bytes per second.
         package var verificationRateMin = 1 << 20
-        /// Between two searches for garbage. There is none between them while the disk is nearly full.
+        /// The interval between searches for garbage. Searches run continuously while the disk is
+        /// nearly full.
         package var collectionInterval = Duration.seconds(6 * 3_600)
-        /// By the shards' clocks, between condemning a chunk and deleting it. Longer than a save may rely on
-        /// its check that chunks are stored (`Drive.Limits`).
+        /// The delay between condemning and deleting a chunk, by the shards' clocks. It must be
+        /// longer than a save may rely on its check that chunks are stored (`Drive.Limits`).
         package var condemnedTime = Duration.seconds(3_600)
-        /// Between two looks at deleted chunks.
+        /// The interval between purges of deleted chunks.
         package var purgeInterval = Duration.seconds(60)
-        /// For which the bytes of deleted chunks are kept.
+        /// How long the bytes of deleted chunks are retained.
         package var deletedTime = Duration.seconds(7 * 86_400)
-        /// Between two searches for lost chunks.
+        /// The interval between searches for lost chunks.
         package var lossInterval = Duration.seconds(6 * 3_600)
 
         package init() {}
     }
 
-    /// What storage nodes ask the cluster's groups.
+    /// The requests that a storage node sends to the control group and the shards.
     package struct Groups: Sendable {
-        /// Tells the control group of partitions that this node has taken over, a bit for each. False if
-        /// that failed.
+        /// Reports the partitions that this node has taken over, as a bitmap. Returns false on
+        /// failure.
         let confirm: @Sendable (_ epoch: UInt64, _ partitions: [UInt8]) async -> Bool
         /// Whether files refer to the chunks. Nil if not every shard has answered.
         package let areReferenced: @Sendable ([Digest]) async -> [Bool]?
         /// The earliest and the latest of the shards' clocks, in nanoseconds since 1970. Nil if one isn't
         /// known.
         let times: @Sendable () async -> ClosedRange<UInt64>?
-        /// Some chunks that files or uploads refer to, in the order of their names and after the given one.
-        /// Empty at the end, and nil if that isn't known.
+        /// Returns the next page of chunks that files or uploads refer to, in hash order. The page
+        /// is empty at the end, and nil on failure.
         let referencedChunks: @Sendable (_ after: Digest?) async -> [Digest]?
         /// Whether finished files refer to the chunks, and not only uploads. Nil if that isn't known.
         package let areInFiles: @Sendable ([Digest]) async -> [Bool]?
@@ -77,14 +78,14 @@ package actor StorageUpkeep {
     let groups: Groups
     private(set) var settings: Settings
     private(set) var isOver = false
-    /// Of `epoch`, the partitions that were confirmed.
+    /// The partitions that were confirmed in `epoch`.
     var confirmed: Set<Int> = []
     var epoch: UInt64 = 0
-    /// Without what the disk itself knows.
+    /// The maintenance statistics. `report` adds the disk's own numbers.
     var figures = StorageReport()
-    /// Damaged copies on this node that could not be replaced yet, and why.
+    /// Damaged replicas on this node that could not be replaced yet, and why.
     var unrepaired: [Digest: Outcome] = [:]
-    /// Chunks that the last comparison found at other owners, where no copy could be read.
+    /// Chunks that the last comparison found at other owners, where no replica could be read.
     var unreadable: Set<Digest> = []
     /// Chunks of files that no node has, by the last search.
     var missing: Set<Digest> = []
@@ -96,29 +97,31 @@ package actor StorageUpkeep {
     var backlogs: (comparison: Backlog?, placement: Backlog?)
     var garbage = Garbage()
     var verificationPace = VerificationPace.usual
-    /// The time up to which each budget is used, by whether its work gives way to people.
+    /// The time up to which each budget is used, by whether its work yields to user requests.
     private var budgetsUsedUntil: [Bool: Instant] = [:]
 
     private static let interval = Duration.seconds(1)
-    /// Between two looks while the first count or search can't begin. Status commands wait for both.
+    /// The polling interval until the first count or search can begin. Status commands wait for
+    /// both.
     static let pollInterval = Duration.milliseconds(200)
     private static let checkpointInterval = Duration.seconds(30)
-    /// A disk reads that much in a second or two.
+    /// The unsaved bytes that trigger a checkpoint. Recovery scans this much in a second or two.
     private static let byteCountUnsavedMax = 128 << 20
     static let answerTime = Duration.seconds(30)
-    /// What is copied at the same time. Little, because people's requests come first; but many small chunks,
-    /// because each takes as long as the disk's sync.
+    /// Limits on concurrent transfers. Few bytes are allowed, because user requests come first.
+    /// Many small chunks are allowed, because each waits for a disk sync.
     private static let byteCountAtOnce = 4 << 20
     private static let copyCountAtOnce = 64
     private static let copyCountAtOnceBusy = 8
-    /// A small chunk disturbs people as much as this many bytes of a large one.
+    /// The minimum charge per chunk: a small chunk delays users as much as this many bytes of a
+    /// large one.
     static let byteCountChargedMin = 32 << 10
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe client.lane.asUnownedSerialExecutor()
     }
 
-    /// On the client's lane.
+    /// Creates the actor, which runs on the client's lane.
     package init(
         of node: StorageNode, _ client: StorageClient, _ groups: Groups,
         _ settings: Settings = Settings()
@@ -137,7 +140,7 @@ package actor StorageUpkeep {
     package func change(_ body: @Sendable (inout Settings) -> Void) { body(&settings) }
 
     package func run() async {
-        // They wait for different things.
+        // The tasks are separate, so that a slow one doesn't block the others.
         let tasks = [
             Task(executorPreference: client.lane) { await self.keepComparing() },
             repeating(every: Self.interval) { await $0.takeOver($1) },
@@ -179,7 +182,7 @@ package actor StorageUpkeep {
         }
     }
 
-    /// Whether work that was planned with this placement goes on.
+    /// Whether work that was planned with this placement should continue.
     func isCurrent(_ view: PlacementView) async -> Bool {
         await client.view?.epoch == view.epoch && !isOver
     }
@@ -231,16 +234,17 @@ package actor StorageUpkeep {
         return report
     }
 
-    // MARK: Copies
+    // MARK: Replicas
 
-    /// Chunks that one round of copying is about to get, to estimate when it ends.
+    /// The chunks that one repair round must fetch, for estimating when it ends.
     struct Backlog {
         let count: UInt64
         let began: Instant
         let repairedCountBefore: UInt64
     }
 
-    /// In each partition this node lacks about as many chunks as the fullest owner has more.
+    /// Estimates the backlog: in each partition, the difference between the fullest owner's chunk
+    /// count and this node's.
     func backlog(
         in partitions: [Int], _ digests: [UInt64: [PartitionDigests.Partition]]
     ) async -> Backlog {
@@ -254,8 +258,9 @@ package actor StorageUpkeep {
             repairedCountBefore: figures.repairedCount)
     }
 
-    /// Begins with the partitions that the fewest nodes hold, since slow copies may take days. A node
-    /// counts if it has at least nine tenths of the chunks of the fullest: uploads are always under way.
+    /// Sorts partitions so that those with the fewest holders come first, since throttled repair
+    /// may take days. A node counts if it has at least nine tenths of the chunks of the fullest:
+    /// uploads are always in progress.
     func mostEndangeredFirst(
         _ partitions: [Int], _ digests: [UInt64: [PartitionDigests.Partition]]
     ) -> [Int] {
@@ -267,30 +272,30 @@ package actor StorageUpkeep {
         return ranked.sorted { $0 < $1 }.map(\.partition)
     }
 
-    /// A chunk that this node has to get from others.
+    /// A chunk that this node must fetch from others.
     struct Missing {
         let id: Digest
         let byteCount: Int
-        /// Copies that are known to exist.
+        /// Replicas that are known to exist.
         let copyCount: Int
     }
 
-    /// How an attempt to get a chunk has ended.
+    /// The outcome of an attempt to fetch a chunk.
     enum Outcome {
         case copied
-        /// All owners have answered, and none has a good copy.
+        /// All owners have answered, and none has a good replica.
         case lost
         /// Another attempt may work: an owner didn't answer, or this disk is full.
         case failed
     }
 
-    /// Gets some chunks at a time, beginning with those that have the fewest copies. Returns the chunks
-    /// that it didn't get.
+    /// Fetches chunks in batches, starting with those that have the fewest replicas. Returns the
+    /// chunks that it could not fetch.
     func fetch(_ chunks: [Missing], _ view: PlacementView) async -> [Digest: Outcome] {
         var rest = chunks.sorted { ($0.copyCount, $0.id) < ($1.copyCount, $1.id) }[...]
         var left: [Digest: Outcome] = [:]
         while await isCurrent(view), let first = rest.popFirst() {
-            // The last copy of a chunk is worth more than people's time.
+            // Repair of a chunk's last replica takes priority over user latency.
             let givesWay = await client.isBusy && first.copyCount > 1
             let countMax = givesWay ? Self.copyCountAtOnceBusy : Self.copyCountAtOnce
             var part = [first]
@@ -333,7 +338,7 @@ package actor StorageUpkeep {
         await pause(wait)
     }
 
-    /// Gets a good copy from another node.
+    /// Fetches an intact replica from another node.
     func fetch(
         _ id: Digest, _ byteCount: Int, _ view: PlacementView, replacing: Bool = false,
         givesWay: Bool = false, isLastCopy: Bool = false

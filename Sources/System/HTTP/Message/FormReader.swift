@@ -77,7 +77,8 @@ package final class FormReader: @unchecked Sendable {
             type: fields["content-type"])
     }
 
-    /// Fills `buffer` with the part's content. Leaves space only at the end of the part.
+    /// Fills `buffer` with the part's content. The buffer is filled completely unless the part
+    /// ends.
     nonisolated(nonsending) package func read(into buffer: AlignedBuffer) async throws {
         while buffer.byteCountFree > 0 {
             let end = find(delimiter, from: start)
@@ -91,7 +92,7 @@ package final class FormReader: @unchecked Sendable {
         }
     }
 
-    /// The whole content of a part.
+    /// Reads the whole content of the current part.
     nonisolated(nonsending) package func readAll(byteCountMax: Int) async throws -> [UInt8] {
         let page = AlignedBuffer.alignment
         let buffer = AlignedBuffer(capacity: (byteCountMax / page + 1) * page)
@@ -103,7 +104,7 @@ package final class FormReader: @unchecked Sendable {
         return buffer.withBytes { bytes in unsafe bytes.withUnsafeBytes { unsafe [UInt8]($0) } }
     }
 
-    // MARK: The window
+    // MARK: Input buffer
 
     nonisolated(nonsending) private func findDelimiter() async throws -> Int {
         while true {

@@ -1,9 +1,9 @@
 internal import CMicroHTTPD
 
-/// Where a request's body ends, by RFC 9112, section 6. Ambiguous requests are refused: if two
-/// servers in a row disagree about the end of a body, requests can be smuggled past the first.
-/// libmicrohttpd uses the first field that it finds, and takes a name followed by a space for
-/// another name.
+/// Where a request's body ends, by RFC 9112, section 6. Ambiguous requests are rejected: if two
+/// chained servers disagree about the end of a body, requests can be smuggled past the first.
+/// libmicrohttpd uses the first field that it finds, and treats a name followed by a space as a
+/// different name.
 struct Framing {
     var byteCount: Int?
     var hasBody = false
@@ -23,20 +23,20 @@ struct Framing {
             _ = unsafe MHD_get_connection_values_n(handle, .HEADER_KIND, visit, scan)
         }
         if scan.isMalformed {
-            throw .badRequest("bad_field", "a field's name has characters that a name can't have")
+            throw .badRequest("bad_field", "a header field's name contains invalid characters")
         }
         if isHTTP11, scan.hostCount != 1 {
             throw .badRequest(
-                "bad_host", "HTTP/1.1 wants one Host field, there are \(scan.hostCount)")
+                "bad_host", "HTTP/1.1 requires one Host field, found \(scan.hostCount)")
         }
         guard scan.lengthCount + scan.encodingCount <= 1 else {
             throw .badRequest(
-                "bad_framing", "give one Content-Length or one Transfer-Encoding, not more")
+                "bad_framing", "send one Content-Length or one Transfer-Encoding, not more")
         }
         guard !scan.isUnknownEncoding else {
             throw HTTPError(
                 status: 501, code: "unknown_transfer_encoding",
-                message: "only the transfer encoding chunked is known here")
+                message: "only the chunked transfer encoding is supported")
         }
         guard !scan.isBadLength else {
             throw .badRequest("bad_framing", "the Content-Length is not a number")
@@ -78,7 +78,7 @@ struct Framing {
             }
         }
 
-        /// `word` must be in lower case.
+        /// Compares bytes with `word`, ignoring case. `word` must be in lower case.
         private func equals(_ bytes: UnsafeRawBufferPointer, _ word: StaticString) -> Bool {
             guard bytes.count == word.utf8CodeUnitCount else { return false }
             for index in 0..<bytes.count {

@@ -2,9 +2,9 @@
 /// `{"error": {"code", "message", "details"}}`.
 package struct HTTPError: Error, Equatable, Sendable, CustomStringConvertible {
     package let status: Int
-    /// Stable, for programs: `body_too_large`.
+    /// A stable, machine-readable code, such as `body_too_large`.
     package let code: String
-    /// For people: what failed, with which values, and what to do.
+    /// A human-readable message: what failed, with which values, and what to do.
     package let message: String
     package let details: [String: String]
 
@@ -37,7 +37,7 @@ package struct HTTPError: Error, Equatable, Sendable, CustomStringConvertible {
     }
 }
 
-/// A JSON string.
+/// Returns the text as a quoted and escaped JSON string.
 private func quoted(_ text: String) -> String {
     var result = "\""
     for scalar in text.unicodeScalars {
@@ -65,12 +65,12 @@ extension HTTPError {
 
     static let uploadTooSlow = HTTPError(
         status: 408, code: "upload_too_slow",
-        message: "the body arrived too slowly; send it again, in smaller parts if need be")
+        message: "the body arrived too slowly; send it again, in smaller parts if necessary")
 
     static func bodyTooLarge(byteCountMax: Int) -> HTTPError {
         HTTPError(
             status: 413, code: "body_too_large",
-            message: "the body is larger than the \(byteCountMax) bytes that are taken here",
+            message: "the request body exceeds the limit of \(byteCountMax) bytes",
             details: ["byteCountMax": "\(byteCountMax)"])
     }
 
@@ -78,12 +78,12 @@ extension HTTPError {
         HTTPError(
             status: 431, code: "header_too_large",
             message:
-                "the header has \(byteCount) bytes, \(byteCountMax) are taken; send less of it",
+                "the header has \(byteCount) bytes; the limit is \(byteCountMax)",
             details: ["byteCount": "\(byteCount)", "byteCountMax": "\(byteCountMax)"])
     }
 
     static let internalError = HTTPError(
-        status: 500, code: "internal", message: "the server failed; its log says why")
+        status: 500, code: "internal", message: "internal server error; see the server log")
 
     static func tooManyConnections(_ countMax: Int) -> HTTPError {
         HTTPError(
@@ -100,12 +100,12 @@ extension HTTPError {
     static func tooManyRequests(_ countMax: Int) -> HTTPError {
         HTTPError(
             status: 503, code: "too_many_requests",
-            message: "more than \(countMax) requests are being worked on; try again later")
+            message: "more than \(countMax) requests are in progress; try again later")
     }
 }
 
 /// Why a body can't be read or written any more. A handler that rethrows this error need not
-/// answer, because the client is gone.
+/// respond, because the client is gone.
 package enum ConnectionError: Error, Equatable, Sendable {
     /// The client disconnected, or was dropped for violating the protocol.
     case closed

@@ -1,11 +1,12 @@
 internal import Platform
 package import World
 
-/// A request: the head, and a body that may still be arriving.
+/// An HTTP request: the head, and a body that may still be arriving.
 ///
-/// It is made when the header is complete. `ended` is called once the answer is sent or the
-/// connection is gone, whichever comes first. The connection holds the request until then, and a
-/// task that answers it holds it as long as the task runs. The head can be read after the end.
+/// It is created when the header is complete. `ended` is called once the response is sent or the
+/// connection is gone, whichever comes first. The connection retains the request until then, and
+/// the handler's task retains it while it runs. The head stays readable after the request has
+/// ended.
 ///
 /// `@unchecked Sendable`: used on its server's loop only, which is checked.
 @safe package final class Request: @unchecked Sendable {
@@ -23,22 +24,22 @@ package import World
 
     /// The request's progress, which decides how to handle libmicrohttpd's repeated callbacks.
     enum Phase {
-        /// The header has arrived, and the body wasn't requested yet. If the answer is given now,
+        /// The header has arrived, and the body wasn't requested yet. If the response is sent now,
         /// libmicrohttpd closes the connection, because it never reads the body.
         case head
         /// Parts of the body are arriving.
         case body
-        /// The answer is ready, so the small rest of the body is read and discarded.
+        /// The response is ready, so the small rest of the body is read and discarded.
         case draining
         /// The whole request has arrived and may be answered.
         case complete
-        /// An answer was given.
+        /// The response was passed to libmicrohttpd.
         case answered
     }
     var phase = Phase.head
-    /// Nil once the request has ended.
+    /// The request's connection. Nil once the request has ended.
     var connection: Connection?
-    /// An answer that is ready but wasn't passed to libmicrohttpd yet.
+    /// A response that is ready but wasn't passed to libmicrohttpd yet.
     var answer: Response?
     private(set) var writer: ResponseWriter?
     private var task: Task<Void, Never>?
@@ -78,7 +79,7 @@ package import World
         return fieldsKept.first { equalsIgnoringCase($0.name, name) }?.value
     }
 
-    /// The other end of the connection: the client, or a proxy before it.
+    /// The other end of the connection: the client, or a proxy in front of the server.
     package var remote: Endpoint {
         loop.checkIsolated()
         return connection?.remote ?? remoteKept ?? Endpoint(host: "", port: 0)
@@ -92,8 +93,8 @@ package import World
 
     // MARK: Body
 
-    /// Fills `buffer`, leaving space only at the end of the body. Without a reader, the socket
-    /// isn't read once the connection's own buffer is full.
+    /// Reads the body into `buffer`, which is filled completely unless the body ends. Without a
+    /// reader, the socket isn't read once the connection's own buffer is full.
     ///
     /// Only one reader is allowed at a time. Throws `HTTPError` if the body exceeds the limit, and
     /// `ConnectionError` if the rest of it won't arrive.
@@ -110,7 +111,7 @@ package import World
         }
     }
 
-    /// The whole body, or what is left of it.
+    /// Reads the rest of the body.
     nonisolated(nonsending) package func readAll(byteCountMax: Int) async throws -> [UInt8] {
         if let byteCountDeclared, byteCountDeclared > byteCountMax {
             throw HTTPError.bodyTooLarge(byteCountMax: byteCountMax)
@@ -178,7 +179,7 @@ package import World
         reader.continuation.resume(throwing: error)
     }
 
-    // MARK: Answer
+    // MARK: Response
 
     /// The task may outlive the connection, and is counted by the server for as long as it runs.
     func run(_ task: Task<Void, Never>, countedBy server: Server) {
@@ -226,7 +227,7 @@ package import World
         server = nil
     }
 
-    /// The last call from the connection. `reason` is nil if all of the answer was sent.
+    /// The connection's last callback. `reason` is nil if the whole response was sent.
     func ended(_ reason: ConnectionError?, isHeld: Bool) {
         if isHeld, let connection {
             fieldsKept = connection.fields()

@@ -14,7 +14,7 @@ package struct HeaderField: Equatable, Sendable {
     }
 }
 
-/// RFC 9110, section 5.6.2.
+/// Whether the byte may appear in a token (RFC 9110, section 5.6.2).
 private func isTokenByte(_ byte: UInt8) -> Bool {
     switch byte {
     case UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "a")...UInt8(ascii: "z"),
@@ -29,15 +29,15 @@ private func isTokenByte(_ byte: UInt8) -> Bool {
     }
 }
 
-/// What a handler answers. The server adds Date, Content-Length or Transfer-Encoding, and
-/// Connection; a handler that sets one of the latter three has a bug, which the client sees as 500.
+/// A handler's response. The server adds Date, Content-Length or Transfer-Encoding, and Connection.
+/// Setting one of the last three in a handler is a bug, and results in status 500.
 package struct Response {
     package enum Body {
         case none
         case bytes([UInt8])
-        /// `write` runs after the head is on its way, in the handler's isolation. It is cancelled
-        /// when the client goes away. When it throws, or writes less than it promised, the
-        /// connection is ended in such a way that the client notices. Not run for HEAD.
+        /// A streamed body. `write` runs in the handler's isolation after the head is queued,
+        /// except for HEAD requests. It is cancelled when the client disconnects. If it throws, or
+        /// writes less than `byteCount`, the connection is closed so that the client notices.
         case stream(byteCount: Int?, write: (ResponseWriter) async throws -> Void)
         case webSocket(WebSocketUpgrade)
     }
@@ -76,8 +76,8 @@ package struct Response {
         if status == 204 || status == 304, !hasNoBody { return "\(status) allows no body" }
         for field in headers {
             if !field.isValid {
-                return "the header field \(field.name.debugDescription) has characters that a "
-                    + "field can't have"
+                return "the header field \(field.name.debugDescription) contains invalid "
+                    + "characters"
             }
             if Self.fieldsOfServer.contains(where: { equalsIgnoringCase($0, field.name) }) {
                 return "the header field \(field.name) is set by the server"

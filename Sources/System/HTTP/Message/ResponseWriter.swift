@@ -1,14 +1,14 @@
 internal import CMicroHTTPD
-// Without this `checkIsolated` would be the standard library's, which traps on every loop.
+// Without this import, `checkIsolated` would be the standard library's, which traps on every loop.
 internal import Platform
 package import World
 
-/// Writes the body of a streamed answer. Each `write` returns when the connection has accepted the
-/// bytes, which depends on how fast the client reads. There is no other buffering.
+/// Writes the body of a streamed response. Each `write` returns when the connection has accepted
+/// the bytes, which depends on how fast the client reads. There is no other buffering.
 ///
 /// `@unchecked Sendable`: used on its server's loop only, which is checked.
 @safe package final class ResponseWriter: @unchecked Sendable {
-    /// Nil once the request has ended.
+    /// The request that is being answered. Nil once it has ended.
     private var request: Request?
     private let byteCount: Int?
     private var byteCountWritten = 0
@@ -67,7 +67,7 @@ package import World
     nonisolated(nonsending) private func write(_ source: Source, byteCount: Int) async throws {
         guard let request else { throw reason }
         request.loop.checkIsolated()
-        precondition(pending == nil && end == .open, "an answer has one writer at a time")
+        precondition(pending == nil && end == .open, "a response has one writer at a time")
         guard byteCount > 0 else { return }
         byteCountWritten += byteCount
         if let promised = self.byteCount, byteCountWritten > promised {
@@ -98,7 +98,7 @@ package import World
         end = .failed
         guard let request, let connection = request.connection else { return }
         if !(error is ConnectionError), !(error is CancellationError) {
-            connection.report(request, "the answer broke off: \(error)")
+            connection.report(request, "the response was aborted: \(error)")
         }
         connection.bodyToSendIsReady()
     }

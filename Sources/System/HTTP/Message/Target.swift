@@ -19,21 +19,22 @@ package struct Target: Equatable, Sendable {
     }
 
     /// The decoded path segments. Empty segments, as at the end of `/dav/folder/`, are left out.
-    /// `.` and `..` are refused, to prevent path traversal.
+    /// `.` and `..` are rejected, to prevent path traversal.
     package func names() throws(HTTPError) -> [String] {
         var names: [String] = []
         for part in path.split(separator: "/") {
             let name = try decoded(part)
             if name == "." || name == ".." {
                 throw .badRequest(
-                    "bad_path", "the path has the name \(name) in it; send it resolved")
+                    "bad_path", "the path contains the segment \(name); send a normalized path")
             }
             names.append(name)
         }
         return names
     }
 
-    /// The value of the first item of that name in the query; empty for one without `=`.
+    /// The value of the first query parameter with that name. It is empty if the parameter has no
+    /// `=`.
     package func queryItem(_ name: String) throws(HTTPError) -> String? {
         for item in (query ?? "").split(separator: "&") {
             let parts = item.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)

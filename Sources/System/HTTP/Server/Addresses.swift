@@ -34,7 +34,7 @@ internal import World
 
 extension Endpoint {
     @safe init(_ address: UnsafePointer<sockaddr>) {
-        // Large enough for the longest numeric address and port.
+        // The buffers are large enough for the longest numeric address and port.
         var host = [CChar](repeating: 0, count: 64)
         var service = [CChar](repeating: 0, count: 8)
         let isV6 = unsafe Int32(address.pointee.sa_family) == AF_INET6

@@ -1,8 +1,8 @@
 internal import CMicroHTTPD
 
-/// A server's certificate with the chain above it, and its private key.
+/// A server's certificate with its chain, and its private key.
 ///
-/// `@unchecked Sendable`: not changed after it is made.
+/// `@unchecked Sendable`: it is immutable after `init`.
 @safe package final class Certificate: @unchecked Sendable {
     package enum Failure: Error, Equatable, CustomStringConvertible {
         case chain(reason: String)
@@ -13,7 +13,7 @@ internal import CMicroHTTPD
             switch self {
             case .chain(let reason): "the certificate chain can't be read as PEM: \(reason)"
             case .key(let reason): "the private key can't be read as PEM: \(reason)"
-            case .keyOfOther: "the private key is not that of the first certificate in the chain"
+            case .keyOfOther: "the private key does not match the first certificate in the chain"
             }
         }
     }
@@ -79,7 +79,7 @@ internal import CMicroHTTPD
         return oursCount == theirsCount && ours == theirs
     }
 
-    /// For gnutls' callback, which keeps the pointers for the length of one handshake.
+    /// Passes the certificate to GnuTLS's callback, which keeps the pointers for one handshake.
     func show(
         _ chain: UnsafeMutablePointer<UnsafeMutablePointer<gnutls_pcert_st>?>,
         _ count: UnsafeMutablePointer<UInt32>, _ key: UnsafeMutablePointer<gnutls_privkey_t?>

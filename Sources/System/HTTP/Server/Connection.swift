@@ -5,15 +5,15 @@ internal import World
 
 /// One connection to a client, from accepting it until it is closed or becomes a WebSocket.
 ///
-/// libmicrohttpd holds it (one retain, in the connection's socket context) from its first to its
+/// libmicrohttpd retains it (one retain, in the connection's socket context) from its first to its
 /// last notification; the server's list is for checking deadlines. libmicrohttpd asks for the next
 /// step again whenever something changed. So the request's state (`Request.Phase`) decides what
 /// happens, and not the caller.
 ///
 /// Invariants:
 /// 1. The connection is suspended exactly while libmicrohttpd's callbacks could make no progress.
-///    That is, a body has no reader, a complete request has no answer, or a started answer has no
-///    bytes.
+///    That is, a body has no reader, a complete request has no response, or a started response has
+///    no bytes.
 /// 2. `deadline` is set exactly while the server waits for the client.
 ///
 /// `@unchecked Sendable`: used on the server's loop only.
@@ -22,10 +22,10 @@ internal import World
     let address: AddressKey
     /// The connection's index in the server's list.
     var position = 0
-    /// On the same clock as the server's `now`.
+    /// The time by which the client must make progress, on the same clock as the server's `now`.
     private(set) var deadline: UInt64
     private(set) var isSuspended = false
-    /// The connection ends at libmicrohttpd's next callback.
+    /// Whether the connection will close at libmicrohttpd's next callback.
     private(set) var isEnding = false
     private(set) var request: Request?
     /// After the upgrade, the WebSocket is counted as open instead of the connection.
@@ -131,8 +131,8 @@ internal import World
             if request.byteCountDeclared ?? 0 > request.byteCountBodyMax {
                 throw HTTPError.bodyTooLarge(byteCountMax: request.byteCountBodyMax)
             }
-            // Without a body the request is complete, and libmicrohttpd asks again at once; an
-            // answer given now would end the connection.
+            // Without a body the request is complete, and libmicrohttpd calls again at once. A
+            // response sent now would close the connection.
             request.phase = request.hasBody ? .head : .complete
             server.ask(request)
             return request.hasBody ? proceed(request) : true
@@ -142,7 +142,7 @@ internal import World
             refusal = .internalError
         }
         server.report(.requestRefused(code: refusal.code))
-        // After a refused header, the following bytes can't be trusted to be a request.
+        // After a rejected header, the following bytes can't be trusted to be a request.
         if request == nil { return answerOutOfTurn(refusal.response) }
         request?.answer = refusal.response
         return proceed(request!)
@@ -195,7 +195,7 @@ internal import World
         return true
     }
 
-    // MARK: What handlers cause
+    // MARK: Handler events
 
     func answerIsReady() {
         resume()
@@ -226,7 +226,7 @@ internal import World
         return HTTPError.internalError.response
     }
 
-    // MARK: Answer
+    // MARK: Response
 
     private func give(_ answer: Response, to request: Request) -> Bool {
         request.answer = nil
@@ -250,7 +250,7 @@ internal import World
         return unsafe MHD_queue_response(handle, UInt32(answer.status), native) == .YES
     }
 
-    /// A body up to this size is copied into the answer. A larger one is streamed as the client
+    /// A body up to this size is copied into the response. A larger one is streamed as the client
     /// reads.
     static let byteCountCopiedMax = 16 << 10
     private static let byteCountBlock = 64 << 10
@@ -268,7 +268,7 @@ internal import World
         case .bytes(let bytes):
             return unsafe makeResponse(request.stream(bytes), byteCount: bytes.count)
         case .stream(let byteCount, _):
-            // The task has made the writer, except for HEAD, which has nothing to write.
+            // The task has created the writer, except for HEAD, which has nothing to write.
             let writer = request.writer ?? request.stream(byteCount: byteCount)
             return unsafe makeResponse(writer, byteCount: byteCount)
         case .webSocket(let upgrade):
@@ -280,7 +280,7 @@ internal import World
         }
     }
 
-    /// The response holds the writer until libmicrohttpd lets go of it.
+    /// The response retains the writer until libmicrohttpd releases it.
     private func makeResponse(_ writer: ResponseWriter, byteCount: Int?) -> OpaquePointer? {
         let held = unsafe Unmanaged.passRetained(writer)
         let native = unsafe MHD_create_response_from_callback(
@@ -295,9 +295,9 @@ internal import World
         return unsafe native
     }
 
-    /// Answers at a point where libmicrohttpd accepts no answer: before the header is complete, or
-    /// in the middle of a body. Nothing was sent for this request yet, so the bytes can bypass
-    /// libmicrohttpd. The connection then ends. Returns false, for callbacks to pass on.
+    /// Responds at a point where libmicrohttpd accepts no response: before the header is complete,
+    /// or in the middle of a body. Nothing was sent for this request yet, so the bytes can bypass
+    /// libmicrohttpd. The connection then closes. Returns false, for callbacks to pass on.
     @discardableResult private func answerOutOfTurn(_ answer: Response) -> Bool {
         isEnding = true
         var body: [UInt8] = []
@@ -306,7 +306,7 @@ internal import World
         case .none: break
         case .bytes(let bytes) where bytes.count <= Self.byteCountCopiedMax: body = bytes
         case .bytes, .stream, .webSocket:
-            // Too large to send without waiting for the client to read.
+            // The body is too large to send without waiting for the client to read.
             answer = HTTPError.internalError.response
             body = HTTPError.internalError.body
         }
@@ -336,7 +336,7 @@ internal import World
         webSocket = server.open(upgrade, transport, address: address, extra: extra)
     }
 
-    // MARK: Turns
+    // MARK: Suspension and deadlines
 
     func suspend() {
         guard !isSuspended else { return }
@@ -367,7 +367,7 @@ internal import World
         deadline = server.now + server.limits.grace + server.limits.time(for: byteCount)
     }
 
-    /// The deadline has passed.
+    /// Disconnects a client that has missed its deadline.
     func clientIsTooSlow() {
         let slowness: ServerEvent.Slowness
         switch request?.phase {
@@ -427,7 +427,8 @@ internal import World
         pollfd(fd: descriptor, events: Int16(pollPeerHungUp), revents: 0)
     }
 
-    /// The request is over; all of its answer was sent, or the connection is ending.
+    /// Called when the request has finished: the whole response was sent, or the connection is
+    /// closing.
     func requestEnded(isAnswered: Bool) {
         hasLine = false
         isFresh = false

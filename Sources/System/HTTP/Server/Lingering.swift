@@ -1,8 +1,8 @@
 internal import Glibc
 internal import Platform
 
-/// A socket that libmicrohttpd is done with. It stays open until the client has read its answer and
-/// hung up, or until a timeout. Incoming bytes are discarded.
+/// A socket that libmicrohttpd is done with. It stays open until the client has read its response
+/// and hung up, or until a timeout. Incoming bytes are discarded.
 ///
 /// `@unchecked Sendable`: used on the server's loop only.
 final class Lingering: @unchecked Sendable {
@@ -12,7 +12,7 @@ final class Lingering: @unchecked Sendable {
     private var watch: DescriptorWatch?
     private var byteCountLeft = 16 << 20
 
-    /// Takes the descriptor over.
+    /// Takes ownership of the descriptor.
     init(_ descriptor: Int32, server: Server, until: UInt64) {
         self.descriptor = descriptor
         self.server = server
@@ -39,7 +39,7 @@ final class Lingering: @unchecked Sendable {
             receiveFlags)
         if count < 0, errno == EAGAIN || errno == EINTR { return }
         byteCountLeft -= max(count, 0)
-        // The next sweep closes it.
+        // The server's next deadline check closes the socket.
         if count <= 0 || byteCountLeft <= 0 { watch = nil }
     }
 }

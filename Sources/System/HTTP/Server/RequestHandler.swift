@@ -3,12 +3,12 @@ import Platform
 /// An actor that answers a server's requests. It is pinned to the server's loop, so that calling it
 /// needs no thread switch.
 package protocol RequestHandler: Actor {
-    /// The fast path for cheap answers, called before any body is read. Its response is sent at
+    /// The fast path for cheap responses, called before any body is read. Its response is sent at
     /// once, without a task. Nil passes the request on to `respond`.
     func answer(_ request: Request) throws -> Response?
 
-    /// Runs in a task that is cancelled when the client goes away. An `HTTPError` that it throws
-    /// is the answer; any other error is answered 500 and reported.
+    /// Handles a request in a task, which is cancelled when the client disconnects. A thrown
+    /// `HTTPError` becomes the response. Any other error is reported, and results in status 500.
     func respond(to request: Request) async throws -> Response
 }
 

@@ -6,7 +6,7 @@ package import World
 /// The HTTP/1.1 server: libmicrohttpd's protocol engine on one of our event loops.
 ///
 /// To use it: `start`, then `stop(within:)` before the loop is stopped and the last reference is
-/// gone. Several servers may share a port, one to a loop (`sharesPort`).
+/// gone. Several servers may share a port, one per loop (`sharesPort`).
 ///
 /// libmicrohttpd has no thread of its own here: its epoll descriptor is watched by the loop, and
 /// `MHD_run` does one round whenever that is readable. All of this module runs on that one thread.
@@ -18,14 +18,14 @@ package import World
 /// 3. Input is read only when a consumer is ready for it. There is no queue that a client could
 ///    fill.
 ///
-/// `@unchecked Sendable`: used on the loop only, which every method checks or hops to.
+/// `@unchecked Sendable`: used on the loop only, which every method checks or switches to.
 @safe package final class Server: @unchecked Sendable {
     package let loop: EventLoop
     package let settings: ServerSettings
     /// The listening address, with the port that was actually bound.
     package let endpoint: Endpoint
 
-    /// Nanoseconds of the loop's clock when the present round began (2).
+    /// The loop's clock at the start of the current round, in nanoseconds (invariant 2).
     private(set) var now: UInt64
     let limits: Limits
     private(set) var isStopping = false
@@ -105,7 +105,7 @@ package import World
     }
 
     deinit {
-        precondition(unsafe daemon == nil, "stop a server before letting go of it")
+        precondition(unsafe daemon == nil, "stop a server before releasing it")
         unsafe scratch.deallocate()
         unsafe log.deallocate()
     }
@@ -126,7 +126,7 @@ package import World
                 to: daemon_log(
                     context: Unmanaged.passUnretained(self).toOpaque(), note: Self.note))
             var arguments = unsafe daemon_arguments()
-            unsafe arguments.context = Unmanaged.passUnretained(self).toOpaque()  // (1)
+            unsafe arguments.context = Unmanaged.passUnretained(self).toOpaque()  // invariant 1
             unsafe arguments.handle = Self.step
             unsafe arguments.request_line = Self.requestLine
             unsafe arguments.completed = Self.completed
@@ -144,7 +144,7 @@ package import World
         guard let daemon = unsafe daemon else {
             let code = errno
             close(listener)
-            return .other(code: code, reason: "libmicrohttpd does not start")
+            return .other(code: code, reason: "libmicrohttpd failed to start")
         }
         let watch = unsafe DescriptorWatch(
             descriptor: daemon_epoll_descriptor(daemon), on: loop
@@ -183,7 +183,7 @@ package import World
         }
     }
 
-    // MARK: Callbacks. All come on the loop, from within `MHD_run` or `MHD_stop_daemon`.
+    // MARK: Callbacks. All run on the loop, inside `MHD_run` or `MHD_stop_daemon`.
 
     private static func server(_ context: UnsafeMutableRawPointer?) -> Server {
         unsafe Unmanaged<Server>.fromOpaque(context!).takeUnretainedValue()
@@ -214,7 +214,7 @@ package import World
         ) -> UnsafeMutableRawPointer? = { _, line, handle in
             guard let connection = unsafe connection(handle) else { return nil }
             unsafe connection.receive(line: line!)
-            // Becomes the context of the request, and saves `step` a look-up.
+            // The result becomes the request's context, which saves `step` a lookup.
             return unsafe Unmanaged.passUnretained(connection).toOpaque()
         }
 
@@ -350,7 +350,7 @@ package import World
         socket.position = webSockets.count
         webSockets.append(socket)
         report(.webSocketOpened)
-        // Its handler is called from outside of libmicrohttpd.
+        // Defer the start, so that the socket's handler isn't called from within libmicrohttpd.
         loop.run { socket.start(extra: extra) }
         return socket
     }
@@ -400,7 +400,7 @@ package import World
     }
 
     /// Keeps the socket open for a client that is still sending. The kernel answers bytes for a
-    /// closed socket with a reset, which would make the client lose its answer.
+    /// closed socket with a reset, which would make the client lose its response.
     func linger(_ descriptor: Int32) {
         guard lingering.count < 256, !isStopping else { return }
         let copy = fcntl(descriptor, F_DUPFD_CLOEXEC, 0)
@@ -425,7 +425,7 @@ package import World
         }
     }
 
-    // MARK: Stop
+    // MARK: Shutdown
 
     /// Stops accepting connections, lets requests finish, and closes WebSockets with code 1001.
     /// Anything still open after `time` is aborted. Handlers of aborted requests are cancelled and
@@ -444,7 +444,7 @@ package import World
         unsafe MHD_quiesce_daemon(daemon)
         close(listener)
         for connection in connections where connection.request == nil { connection.end(.stopping) }
-        for socket in webSockets { socket.close(.goingAway, reason: "the server stops") }
+        for socket in webSockets { socket.close(.goingAway, reason: "the server is stopping") }
         lingering.removeAll()
         stopTimer = loop.makeTimer { [unowned self] in breakOff() }
         stopTimer?.arm(after: time)

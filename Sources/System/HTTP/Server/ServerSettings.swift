@@ -1,26 +1,27 @@
 /// A server's limits. A client that exceeds one gets an error response or, if that is impossible,
 /// is disconnected. A `ServerEvent` reports it.
 package struct ServerSettings: Sendable {
-    /// Further connections are answered 503 and closed.
+    /// The limit on concurrent connections. Further connections get status 503 and are closed.
     package var connectionCountMax = 16_384
-    /// From one IPv4 address, or one IPv6 network of 64 bits. Leaves room for many users behind
-    /// one proxy.
+    /// The limit on connections from one IPv4 address or IPv6 /64 network. It allows for many users
+    /// behind one proxy.
     package var connectionCountPerAddressMax = 4_096
-    /// Requests that asynchronous handlers are working on; further ones are answered 503.
+    /// The limit on requests in asynchronous handlers. Further requests get status 503.
     package var requestCountMax = 4_096
-    /// The limit for request line and fields. More is answered 431. At most half of
-    /// `byteCountConnection`.
+    /// The size limit of the request line and header fields; a larger header gets status 431. It
+    /// must be at most half of `byteCountConnection`.
     package var byteCountHeaderMax = 16 << 10
-    /// A body that is declared or found to be larger is answered 413. Bodies are streamed, so this
+    /// A body that is declared or found to be larger gets status 413. Bodies are streamed, so this
     /// limits the size of a request, not memory.
     package var byteCountBodyMax = 64 << 30
-    /// From accepting a connection to the end of its first header, TLS handshake included, and
-    /// from a later request's first line to the end of its header.
+    /// The time limit for a request's header. For the first request it counts from accepting the
+    /// connection, including the TLS handshake. For later requests it counts from the request line.
     package var headerTimeout: Duration = .seconds(10)
-    /// From the end of one answer to the header of the next request.
+    /// The time limit from the end of one response to the header of the next request.
     package var idleTimeout: Duration = .seconds(75)
-    /// Bytes per second. A client that sends or reads more slowly is disconnected, if the server is
-    /// waiting only for it. `rateGrace` is how far the client may fall behind.
+    /// The minimum transfer rate, in bytes per second. A client that sends or reads more slowly is
+    /// disconnected, if the server is waiting only for it. `rateGrace` is how far the client may
+    /// fall behind.
     package var byteRateMin = 1024
     package var rateGrace: Duration = .seconds(10)
     /// The buffer of each connection, for the header and for body bytes that were read ahead. Above
@@ -50,7 +51,7 @@ package struct ServerSettings: Sendable {
 package enum ServerEvent: Sendable, Equatable {
     case connectionAccepted
     case connectionRefused(code: String)
-    /// Answered by the server itself.
+    /// The server itself rejected the request.
     case requestRefused(code: String)
     /// The client was disconnected for being too slow in this phase.
     case clientTooSlow(Slowness)

@@ -2,7 +2,7 @@ internal import Glibc
 package import Platform
 package import World
 
-/// One open WebSocket. Held by its server until `webSocketClosed`, and holds its handler as long.
+/// An open WebSocket. Its server retains it, and it retains its handler, until `webSocketClosed`.
 ///
 /// `@unchecked Sendable`: used on its server's loop only, which is checked.
 @safe package final class WebSocket: @unchecked Sendable, WebSocketSessionDelegate {
@@ -15,7 +15,7 @@ package import World
     private let session: WebSocketSession
     private let transport: WebSocketTransport
     private var watch: DescriptorWatch?
-    /// Nil once the socket has closed.
+    /// The socket's handler. Nil once the socket has closed.
     private var handler: (any WebSocketHandler)?
     /// The server's time when the peer last sent a byte, and when it last accepted one.
     private var heard: UInt64
@@ -56,7 +56,7 @@ package import World
         flush()
     }
 
-    // MARK: What handlers call
+    // MARK: Public interface
 
     /// Queues the message, unless too much is unsent already or the socket is closing.
     package func send(_ text: String) -> WriteOutcome {
@@ -104,20 +104,20 @@ package import World
         flush()
     }
 
-    /// Ends now, and drops what is unsent. `webSocketClosed` follows.
+    /// Closes the socket at once, and drops unsent messages. `webSocketClosed` follows.
     package func abort() {
         loop.checkIsolated()
-        ended(.abnormal, "broken off")
+        ended(.abnormal, "aborted")
     }
 
-    // MARK: Bytes
+    // MARK: Socket I/O
 
     private func isReady(_ readiness: DescriptorWatch.Readiness) {
         if readiness.contains(.readable) { read() }
         flush()
     }
 
-    /// Reads at most a few pieces, so that a busy peer doesn't delay the others.
+    /// Reads at most a few buffers, so that a busy peer doesn't delay other connections.
     private func read() {
         for _ in 0..<4 {
             guard handler != nil, !isPaused else { return }
@@ -152,7 +152,8 @@ package import World
         handler?.webSocket(self, received: bytes)
     }
 
-    /// A peer that sends but doesn't read would make us queue answers without end.
+    /// Whether reading is paused. A peer that sends but doesn't read would otherwise make us queue
+    /// an unbounded number of replies.
     private var isPaused: Bool {
         session.byteCountUnsent >= server.settings.webSocket.byteCountHighMark
     }
@@ -193,9 +194,10 @@ package import World
         watch?.watch(for: interest)
     }
 
-    /// Our close frame is sent. If the peer's has arrived, the connection is over. A peer that
-    /// broke the protocol may still be sending; closing at once would discard our close frame. So
-    /// its bytes are read and dropped until it hangs up.
+    /// Continues the closing handshake after our close frame was sent. If the peer's close frame
+    /// has arrived, the connection is finished. A peer that broke the protocol may still be
+    /// sending; closing at once would discard our close frame. So its bytes are read and dropped
+    /// until it hangs up.
     private func goodbye() {
         if let received = session.closeReceived, session.isOver {
             return ended(received.code, received.reason)
@@ -217,11 +219,11 @@ package import World
             ended(session.closeSent ?? .abnormal, "the peer did not answer the close")
         } else if session.byteCountUnsent > 0, taken + nanoseconds(settings.sendTimeout) < now {
             server.report(.clientTooSlow(.webSocketReading))
-            ended(.abnormal, "the peer takes nothing")
+            ended(.abnormal, "the peer is not reading")
         } else if isPinged, heard + nanoseconds(settings.pingInterval + settings.pongTimeout) < now
         {
             server.report(.clientTooSlow(.webSocketPong))
-            ended(.abnormal, "the peer is silent")
+            ended(.abnormal, "the peer did not answer the ping")
         } else if !isPinged, heard + nanoseconds(settings.pingInterval) < now, session.isOpen {
             isPinged = session.ping()
             flush()

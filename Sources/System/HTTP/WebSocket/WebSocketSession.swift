@@ -6,8 +6,8 @@ package protocol WebSocketSessionDelegate: AnyObject {
     func session(received bytes: RawSpan)
 }
 
-/// The WebSocket protocol without a socket, as a server speaks it: bytes in, messages out, and the
-/// other way round. wslay does the frames.
+/// The server side of the WebSocket protocol, without I/O: it converts between bytes and messages.
+/// wslay handles the framing.
 ///
 /// To use it, pass input to `receive`. Then repeat `fillOutput`, sending from `output`, and `drop`
 /// until `output` stays empty. `isOver` says when nothing more is to be sent or received.
@@ -20,10 +20,10 @@ package protocol WebSocketSessionDelegate: AnyObject {
 ///    in the header, and fragments cost nothing extra.
 /// 3. `output` exceeds `byteCountOutputMax` by at most one header or short body.
 ///
-/// Not thread-safe. Has one owner.
+/// A session is not thread-safe, and has one owner.
 @safe package final class WebSocketSession {
     package static let byteCountOutputMax = 64 << 10
-    /// What a queued message costs beyond its bytes.
+    /// The memory overhead of a queued message.
     private static let byteCountOverhead = 128
 
     private let byteCountMessageMax: Int
@@ -62,7 +62,8 @@ package protocol WebSocketSessionDelegate: AnyObject {
         unsafe wslay_event_context_free(context)
     }
 
-    /// Whether an idle connection costs no more than this object.
+    /// Whether wslay's context is freed, so that the idle session uses no memory beyond this
+    /// object.
     package var isAtRest: Bool { unsafe context == nil }
 
     package var isOpen: Bool { !isClosing && closeReceived == nil }
@@ -80,11 +81,11 @@ package protocol WebSocketSessionDelegate: AnyObject {
         return output.count + queued + count * Self.byteCountOverhead
     }
 
-    // MARK: In
+    // MARK: Receiving
 
     package func receive(_ bytes: RawSpan, _ delegate: any WebSocketSessionDelegate) {
         guard isReadable, let context = unsafe makeContext() else { return }
-        precondition(!isReceiving, "a session is not given bytes while it gives messages")
+        precondition(!isReceiving, "receive must not be called from the delegate")
         isReceiving = true
         self.delegate = delegate
         unsafe bytes.withUnsafeBytes { bytes in
@@ -145,9 +146,9 @@ package protocol WebSocketSessionDelegate: AnyObject {
         )
     }
 
-    // MARK: Out
+    // MARK: Sending
 
-    /// Returns false once the session is closing.
+    /// Queues a text message. Returns false once the session is closing.
     package func send(_ text: String) -> Bool {
         var text = text
         return text.withUTF8 { unsafe send(WSLAY_TEXT_FRAME, UnsafeRawBufferPointer($0)) }
@@ -170,11 +171,12 @@ package protocol WebSocketSessionDelegate: AnyObject {
         return unsafe wslay_event_queue_msg(context, &message) == 0
     }
 
-    /// The peer's answer is `closeReceived`. Messages that are queued go first.
+    /// Starts the closing handshake, after the queued messages. The peer's reply appears in
+    /// `closeReceived`.
     package func close(_ code: WebSocketCloseCode, reason: String = "") {
         guard isOpen, unsafe makeContext() != nil else { return }
         isClosing = true
-        // A control frame has room for 125 bytes, two of them for the code.
+        // A control frame holds at most 125 bytes, two of them for the code.
         var bytes: [UInt8] = []
         for scalar in reason.unicodeScalars {
             let more = Array(String(scalar).utf8)
@@ -206,21 +208,21 @@ package protocol WebSocketSessionDelegate: AnyObject {
     /// Removes `count` bytes that were sent from the start of `output`.
     package func drop(_ count: Int) {
         if count == output.count {
-            // The memory goes too: an idle connection keeps none.
+            // Free the memory too, so that an idle connection holds none.
             output = []
         } else {
             output.removeFirst(count)
         }
     }
 
-    /// Nothing more will be sent, and further input is ignored.
+    /// Whether the session is finished: nothing more will be sent, and further input is ignored.
     package var isOver: Bool {
         closeSent != nil && output.isEmpty && (closeReceived != nil || !isReadable)
     }
 
     // MARK: wslay
 
-    /// Frees wslay's context if the session is idle (1).
+    /// Frees wslay's context if the session is idle (invariant 1).
     private func rest() {
         guard let context = unsafe context, !isReceiving, byteCountFed == byteCountFramed,
             !isInMessage, isOpen, closeSent == nil,
@@ -265,7 +267,7 @@ package protocol WebSocketSessionDelegate: AnyObject {
         send_callback: { wslay, bytes, count, _, context in
             let session = unsafe session(context)
             let room = max(byteCountOutputMax - session.output.count, 0)
-            // Headers and control frames' bodies are not cut.
+            // Headers and the bodies of control frames are never split.
             let taken = count <= 125 && room > 0 ? count : min(count, room)
             guard taken > 0 else {
                 unsafe wslay_event_set_error(wslay, WSLAY_ERR_WOULDBLOCK.rawValue)

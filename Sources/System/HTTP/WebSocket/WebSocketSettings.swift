@@ -1,10 +1,10 @@
 package struct WebSocketSettings: Sendable {
-    /// A longer message ends the WebSocket with 1009.
+    /// The size limit of a message. A longer message closes the WebSocket with code 1009.
     package var byteCountMessageMax = 1 << 20
-    /// With this many bytes unsent, sending asks for a pause. `webSocketDrained` ends the pause at
-    /// a quarter of this.
+    /// The high watermark: with this many bytes unsent, `send` asks the caller to pause.
+    /// `webSocketDrained` ends the pause at a quarter of this.
     package var byteCountHighMark = 256 << 10
-    /// With this many bytes unsent, sending is refused.
+    /// With this many bytes unsent, `send` rejects further messages.
     package var byteCountUnsentMax = 2 << 20
     /// A peer that is silent for this long gets a ping.
     package var pingInterval: Duration = .seconds(30)
@@ -18,7 +18,7 @@ package struct WebSocketSettings: Sendable {
     package init() {}
 }
 
-/// Why a WebSocket ended; RFC 6455, section 7.4.
+/// The reason why a WebSocket closed (RFC 6455, section 7.4).
 package struct WebSocketCloseCode: Hashable, Sendable, CustomStringConvertible {
     package let rawValue: UInt16
 
@@ -29,9 +29,9 @@ package struct WebSocketCloseCode: Hashable, Sendable, CustomStringConvertible {
     package static let normal = WebSocketCloseCode(1000)
     package static let goingAway = WebSocketCloseCode(1001)
     package static let protocolError = WebSocketCloseCode(1002)
-    /// The peer closed it and did not say why. Never sent.
+    /// The peer's close frame had no code. This code is never sent.
     package static let none = WebSocketCloseCode(1005)
-    /// The connection broke. Never sent.
+    /// The connection broke without a close frame. This code is never sent.
     package static let abnormal = WebSocketCloseCode(1006)
     package static let notUTF8 = WebSocketCloseCode(1007)
     package static let policyViolation = WebSocketCloseCode(1008)
@@ -41,13 +41,13 @@ package struct WebSocketCloseCode: Hashable, Sendable, CustomStringConvertible {
     package var description: String { "\(rawValue)" }
 }
 
-/// Called on the server's loop.
+/// Receives a WebSocket's events. All methods are called on the server's loop.
 package protocol WebSocketHandler: AnyObject, Sendable {
     func webSocketOpened(_ socket: WebSocket)
     func webSocket(_ socket: WebSocket, received text: String)
     func webSocket(_ socket: WebSocket, received bytes: RawSpan)
     /// Most of the unsent bytes have been sent, so a paused sender may continue.
     func webSocketDrained(_ socket: WebSocket)
-    /// The last call for this WebSocket.
+    /// The last callback for this WebSocket.
     func webSocketClosed(_ socket: WebSocket, _ code: WebSocketCloseCode, reason: String)
 }

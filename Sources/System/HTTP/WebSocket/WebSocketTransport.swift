@@ -2,14 +2,14 @@ internal import CMicroHTTPD
 internal import Glibc
 internal import Platform
 
-/// The descriptor below a WebSocket, and how to release it.
+/// Owns the file descriptor that carries a WebSocket.
 ///
 /// Without TLS it is a duplicate of the connection's socket. The upgrade is ended at once, so that
 /// libmicrohttpd frees the connection and closes the original. The duplicate stays open. With TLS
 /// it is one end of a socket pair, and libmicrohttpd translates between the other end and the
 /// connection.
 @safe final class WebSocketTransport {
-    /// Negative if no descriptor was available.
+    /// The socket's descriptor. Negative if no descriptor was available.
     let descriptor: Int32
     private var handle: OpaquePointer?
     private unowned let server: Server

@@ -1,12 +1,12 @@
 internal import CMicroHTTPD
 
-/// The answer that turns a connection into a WebSocket.
+/// The response body that upgrades a connection to a WebSocket.
 package struct WebSocketUpgrade {
     let handler: any WebSocketHandler
 }
 
 extension Response {
-    /// Accepts a WebSocket, or throws the answer that explains the failed handshake.
+    /// Accepts a WebSocket, or throws an error that explains the failed handshake.
     ///
     /// A browser lets any page open a WebSocket with the user's cookies, and names the page's
     /// origin in `Origin`. `isAllowed` checks that origin, if there is one. `protocols` are the
@@ -21,10 +21,10 @@ extension Response {
         else {
             throw HTTPError(
                 status: 426, code: "not_a_websocket",
-                message: "this is a WebSocket; open it with a GET that asks for an upgrade")
+                message: "this is a WebSocket endpoint; send a GET request with an upgrade")
         }
         guard request.header("Sec-WebSocket-Version") == "13" else {
-            throw .badRequest("websocket_version", "only version 13 of WebSocket is spoken here")
+            throw .badRequest("websocket_version", "only WebSocket version 13 is supported")
         }
         guard let key = request.header("Sec-WebSocket-Key"), key.utf8.count == 24,
             key.utf8.suffix(2).elementsEqual("==".utf8)
@@ -41,7 +41,7 @@ extension Response {
             guard let chosen = protocols.first(where: { has($0, in: asked) }) else {
                 throw .badRequest(
                     "websocket_protocol",
-                    "none of the protocols \(asked) is spoken here; there are: "
+                    "none of the protocols \(asked) is supported; available: "
                         + protocols.joined(separator: ", "))
             }
             headers.append(HeaderField("Sec-WebSocket-Protocol", chosen))
@@ -59,14 +59,15 @@ extension Response {
     }
 }
 
-/// RFC 6455, section 4.2.2. Not a secret: it shows that the server knows what a WebSocket is.
+/// Computes `Sec-WebSocket-Accept` (RFC 6455, section 4.2.2). The value isn't secret: it only
+/// proves that the server understands WebSockets.
 func acceptance(of key: String) -> String {
     let text = Array((key + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11").utf8)
     var digest = [UInt8](repeating: 0, count: 20)
     let code = unsafe text.withUnsafeBytes { text in
         unsafe gnutls_hash_fast(GNUTLS_DIG_SHA1, text.baseAddress, text.count, &digest)
     }
-    precondition(code == 0, "gnutls always has SHA-1 for other uses than signatures")
+    precondition(code == 0, "GnuTLS provides SHA-1 for uses other than signatures")
     return base64(digest)
 }
 

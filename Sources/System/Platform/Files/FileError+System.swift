@@ -2,7 +2,7 @@ internal import Glibc
 internal import World
 
 extension FileError {
-    /// The error a system call has just reported for `path`.
+    /// Creates the error for a failed system call on `path`, from its `errno`.
     package init(_ operation: String, _ path: String, code: Int32) {
         self.init(
             kind: Kind(code: code), operation: operation, path: path, reason: systemReason(code))
@@ -18,7 +18,8 @@ extension FileError.Kind {
         // EFBIG comes from a limit (`ulimit -f`), and is treated like a full disk.
         case ENOSPC, EDQUOT, EFBIG: self = .full
         case EIO, ENXIO, ENODEV: self = .inputOutput
-        // The kernel's "needs cleaning" and "bad message": checksums of ext4, XFS and Btrfs.
+        // "Needs cleaning" and "bad message": ext4, XFS and Btrfs report checksum failures this
+        // way.
         case EUCLEAN, EBADMSG: self = .corrupt
         case EMFILE, ENFILE: self = .tooManyOpenFiles
         case EISDIR: self = .isFolder

@@ -6,7 +6,7 @@ package import World
 package enum SmallFile {
     private static let byteCountMax = 1 << 20
 
-    /// Reads the file at an absolute or relative path. Blocks.
+    /// Reads the file at an absolute or relative path. This call blocks.
     package static func text(at path: String) throws(FileError) -> String {
         checkMayBlock()
         guard let file = unsafe fopen(path, "re") else {
@@ -22,8 +22,8 @@ package enum SmallFile {
         return String(decoding: bytes[..<count], as: UTF8.self)
     }
 
-    /// Replaces the content of a file, completely or not at all. Only its owner can read the file,
-    /// unless `isForAll`. Durable when this returns. Blocks.
+    /// Atomically replaces the content of a file. Only its owner can read the file, unless
+    /// `isForAll`. This call blocks until the file is durable.
     package static func write(
         _ text: String, to path: String, isForAll: Bool = false
     ) throws(FileError) {
@@ -58,7 +58,7 @@ package enum SmallFile {
     }
 
     /// Renames a file or folder, possibly into another folder. Only the source folder is synced.
-    /// Blocks.
+    /// This call blocks.
     package static func rename(_ path: String, to new: String) throws(FileError) {
         checkMayBlock()
         guard unsafe Glibc.rename(path, new) == 0 else {
@@ -67,15 +67,16 @@ package enum SmallFile {
         try sync(folderOf: path)
     }
 
-    /// The names in a folder, sorted. Blocks.
+    /// Returns the sorted names in a folder. This call blocks.
     package static func names(in folder: String) throws(FileError) -> [String] {
         try SystemFiles(root: folder).list(".")
     }
 
-    /// Makes a folder if it doesn't exist. Only its owner can enter it, unless `isForAll`. Blocks.
+    /// Creates a folder if it doesn't exist. Only its owner can enter it, unless `isForAll`. This
+    /// call blocks.
     package static func makeFolder(_ path: String, isForAll: Bool = false) throws(FileError) {
         guard unsafe mkdir(path, isForAll ? 0o755 : 0o700) == 0 || errno == EEXIST else {
-            throw FileError("make folder", path, code: errno)
+            throw FileError("create the folder", path, code: errno)
         }
     }
 }

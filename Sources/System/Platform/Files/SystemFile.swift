@@ -2,10 +2,10 @@ internal import CLinux
 internal import Glibc
 internal import World
 
-/// One open file.
+/// An open file of the operating system.
 ///
-/// `Sendable` because the descriptor never changes and the kernel serialises; the buffers belong
-/// to the caller while a call lasts.
+/// `Sendable` because the descriptor never changes and the kernel serialises access. The caller
+/// owns the buffers for the duration of a call.
 final class SystemFile: File {
     /// The most buffers that one system call gathers: the kernel's UIO_MAXIOV.
     private static let bufferCountMax = 1024
@@ -112,7 +112,7 @@ final class SystemFile: File {
 
     func byteCount() throws(FileError) -> Int {
         checkMayBlock()
-        return Int(try status("ask for the size of").st_size)
+        return Int(try status("get the size of").st_size)
     }
 
     func truncate(byteCount: Int) throws(FileError) {

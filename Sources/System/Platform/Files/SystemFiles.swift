@@ -2,15 +2,15 @@ internal import CLinux
 internal import Glibc
 package import World
 
-/// A folder of the operating system as a `FileSystem`. Nothing outside the folder can be named:
-/// absolute paths and `..` are refused. Symbolic links are followed, so that an operator can put a
-/// part of the data on another disk.
+/// A folder of the operating system as a `FileSystem`. Paths can't escape the folder: absolute
+/// paths and `..` are rejected. Symbolic links are followed, so that an operator can put a part of
+/// the data on another disk.
 package final class SystemFiles: FileSystem {
     /// The path shown in error messages.
     private let root: String
     private let descriptor: Int32
 
-    /// Opens a folder that exists.
+    /// Opens an existing folder.
     package init(root: String) throws(FileError) {
         _ = fileSizeSignalsAreIgnored
         let (descriptor, code) = uninterrupted {
@@ -38,7 +38,7 @@ package final class SystemFiles: FileSystem {
             // Some file systems (tmpfs, overlays) don't support direct access. The same reads and
             // writes then go through the page cache.
             guard code == EINVAL else { throw FileError("open", full, code: code) }
-            flags &= ~O_EXCL  // the attempt may have made the file
+            flags &= ~O_EXCL  // the failed attempt may have created the file
         }
         let (file, code) = openOnce(path, flags)
         guard file >= 0 else { throw FileError("open", full, code: code) }
@@ -50,8 +50,8 @@ package final class SystemFiles: FileSystem {
     }
 
     package func makeFolder(_ path: String) throws(FileError) {
-        try check(path, "make the folder")
-        try done("make the folder", path) { unsafe mkdirat(descriptor, path, 0o700) }
+        try check(path, "create the folder")
+        try done("create the folder", path) { unsafe mkdirat(descriptor, path, 0o700) }
     }
 
     package func list(_ folder: String) throws(FileError) -> [String] {
@@ -81,7 +81,7 @@ package final class SystemFiles: FileSystem {
     package func rename(_ source: String, to target: String) throws(FileError) {
         try check(source, "rename")
         try check(target, "rename to")
-        try done("rename to \(fullPath(target)) what is", source) {
+        try done("replace \(fullPath(target)) by renaming", source) {
             unsafe renameat(descriptor, source, descriptor, target)
         }
     }
@@ -106,8 +106,8 @@ package final class SystemFiles: FileSystem {
         checkMayBlock()
         var numbers = statvfs()
         let (result, code) = uninterrupted { unsafe fstatvfs(descriptor, &numbers) }
-        guard result == 0 else { throw FileError("ask for free space of", root, code: code) }
-        // Not `f_bfree`, which includes the blocks reserved for root.
+        guard result == 0 else { throw FileError("get the free space of", root, code: code) }
+        // Use `f_bavail`, because `f_bfree` includes the blocks reserved for root.
         return Int(numbers.f_bavail) * Int(numbers.f_frsize)
     }
 
@@ -147,10 +147,10 @@ package final class SystemFiles: FileSystem {
 /// File operations block, so using them on a loop that serves connections is a bug. This check
 /// finds it without a slow disk.
 func checkMayBlock() {
-    precondition(EventLoop.current?.mayBlock ?? true, "files are for lanes that may block")
+    precondition(EventLoop.current?.mayBlock ?? true, "file operations need a blocking lane")
 }
 
-/// Makes exceeding the file size limit an error, instead of a signal that ends the process.
+/// Makes exceeding the file size limit an error, instead of a signal that kills the process.
 private let fileSizeSignalsAreIgnored: Void = {
     signal(SIGXFSZ, SIG_IGN)
 }()

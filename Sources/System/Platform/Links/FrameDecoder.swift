@@ -1,11 +1,11 @@
-/// Splits the bytes of a message link into messages. Does no I/O.
+/// Splits the bytes of a message connection into messages. Does no I/O.
 ///
-/// A link begins, in each direction, with a preface of eight bytes, and frames follow. Version 1,
-/// numbers little-endian:
+/// Each direction of a connection begins with an eight-byte preface, and frames follow. This is
+/// version 1, with little-endian numbers:
 ///
 ///     preface   0  4  "cair"
 ///               4  2  version
-///               6  2  zero, for later
+///               6  2  reserved, zero
 ///     frame     0  4  byte count of the message, 0 to `byteCountMessageMax`
 ///               4  n  the message
 ///
@@ -25,7 +25,7 @@ package struct FrameDecoder: Sendable {
     package static let byteCountHeader = 4
 
     package let byteCountMessageMax: Int
-    /// The other side speaks our protocol and version.
+    /// Whether the peer's preface has arrived, with our protocol and version.
     package private(set) var hasPreface = false
     private var failure: FrameError?
     /// The start of an incomplete preface or frame.
@@ -73,7 +73,8 @@ package struct FrameDecoder: Sendable {
                 guard take(unit, show) else { return }
                 continue
             }
-            // The unit is in pieces. First collect enough bytes to know its size, then the rest.
+            // The preface or frame arrives in pieces. First collect enough bytes to know its size,
+            // then the rest.
             let goal = try unsafe byteCountOfUnit(pending.span.bytes) ?? byteCountStart
             let step = min(goal - pending.count, rest.byteCount)
             unsafe rest.extracting(first: step).withUnsafeBytes {
@@ -137,7 +138,8 @@ package struct FrameDecoder: Sendable {
     }
 }
 
-/// Why a link's bytes can't be decoded. The link has to end, because the next frame can't be found.
+/// The reason why a connection's bytes can't be decoded. The connection has to close, because the
+/// next frame can't be found.
 package enum FrameError: Error, Equatable, Sendable, CustomStringConvertible {
     case notOurs
     case otherVersion(UInt16)
@@ -149,7 +151,7 @@ package enum FrameError: Error, Equatable, Sendable, CustomStringConvertible {
         case .otherVersion(let version):
             "the peer speaks version \(version) of the protocol, not \(FrameDecoder.version)"
         case .tooLong(let byteCount, let byteCountMax):
-            "a message of \(byteCount) bytes, where \(byteCountMax) are allowed"
+            "a message of \(byteCount) bytes exceeds the limit of \(byteCountMax)"
         }
     }
 }

@@ -1,6 +1,6 @@
 package import World
 
-/// Message links over any stream network, real or simulated.
+/// Message connections over any stream network, real or simulated.
 package final class LinkNetwork: MessageNetwork {
     typealias Accept = @Sendable (any MessageLink) -> (any LinkHandler)?
     typealias Refused = @Sendable (Endpoint, NetworkError) -> Void
@@ -43,7 +43,7 @@ package final class LinkNetwork: MessageNetwork {
 }
 
 extension LinkSettings {
-    /// Stream settings under which an empty link has room for any message of an allowed size.
+    /// Stream settings whose empty send buffer can hold any message of an allowed size.
     fileprivate var streamWithRoom: StreamSettings {
         var stream = stream
         stream.byteCountUnsentMax = max(

@@ -1,15 +1,17 @@
 internal import World
 
-/// A message link over a byte stream. `FrameDecoder` describes the wire format.
+/// A message connection over a byte stream. `FrameDecoder` describes the wire format.
 ///
-/// Each side sends its preface as soon as the stream is open. The link is open when the peer's
-/// preface has arrived. Under TLS 1.3 a client finishes its handshake before the server checks its
-/// certificate. So only the preface tells the client that it was accepted.
+/// Each side sends its preface as soon as the stream is open. The connection is open when the
+/// peer's preface has arrived. Under TLS 1.3 a client finishes its handshake before the server
+/// checks its certificate. So only the preface tells the client that it was accepted.
 ///
-/// The stream retains the link as its handler until it ends, which breaks the reference cycle.
+/// The stream retains the connection as its handler only until it closes, which breaks the
+/// reference cycle.
 /// `@unchecked Sendable` because everything happens on the stream's lane.
 final class StreamLink: MessageLink, StreamHandler, @unchecked Sendable {
-    /// Determines who is notified when the link opens or fails.
+    /// Whether the connection is outgoing or accepted. This determines which callback is notified
+    /// when it opens or fails.
     enum Origin {
         case asked(any LinkHandler)
         case accepted(
@@ -24,7 +26,7 @@ final class StreamLink: MessageLink, StreamHandler, @unchecked Sendable {
     private var decoder: FrameDecoder
     private var isOpen = false
     private var wasOpen = false
-    /// Why we ended the stream. The stream itself doesn't know the reason.
+    /// The reason why we aborted the stream. The stream itself doesn't know it.
     private var failure: NetworkError?
     private var timer: (any LaneTimer)?
 
@@ -39,12 +41,12 @@ final class StreamLink: MessageLink, StreamHandler, @unchecked Sendable {
         }
     }
 
-    /// Call this once, before any other method.
+    /// Attaches the stream. Call this once, before any other method.
     func use(_ stream: any ByteStream) {
         self.stream = stream
     }
 
-    // MARK: What the owner calls
+    // MARK: Public interface
 
     var peer: PeerName { stream?.peer ?? PeerName("") }
     var peerKey: [UInt8] { stream?.peerKey ?? [] }
@@ -57,8 +59,8 @@ final class StreamLink: MessageLink, StreamHandler, @unchecked Sendable {
         guard isOpen, let stream, byteCount <= settings.byteCountMessageMax,
             stream.hasRoom(for: FrameDecoder.byteCountHeader + byteCount)
         else { return .refused }
-        // There is room for all three parts. Only the end of the stream can refuse one of them, and
-        // it then refuses the rest too.
+        // There is space for all three parts. A write can only fail if the stream has closed, and
+        // then the remaining writes fail too.
         var outcome = unsafe stream.write(FrameDecoder.header(byteCount: byteCount).span.bytes)
         if head.byteCount > 0 { outcome = stream.write(head) }
         if body.byteCount > 0 { outcome = stream.write(body) }
@@ -75,7 +77,7 @@ final class StreamLink: MessageLink, StreamHandler, @unchecked Sendable {
         stream?.abort()
     }
 
-    // MARK: What the stream tells
+    // MARK: Stream callbacks
 
     func streamOpened(_ stream: any ByteStream) {
         timer?.arm(after: settings.stream.connectTimeout)

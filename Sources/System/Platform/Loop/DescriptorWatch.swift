@@ -1,13 +1,13 @@
 internal import CEvent
 
-/// Tells when a descriptor can be read or written. For libraries with descriptors of their own;
-/// streams and links use the loop directly.
+/// Calls back when a file descriptor is readable or writable. It is meant for libraries with their
+/// own descriptors; streams and message connections use the loop directly.
 ///
 /// Level-triggered: it fires in each round while the descriptor is ready. The owner closes the
-/// descriptor after releasing the watch. The watch keeps `fire`, which therefore must not hold the
-/// owner strongly.
+/// descriptor after releasing the watch. The watch retains `fire`, which therefore must not hold
+/// the owner strongly.
 ///
-/// `@unchecked Sendable`: made, changed and released on the loop's thread only.
+/// `@unchecked Sendable`: created, changed and released on the loop's thread only.
 @safe package final class DescriptorWatch: @unchecked Sendable {
     package struct Readiness: OptionSet, Sendable {
         package let rawValue: UInt8
@@ -22,7 +22,7 @@ internal import CEvent
     private let event: OpaquePointer
     private var interest: Readiness = []
 
-    /// Doesn't fire until `watch(for:)` selects the events.
+    /// The watch doesn't fire until `watch(for:)` selects the events.
     package init(
         descriptor: Int32, on loop: EventLoop, fire: @escaping @Sendable (Readiness) -> Void
     ) {
@@ -48,12 +48,12 @@ internal import CEvent
         var flags = EV_PERSIST
         if interest.contains(.readable) { flags |= EV_READ }
         if interest.contains(.writable) { flags |= EV_WRITE }
-        // The event keeps no reference: it is freed with the watch.
+        // The event doesn't retain the watch, because it is freed together with it.
         unsafe event_assign(
             event, loop.base, descriptor, Int16(flags), Self.callback,
             Unmanaged.passUnretained(self).toOpaque())
         let code = unsafe event_add(event, nil)
-        precondition(code == 0, "descriptor \(descriptor) is not one that can be watched")
+        precondition(code == 0, "descriptor \(descriptor) cannot be watched")
     }
 
     private static let callback: event_callback_fn = { _, flags, context in

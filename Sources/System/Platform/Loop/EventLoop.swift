@@ -8,7 +8,7 @@ package import World
 ///
 /// Actors name the loop as their executor. Calls between actors of one loop are plain function
 /// calls. Calls from other threads go through the inbox. C callbacks run on the loop's thread and
-/// enter an actor with `assumeIsolated`, which asks `isIsolatingCurrentContext` below.
+/// enter an actor with `assumeIsolated`, which calls `isIsolatingCurrentContext` below.
 ///
 /// 1. Only `inbox` and `wakeDescriptor` are used by other threads.
 /// 2. Jobs run in the order in which they were submitted.
@@ -23,7 +23,7 @@ package import World
 /// The loop is also a `TaskExecutor`. Tasks without that preference resume on the global pool after
 /// a continuation, and return to the loop with two thread switches.
 ///
-/// `@unchecked Sendable` because of (1).
+/// `@unchecked Sendable` because of invariant 1.
 @safe package final class EventLoop: Lane, @unchecked Sendable {
     package let name: String
     package let mayBlock: Bool
@@ -44,7 +44,7 @@ package import World
     /// Whether all tasks on this loop prefer it as their executor. They then move between its
     /// actors without being enqueued. A task without that preference would be enqueued each time.
     private let isPreferred: Bool
-    /// The thread has a low priority, and yields to other threads when processors are busy.
+    /// Whether the thread has a low priority, and yields to other threads when processors are busy.
     private let isBackground: Bool
     private let inbox = Mutex(Inbox())
     private let wakeDescriptor: Int32
@@ -63,7 +63,7 @@ package import World
     private var waiting: [SocketStream] = []
     private var served: [SocketStream] = []
 
-    /// Starts the thread. Fails only where the system refuses threads or descriptors.
+    /// Starts the thread. Fails only if the system is out of threads or descriptors.
     package init(
         name: String, mayBlock: Bool = false, isPreferred: Bool = false, isBackground: Bool = false,
         clock: any Clock = SystemClock.shared
@@ -113,7 +113,7 @@ package import World
         EventLoop.current === self
     }
 
-    /// How many loops can run at the same time.
+    /// The number of online CPU cores, and so of loops that can run in parallel.
     package static var coreCount: Int {
         max(1, Int(sysconf(Int32(_SC_NPROCESSORS_ONLN))))
     }
@@ -130,17 +130,18 @@ package import World
             defer { inbox.wantsWake = false }
             return inbox.wantsWake
         }
-        // (3) The loop's own thread needs no wake-up: it checks the inbox before it sleeps.
+        // Invariant 3: the loop's own thread needs no wake-up: it checks the inbox before it
+        // sleeps.
         if wakes && !isCurrent { eventfd_write(wakeDescriptor, 1) }
     }
 
-    // MARK: Life
+    // MARK: Lifecycle
 
-    /// Runs all submitted jobs, then ends the thread. Later jobs never run. Open connections on the
-    /// loop are dropped without a callback, so close them first. Must not be called on the loop
+    /// Runs all submitted jobs, then stops the thread. Later jobs never run. Open connections on
+    /// the loop are dropped without a callback, so close them first. Must not be called on the loop
     /// itself.
     package func stop() {
-        precondition(!isCurrent, "a loop can't wait for its own end")
+        precondition(!isCurrent, "a loop can't be stopped from its own thread")
         let mustWait = inbox.withLock { inbox in
             defer { inbox.isStopping = true }
             return !inbox.isStopping
@@ -192,13 +193,13 @@ package import World
             // Release the jobs only now, when no job is waiting: freeing their captures may take
             // long.
             jobs.removeAll(keepingCapacity: true)
-            // (3) From here on, the thread that adds a job has to wake the loop.
+            // Invariant 3: from here on, the thread that adds a job has to wake the loop.
             let mustWait = inbox.withLock { inbox in
                 inbox.wantsWake = inbox.jobs.isEmpty && waiting.isEmpty && !inbox.isStopping
                 return inbox.wantsWake
             }
             if hasSlept && !mustWait && !isStopping {
-                hasSlept = false  // (4)
+                hasSlept = false  // invariant 4: run a second round of jobs
                 continue
             }
             hasSlept = mustWait
@@ -231,7 +232,7 @@ package import World
         return isStopping
     }
 
-    /// Schedules the stream to be served at the end of the round (5).
+    /// Schedules the stream to be served at the end of the round (invariant 5).
     func serveSoon(_ stream: SocketStream) {
         guard !stream.isWaiting else { return }
         stream.isWaiting = true
@@ -251,13 +252,13 @@ package import World
     private static let currentKey: pthread_key_t = {
         var key = pthread_key_t()
         let code = unsafe pthread_key_create(&key, nil)
-        precondition(code == 0, "one key per process is always to be had")
+        precondition(code == 0, "cannot create a thread-local key")
         return key
     }()
 
-    // MARK: Residents
+    // MARK: Retained objects
 
-    /// Keeps `resident` until it is dismissed or the loop stops.
+    /// Retains `resident` until it is dismissed or the loop stops.
     func adopt(_ resident: any LoopResident) {
         residents[ObjectIdentifier(resident)] = resident
     }
@@ -281,7 +282,7 @@ package import World
         init(loop: EventLoop, fire: @escaping @Sendable () -> Void) {
             self.loop = loop
             self.fire = fire
-            // The event keeps no reference: it is freed with the timer.
+            // The event doesn't retain the timer, because it is freed together with it.
             unsafe event = event_new(
                 loop.base, -1, 0,
                 { _, _, context in
@@ -309,6 +310,6 @@ package import World
 
 /// An object that a loop keeps alive for its events.
 protocol LoopResident: AnyObject {
-    /// The last call on the loop: no event comes after it. Releases events and timers.
+    /// Called when the loop stops; no event follows. The object must release its events and timers.
     func loopStops()
 }

@@ -3,7 +3,7 @@
 @safe final class LoopBuffers: @unchecked Sendable {
     /// The size limit of one read. Larger reads gained nothing on loopback.
     static let byteCountInput = 128 << 10
-    /// The most that a TLS record holds.
+    /// The maximum payload of a TLS record.
     static let byteCountBlock = 16 << 10
     /// The number of blocks kept after a burst: 4 MiB.
     private static let spareCountMax = 256

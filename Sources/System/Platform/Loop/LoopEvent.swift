@@ -1,7 +1,7 @@
 internal import CEvent
 
-/// Interest in one descriptor, or none (-1), on a loop: calls back while the descriptor is ready,
-/// and once for each `activate`.
+/// A libevent event for one descriptor, or for none (-1). It calls back while the descriptor is
+/// ready, and once for each `activate`.
 ///
 /// The owner keeps `context` alive until the event is released, and releases the event on the
 /// loop's thread. Callbacks run on that thread too, so none can follow the release.
@@ -9,9 +9,9 @@ internal import CEvent
     typealias Callback = @convention(c) (Int32, Int16, UnsafeMutableRawPointer?) -> Void
 
     enum Interest {
-        /// Stays until removed.
+        /// Waits for readability. The event stays registered until it is removed.
         case reading
-        /// Ends when it calls back.
+        /// Waits for writability. The event fires only once.
         case writing
 
         fileprivate var flags: Int16 {
@@ -39,14 +39,14 @@ internal import CEvent
 
     func add() {
         let result = unsafe event_add(event, nil)
-        precondition(result == 0, "epoll refuses a descriptor that is open")
+        precondition(result == 0, "epoll rejected an open descriptor")
     }
 
     func remove() {
         unsafe event_del(event)
     }
 
-    /// Calls back in this round of the loop or the next, never from within this call.
+    /// Schedules the callback for this round of the loop or the next. It never runs synchronously.
     func activate() {
         unsafe event_active(event, Int32(EV_WRITE), 1)
     }

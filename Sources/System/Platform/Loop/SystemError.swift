@@ -7,7 +7,7 @@ func systemReason(_ code: Int32) -> String {
 }
 
 extension NetworkError {
-    /// For codes that need no address to be explained.
+    /// Maps an `errno` value to an error that needs no address in its message.
     static func system(_ code: Int32) -> NetworkError {
         switch code {
         case EMFILE, ENFILE: .tooManyOpenFiles
@@ -17,7 +17,7 @@ extension NetworkError {
     }
 }
 
-/// Makes writing to a closed socket an error, instead of a signal that ends the process.
+/// Makes writing to a closed socket an error, instead of a signal that kills the process.
 let brokenPipesAreIgnored: Void = {
     signal(SIGPIPE, SIG_IGN)
 }()

@@ -1,6 +1,6 @@
 internal import Glibc
 
-/// Open files and connections of this process.
+/// The limit on this process's file descriptors.
 package enum Descriptors {
     /// Raises the limit on open files. Shells and container runtimes set it low, and a node exits
     /// if it can't open a file.

@@ -1,15 +1,16 @@
 internal import Glibc
 package import World
 
-/// An exclusive lock on a folder. Other processes are refused while this object lives. The kernel
+/// An exclusive lock on a folder. Other processes can't take it while this object lives. The kernel
 /// releases the lock when the process ends for any reason.
 package final class FolderLock: Sendable {
     private let descriptor: Int32
 
-    /// Makes the folder if it is missing; its parent has to exist. Blocks.
+    /// Takes the lock. Creates the folder if it is missing; its parent has to exist. This call
+    /// blocks.
     package init(folder: String) throws(FileError) {
         if unsafe mkdir(folder, 0o700) != 0, errno != EEXIST {
-            throw FileError("make folder", folder, code: errno)
+            throw FileError("create the folder", folder, code: errno)
         }
         let path = folder + "/LOCK"
         descriptor = unsafe open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)

@@ -1,10 +1,10 @@
 internal import Glibc
 internal import World
 
-/// Another program that does a piece of work and ends.
+/// Runs an external program to completion.
 package enum HelperProcess {
     /// Returns the exit code, or nil if the program can't start, was killed, or took too long. The
-    /// program gets no environment and no input, and its output is dropped. Blocks.
+    /// program gets no environment and no input, and its output is discarded. This call blocks.
     package static func run(_ words: [String], within time: Duration) -> Int32? {
         checkMayBlock()
         var actions = unsafe posix_spawn_file_actions_t()
@@ -19,7 +19,8 @@ package enum HelperProcess {
             unsafe posix_spawn_file_actions_addopen(
                 &actions, descriptor, "/dev/null", descriptor == 0 ? O_RDONLY : O_WRONLY, 0)
         }
-        // A new process group, to kill its children as well. No signals are blocked.
+        // Start a new process group, so that the program's children can be killed too. No signals
+        // are blocked.
         var signals = sigset_t()
         unsafe sigemptyset(&signals)
         unsafe posix_spawnattr_setsigmask(&attributes, &signals)

@@ -8,10 +8,10 @@ package struct ProcessFigures: Sendable {
     package let threadCount: Int?
     package let descriptorCount: Int?
     package let descriptorCountMax: Int?
-    /// Seconds since 1970.
+    /// The process's start time, in seconds since 1970.
     package let startTime: Int?
 
-    /// Blocks, though never for long.
+    /// Reads the statistics from `/proc`. This call blocks briefly.
     package init() {
         // The name in parentheses may contain any character, so parse from its end.
         let stat = Self.text("/proc/self/stat")
@@ -50,7 +50,7 @@ package struct FolderRoom: Sendable {
     /// The space available to this process, without the part reserved for root.
     package let byteCountFree: Int
 
-    /// Returns nil if the space can't be determined. Blocks.
+    /// Returns nil if the space can't be determined. This call blocks.
     package init?(of folder: String) {
         var room = statvfs()
         guard unsafe statvfs(folder, &room) == 0 else { return nil }

@@ -1,10 +1,10 @@
 /// How much memory this process may use before it is killed. That is the machine's memory, or a
 /// lower limit of the process's cgroup or its ancestors.
 package struct ProcessMemory: Sendable {
-    /// Nil if nothing could be read.
+    /// The memory limit. Nil if no limit could be read.
     package let byteCountMax: Int?
 
-    /// Blocks, though never for long.
+    /// Reads the limits from `/proc` and the cgroup files. This call blocks briefly.
     package init() {
         self.init { try? SmallFile.text(at: $0) }
     }
@@ -12,11 +12,11 @@ package struct ProcessMemory: Sendable {
     /// `text` returns the content of the file at a path, or nil if there is no such file.
     package init(reading text: (String) -> String?) {
         var bounds: [Int] = []
-        // "MemTotal:       24684096 kB"
+        // The line looks like "MemTotal: 24684096 kB".
         let total = text("/proc/meminfo")?.split(separator: "\n")
             .first { $0.hasPrefix("MemTotal:") }?.split(separator: " ").dropFirst().first
         if let total, let count = Int(total) { bounds.append(count << 10) }
-        // "0::/path" of version 2, "4:cpu,memory:/path" of version 1.
+        // A line is "0::/path" in cgroup v2, and "4:cpu,memory:/path" in cgroup v1.
         for line in text("/proc/self/cgroup")?.split(separator: "\n") ?? [] {
             let parts = line.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
             guard parts.count == 3 else { continue }

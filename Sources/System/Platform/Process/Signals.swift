@@ -6,7 +6,7 @@ internal import Glibc
 /// one would be simpler, but the runtime parks the main thread with all signals unblocked.
 package enum Signals {
     package enum Request: Sendable {
-        /// SIGTERM or SIGINT.
+        /// SIGTERM or SIGINT: shut down.
         case stop
         /// SIGHUP: reload files that may have changed.
         case reload
@@ -16,14 +16,14 @@ package enum Signals {
     private static let pipe: (reading: Int32, writing: Int32) = {
         var ends: [Int32] = [-1, -1]
         let code = unsafe Glibc.pipe(&ends)
-        precondition(code == 0, "a process that just started has descriptors left")
+        precondition(code == 0, "cannot create the signal pipe")
         // The handler must not block. If the pipe is full, a further signal can be dropped.
         _ = fcntl(ends[1], F_SETFL, O_NONBLOCK)
         for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
         return (ends[0], ends[1])
     }()
 
-    /// Keeps these signals from ending the process, and delivers them to `next` instead.
+    /// Keeps these signals from killing the process, and delivers them to `next` instead.
     package static func hold() {
         _ = pipe
         for signal in [SIGTERM, SIGINT, SIGHUP] {

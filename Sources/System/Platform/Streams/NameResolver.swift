@@ -17,7 +17,7 @@ final class NameResolver: Sendable {
 
     private let table = Mutex(Table())
 
-    /// Calls `answer` on `lane`, later.
+    /// Resolves the endpoint, and calls `answer` asynchronously on `lane`.
     func lookUp(_ endpoint: Endpoint, on lane: EventLoop, answer: @escaping Answer) {
         let isFirst = table.withLock { table in
             table.waiting[endpoint, default: []].append((lane, answer))

@@ -1,7 +1,7 @@
 internal import Glibc
 
-/// Bytes that wait to be sent, in blocks that the loop's connections share. Small writes fill a
-/// block together, and so leave in one system call and one TLS record.
+/// A queue of unsent bytes, in blocks that the loop's connections share. Small writes fill a block
+/// together, and so are sent in one system call and one TLS record.
 @safe struct OutputQueue: ~Copyable {
     private let buffers: LoopBuffers
     private var blocks: [UnsafeMutableRawPointer] = unsafe []
@@ -77,7 +77,7 @@ internal import Glibc
         sentCount += 1
         head = 0
         if unsafe sentCount == blocks.count {
-            // An idle connection keeps only little.
+            // Free a large array, so that an idle connection holds little memory.
             unsafe blocks.removeAll(keepingCapacity: blocks.capacity <= 64)
             sentCount = 0
             tail = LoopBuffers.byteCountBlock

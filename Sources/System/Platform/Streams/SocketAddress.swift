@@ -1,7 +1,7 @@
 internal import Glibc
 internal import World
 
-/// An address and port as the kernel wants them, IPv4 or IPv6.
+/// An IPv4 or IPv6 address and port, in the kernel's format.
 @safe struct SocketAddress: Sendable {
     private var storage: sockaddr_storage
     private var byteCount: socklen_t
@@ -25,7 +25,7 @@ internal import World
         self.byteCount = byteCount
     }
 
-    /// All addresses of a name, in the order in which the system prefers them. Blocks.
+    /// Returns all addresses of a name, in the system's order of preference. This call blocks.
     static func lookUp(_ endpoint: Endpoint) throws(NetworkError) -> [SocketAddress] {
         try lookUp(endpoint, flags: AI_ADDRCONFIG)
     }

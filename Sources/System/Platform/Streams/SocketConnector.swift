@@ -2,9 +2,9 @@ internal import CEvent
 internal import Glibc
 internal import World
 
-/// Finds the addresses of an endpoint and connects to the first that answers.
+/// Resolves an endpoint and connects to the first address that responds.
 ///
-/// The owner keeps the connector until `done` is called, or releases it to cancel, both on the
+/// The owner retains the connector until `done` is called, or releases it to cancel, both on the
 /// loop. `done` is called once, and never from within `start`.
 @safe final class SocketConnector: @unchecked Sendable {
     private let endpoint: Endpoint
@@ -14,11 +14,11 @@ internal import World
     private var addresses: ArraySlice<SocketAddress> = []
     private var descriptor: Int32 = -1
     private var event: LoopEvent?
-    /// Ends an attempt early, but only if another address is left to try. The owner enforces the
+    /// Cancels an attempt early, but only if another address is left to try. The owner enforces the
     /// overall timeout.
     private var timer: (any LaneTimer)?
 
-    /// `timeout` is shared out evenly between the addresses that are left.
+    /// `timeout` is divided evenly between the remaining addresses.
     init(
         _ endpoint: Endpoint, timeout: Duration, loop: EventLoop,
         done: @escaping (Result<Int32, NetworkError>) -> Void
@@ -34,7 +34,7 @@ internal import World
     func start() {
         if let address = SocketAddress(numeric: endpoint) {
             addresses = [address]
-            // Not at once, so that the caller is never called back from within its own call.
+            // Defer the attempt, so that the caller is never called back synchronously.
             loop.run { [weak self] in self?.attempt(after: nil) }
             return
         }
@@ -119,14 +119,14 @@ internal import World
     }
 }
 
-/// For `socket` and `accept4`.
+/// The flags for `socket` and `accept4`.
 let socketFlags = Int32(SOCK_NONBLOCK.rawValue) | Int32(SOCK_CLOEXEC.rawValue)
 
 /// Sets the options that every connection has. Failures are harmless.
 func setSocketOptions(_ descriptor: Int32) {
-    // We batch ourselves, so the kernel need not wait for more.
+    // Disable Nagle's algorithm, because we batch writes ourselves.
     set(descriptor, Int32(IPPROTO_TCP), TCP_NODELAY, 1)
-    // A peer whose machine is gone is noticed after 15 + 3 × 5 seconds of silence.
+    // Keepalive detects a dead peer machine after 15 + 3 × 5 seconds of silence.
     set(descriptor, SOL_SOCKET, SO_KEEPALIVE, 1)
     set(descriptor, Int32(IPPROTO_TCP), TCP_KEEPIDLE, 15)
     set(descriptor, Int32(IPPROTO_TCP), TCP_KEEPINTVL, 5)

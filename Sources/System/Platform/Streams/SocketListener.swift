@@ -6,8 +6,8 @@ internal import World
 
 /// A listening socket. Each accepted connection retains it, and is counted until it ends.
 ///
-/// Held by the loop until it is closed. `@unchecked Sendable` because all but `close` happens on
-/// the loop.
+/// The loop retains the listener until it is closed. `@unchecked Sendable` because everything
+/// except `close` happens on the loop.
 @safe final class SocketListener: Listener, LoopResident, @unchecked Sendable {
     /// The largest number of connections accepted per round.
     private static let turnCountMax = 64
@@ -107,7 +107,7 @@ internal import World
         }
     }
 
-    // MARK: What its streams tell
+    // MARK: Stream callbacks
 
     func accept(_ stream: SocketStream) -> (any StreamHandler)? {
         isClosed ? nil : acceptStream(stream)

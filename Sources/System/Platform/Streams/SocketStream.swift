@@ -2,9 +2,9 @@ internal import CEvent
 internal import Glibc
 internal import World
 
-/// One TCP connection, plain or under TLS.
+/// One TCP connection, with or without TLS.
 ///
-/// 1. Everything happens on the loop's thread; every entry checks that.
+/// 1. Everything happens on the loop's thread; every entry point checks that.
 /// 2. A method of the stream never calls its handler. Callbacks come in a later round, so a handler
 ///    may call any method in a callback, and its owner is never reentered.
 /// 3. The loop retains the stream until it is `gone`. Events hold plain pointers to it and are
@@ -15,16 +15,16 @@ internal import World
 /// 5. Unsent bytes never exceed `byteCountUnsentMax`, and unread bytes never exceed
 ///    `byteCountUnreadMax`.
 ///
-/// libevent's bufferevents were no choice for two reasons. Handlers get contiguous bytes, and
-/// chained buffers would have to be joined again at each arrival. And they report too little about
-/// failed handshakes and truncated streams.
+/// libevent's bufferevents aren't used, for two reasons. Handlers get contiguous bytes, and chained
+/// buffers would have to be joined again at each arrival. And they report too little about failed
+/// handshakes and truncated streams.
 ///
-/// `@unchecked Sendable` because of (1).
+/// `@unchecked Sendable` because of invariant 1.
 @safe final class SocketStream: ByteStream, LoopResident, @unchecked Sendable {
     private enum State {
         /// `connector` is establishing the connection.
         case connecting
-        /// In the TLS handshake.
+        /// The TLS handshake is in progress.
         case shaking
         case open
         /// The stream accepts no writes and delivers no input. The remaining output is being sent.
@@ -37,7 +37,7 @@ internal import World
         case gone
     }
 
-    /// From this size on a write tries the socket at once, and copies only what is left.
+    /// A write of at least this size goes straight to the socket, and only the remainder is copied.
     private static let byteCountDirectMin = 32 << 10
 
     let remote: Endpoint
@@ -49,12 +49,12 @@ internal import World
     private var listener: SocketListener?
     private var handler: (any StreamHandler)?
     private var state: State
-    /// Why the stream ends. Valid from `flushing` on.
+    /// The reason why the stream closes. It is valid from the `flushing` state on.
     private var reason = NetworkError.closed
     private var connector: SocketConnector?
     private var transfer: Transfer?
     private var readable: LoopEvent?
-    /// Fires when the socket is writable, or when deferred work is due (2).
+    /// Fires when the socket is writable, or when deferred work is due (invariant 2).
     private var turn: LoopEvent?
     private var timer: (any LaneTimer)?
     private var lastActivity: Instant
@@ -125,7 +125,7 @@ internal import World
         begin(descriptor, tls: tls?.session(on: descriptor, as: .server))
     }
 
-    // MARK: What the owner calls
+    // MARK: Public interface
 
     var byteCountUnsent: Int { output.byteCount }
     var roundTrip: Duration? { transfer?.roundTrip }
@@ -182,7 +182,7 @@ internal import World
         end(.closed)
     }
 
-    // MARK: Callbacks of the loop
+    // MARK: Event loop callbacks
 
     private func listen(on descriptor: Int32) {
         let context = unsafe Unmanaged.passUnretained(self).toOpaque()
@@ -203,7 +203,7 @@ internal import World
         switch state {
         case .shaking: shake()
         case .open:
-            if isPaused {  // it was TLS that had to read before it could write
+            if isPaused {  // TLS needed to read before it could write
                 readable?.remove()
             } else {
                 receive()
@@ -225,7 +225,7 @@ internal import World
         }
     }
 
-    /// Also called at the end of a round, if there are bytes to send or to read.
+    /// Performs pending reads and writes. The loop also calls this at the end of a round.
     func serve() {
         guard case .open = state else { return }
         if wantsToRead {
@@ -336,14 +336,14 @@ internal import World
     private func show(_ bytes: UnsafeRawBufferPointer) {
         if unread.isEmpty {
             let used = unsafe handler?.stream(self, received: bytes.bytes) ?? bytes.count
-            precondition(0 <= used && used <= bytes.count, "a handler used what was not there")
+            precondition(0 <= used && used <= bytes.count, "a handler consumed more than it got")
             unsafe unread.append(contentsOf: bytes[used...])
         } else {
             unsafe unread.append(contentsOf: bytes)
             showUnread()
         }
-        // (5) A handler that needs more bytes than the limit before it consumes any will stall. It
-        // has to raise the limit or buffer the bytes itself.
+        // Invariant 5: a handler that needs more bytes than the limit before it consumes any will
+        // stall. It has to raise the limit or buffer the bytes itself.
         if !canTakeMore { readable?.remove() }
     }
 
@@ -353,9 +353,9 @@ internal import World
         var bytes = unread
         unread = []
         let used = unsafe handler?.stream(self, received: bytes.span.bytes) ?? bytes.count
-        precondition(0 <= used && used <= bytes.count, "a handler used what was not there")
+        precondition(0 <= used && used <= bytes.count, "a handler consumed more than it got")
         bytes.removeFirst(used)
-        // A burst's memory is given back.
+        // Free the memory of a burst.
         unread = bytes.isEmpty ? [] : bytes
     }
 
@@ -385,8 +385,8 @@ internal import World
         }
     }
 
-    /// Returns how many bytes a write step moved. If it moved none, handles the wait or error and
-    /// returns nil.
+    /// Returns the number of bytes that a write transferred. If there were none, handles the wait
+    /// or error and returns nil.
     private func moved(_ step: TransferStep?) -> Int? {
         switch step {
         case .moved(let count):
@@ -421,7 +421,7 @@ internal import World
         }
     }
 
-    // MARK: Ending
+    // MARK: Closing
 
     private func flushAndEnd(_ reason: NetworkError) {
         state = .flushing
@@ -455,7 +455,7 @@ internal import World
         }
     }
 
-    /// Ends in the next turn; see (2).
+    /// Closes the stream in the next turn, so that the handler isn't reentered (invariant 2).
     private func end(_ reason: NetworkError) {
         switch state {
         case .ended, .gone: return
@@ -476,7 +476,7 @@ internal import World
         release()
         listener?.ended(self, reason, isRefused: !isOpened)
         handler?.streamClosed(self, reason: reason)
-        loop.dismiss(self)  // (3)
+        loop.dismiss(self)  // invariant 3: the events are released first
     }
 
     func loopStops() { release() }

@@ -1,6 +1,6 @@
 package import World
 
-/// Streams over TCP: plain, or, given `tls`, only under TLS.
+/// Streams over TCP. If `tls` is given, all streams use TLS.
 package final class SystemStreams: StreamNetwork {
     private let tls: TLS?
 
@@ -12,7 +12,7 @@ package final class SystemStreams: StreamNetwork {
         to endpoint: Endpoint, expecting expected: PeerName?, settings: StreamSettings,
         on lane: any Lane, handler: any StreamHandler
     ) -> any ByteStream {
-        precondition(expected == nil || tls != nil, "without TLS nobody can be recognised")
+        precondition(expected == nil || tls != nil, "authenticating a peer requires TLS")
         return SocketStream(
             to: endpoint, expecting: expected, settings: settings, tls: tls?.current,
             loop: loop(of: lane), handler: handler)
@@ -35,7 +35,7 @@ package final class SystemStreams: StreamNetwork {
 
     private func loop(of lane: any Lane) -> EventLoop {
         guard let loop = lane as? EventLoop else {
-            preconditionFailure("the system's streams live on the system's loops")
+            preconditionFailure("system streams must run on an EventLoop")
         }
         return loop
     }

@@ -1,7 +1,7 @@
 internal import Glibc
 internal import World
 
-/// The result of one non-blocking attempt to move bytes.
+/// The result of one non-blocking attempt to read or write.
 enum TransferStep {
     case moved(Int)
     case wantsRead
@@ -11,7 +11,7 @@ enum TransferStep {
     case failed(NetworkError)
 }
 
-/// A connected socket, plain or under TLS. Owns the descriptor. Never waits.
+/// A connected, non-blocking socket, with or without TLS. It owns its descriptor.
 @safe struct Transfer: ~Copyable {
     private static let partCountMax = 64
 
@@ -25,7 +25,7 @@ enum TransferStep {
 
     deinit { Glibc.close(descriptor) }
 
-    /// Smoothed, as the kernel measures it.
+    /// The smoothed round-trip time that the kernel measures.
     var roundTrip: Duration? {
         var info = tcp_info()
         var byteCount = socklen_t(MemoryLayout<tcp_info>.size)
@@ -67,7 +67,7 @@ enum TransferStep {
         return count >= 0 ? .moved(count) : refusal(errno, .wantsWrite)
     }
 
-    /// Ends the sending side. Returns `moved(0)`, or the event to wait for first.
+    /// Shuts down the sending side. Returns `moved(0)`, or the event to wait for first.
     func end() -> TransferStep {
         if let tls, case .wantsWrite = tls.end() { return .wantsWrite }
         shutdown(descriptor, Int32(SHUT_WR))
@@ -91,10 +91,10 @@ enum TransferStep {
         }
     }
 
-    /// Makes closing discard unsent bytes and reset the connection, so that the peer doesn't take
-    /// its input for complete.
+    /// Makes closing discard unsent bytes and reset the connection, so that the peer doesn't
+    /// mistake its input for complete.
     func resetOnClose() {
-        var option: (isOn: Int32, seconds: Int32) = (1, 0)  // a `linger` of C
+        var option: (isOn: Int32, seconds: Int32) = (1, 0)  // C's `struct linger`
         unsafe setsockopt(descriptor, SOL_SOCKET, SO_LINGER, &option, 8)
     }
 

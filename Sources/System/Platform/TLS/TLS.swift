@@ -5,13 +5,13 @@ package import World
 
 /// Certificates and trust for TLS connections, replaceable while connections are open.
 ///
-/// Both sides of a connection show a certificate of an authority in `authority`, and speak TLS 1.3
-/// unless an older minimum is requested. There is no renegotiation and no session resumption: every
-/// connection checks the peer's certificate again. So an expired certificate or a removed authority
-/// is refused from the next connection on.
+/// Both sides of a connection present a certificate signed by an authority in `authority`, and
+/// speak TLS 1.3 unless an older minimum is requested. There is no renegotiation and no session
+/// resumption: every connection checks the peer's certificate again. So an expired certificate or a
+/// removed authority is rejected from the next connection on.
 ///
-/// Two kinds are one-sided: a listener for clients, which identify themselves in other ways, and a
-/// client that knows only the fingerprint of the authority.
+/// Two configurations authenticate only the server: a listener for clients, which identify
+/// themselves in other ways, and a client that knows only the fingerprint of the authority.
 package final class TLS: Sendable {
     private let context: Mutex<TLSContext>
 
@@ -19,14 +19,14 @@ package final class TLS: Sendable {
         context = Mutex(try TLSContext(credentials, least: least, asksPeers: true))
     }
 
-    /// For a listener that asks clients for no certificate. The chain should end with the
-    /// authority, so that clients with only its fingerprint can check it.
+    /// Configures a listener that doesn't request client certificates. The chain should end with
+    /// the authority, so that clients with only its fingerprint can check it.
     package init(forClients credentials: TLSCredentials) throws(TLSError) {
         context = Mutex(try TLSContext(credentials, least: .v13, asksPeers: false))
     }
 
-    /// For a client without a certificate. It trusts the authority in the server's chain whose
-    /// certificate, in DER, has this SHA-256.
+    /// Configures a client without a certificate. It trusts the authority in the server's chain
+    /// whose certificate, in DER, has this SHA-256.
     package init(pinning fingerprint: [UInt8]) throws(TLSError) {
         context = Mutex(try TLSContext(pinning: fingerprint))
     }
@@ -56,8 +56,8 @@ package struct TLSCredentials: Sendable {
     package var chain: String
     /// The key of our certificate, not encrypted.
     package var key: String
-    /// Whether loading checks that peers who trust `authority` would accept `chain` today. Off when
-    /// a node starts with a certificate that it must renew, and when a test plays an untrusted
+    /// Whether loading checks that peers that trust `authority` would accept `chain` today. Off
+    /// when a node starts with a certificate that it must renew, and when a test plays an untrusted
     /// peer.
     package var areChecked = true
 
@@ -79,7 +79,7 @@ package struct TLSCredentials: Sendable {
 
 /// Why the certificates or the key can't be used. The current credentials stay in use.
 package enum TLSError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// No certificate in the PEM text of the authority or the chain.
+    /// The PEM text of the authority or the chain contains no certificate.
     case noCertificate(in: String)
     case badCertificate(in: String, reason: String)
     case badKey(reason: String)
@@ -97,7 +97,7 @@ package enum TLSError: Error, Equatable, Sendable, CustomStringConvertible {
         case .badKey(let reason):
             "the key cannot be used: \(reason); expected a PEM key without a passphrase"
         case .keyOfAnotherCertificate:
-            "the key does not belong to the certificate; give the pair that was made together"
+            "the key does not belong to the certificate; provide a matching pair"
         case .notAcceptable(let failure):
             "no peer would accept our own certificate: \(failure.ofOurs); renew it"
         case .other(let reason): "TLS cannot be set up: \(reason)"
@@ -112,7 +112,7 @@ extension TrustFailure {
         case .expired: "it has expired"
         case .notYetValid: "it is not valid yet; compare the clocks"
         case .otherAuthority(let reason): "the authority has not signed it (\(reason))"
-        case .otherPeer(let expected, let shown): "it is of \(shown), not \(expected)"
+        case .otherPeer(let expected, let shown): "it names \(shown), not \(expected)"
         case .invalid(let reason): reason
         }
     }

@@ -53,7 +53,7 @@ internal import World
         control(SSL_CTRL_SET_SESS_CACHE_MODE, Int(SSL_SESS_CACHE_OFF))
         unsafe SSL_CTX_set_num_tickets(context, 0)
         let noTicket = UInt64(1) << 14  // SSL_OP_NO_TICKET, a macro with a cast
-        let noRenegotiation = UInt64(1) << 30  // SSL_OP_NO_RENEGOTIATION, likewise
+        let noRenegotiation = UInt64(1) << 30  // SSL_OP_NO_RENEGOTIATION, also a macro
         unsafe SSL_CTX_set_options(context, noTicket | noRenegotiation)
         // Writes are retried from a queue that grows and moves; idle connections keep no buffers.
         control(
@@ -87,7 +87,7 @@ internal import World
         try unsafe eachCertificate(pem, of: "chain") { certificate in
             defer { isFirst = false }
             if isFirst { return unsafe SSL_CTX_use_certificate(context, certificate) == 1 }
-            // 1: the context takes a reference of its own.
+            // The argument 1 makes the context take its own reference.
             return unsafe SSL_CTX_ctrl(
                 context, SSL_CTRL_CHAIN_CERT, 1, UnsafeMutableRawPointer(certificate)) == 1
         }
@@ -126,7 +126,7 @@ internal import World
             }
             return count
         }
-        // At the end of the text the reader says that no further certificate starts.
+        // At the end of the text, the PEM reader reports that it found no further start line.
         let code = ERR_peek_last_error()
         guard reasonNumber(code) == PEM_R_NO_START_LINE else {
             throw .badCertificate(in: part, reason: lastReason())

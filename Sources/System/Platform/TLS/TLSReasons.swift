@@ -11,13 +11,13 @@ func reasonText(_ code: UInt) -> String {
     return unsafe String(cString: text)
 }
 
-/// Takes the first error of OpenSSL's queue on this thread, where causes come first.
+/// Returns the first error in this thread's OpenSSL queue, the root cause, and clears the queue.
 func lastReason() -> String {
     defer { ERR_clear_error() }
     return reasonText(ERR_peek_error())
 }
 
-/// Hands OpenSSL a copy of a text to read from, wiped when `body` returns.
+/// Calls `body` with an OpenSSL stream over a copy of `text`. The copy is wiped afterwards.
 func withPEM<Result>(
     _ text: String, _ body: (OpaquePointer?) throws(TLSError) -> Result
 ) throws(TLSError) -> Result {

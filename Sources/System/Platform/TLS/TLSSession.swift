@@ -2,7 +2,8 @@ internal import COpenSSL
 internal import Glibc
 internal import World
 
-/// TLS over one connected socket, which it does not own. Used on one loop; never waits.
+/// A non-blocking TLS session over a connected socket, which it doesn't own. It is used on one
+/// loop.
 @safe final class TLSSession {
     enum Role {
         /// If `expecting` is nil, any certificate from the authority is accepted.
@@ -10,8 +11,9 @@ internal import World
         case server
     }
 
-    /// After reading at least this much, the socket is read again at once. After less it is usually
-    /// empty, and signals if it isn't. So a small message costs one system call.
+    /// After a read of at least this size, the socket is read again at once. After a smaller read
+    /// the socket is usually empty, and signals if it isn't. So a small message costs one system
+    /// call.
     private static let byteCountBurst = 16 << 10
 
     private let session: OpaquePointer
@@ -22,7 +24,7 @@ internal import World
     /// The name in the peer's certificate. Known once the handshake is done.
     private(set) var peer = PeerName("")
     private(set) var peerKey: [UInt8] = []
-    /// Why the peer was not accepted, when that broke off the handshake.
+    /// The reason why the peer's certificate was rejected, if that aborted the handshake.
     private var trustFailure: TrustFailure?
     private var isEstablished = false
     /// How reading ended. It is reported after the earlier bytes have been delivered.
@@ -30,7 +32,7 @@ internal import World
     /// Whether the socket has to become readable before there is anything more to read.
     private var isDrained = false
 
-    /// Takes over `session`.
+    /// Takes ownership of `session`.
     fileprivate init(
         _ session: OpaquePointer, descriptor: Int32, expected: PeerName?, isServer: Bool,
         pin: [UInt8]?
@@ -39,8 +41,8 @@ internal import World
         self.expected = expected
         self.pin = pin
         self.isServer = isServer
-        // For `peerVerified`. Unretained is safe, because callbacks only happen within our own
-        // calls.
+        // `peerVerified` finds this object through the pointer. Unretained is safe, because
+        // callbacks only happen within our own calls.
         unsafe SSL_set_ex_data(session, 0, Unmanaged.passUnretained(self).toOpaque())
         unsafe SSL_set_fd(session, descriptor)
         if isServer {
@@ -129,7 +131,7 @@ internal import World
         return .wantsWrite
     }
 
-    // MARK: Why not
+    // MARK: Errors
 
     private func refusal(_ result: Int32) -> TransferStep {
         let systemCode = errno
@@ -209,7 +211,7 @@ internal import World
     /// Checks that a valid certificate belongs to the expected peer.
     private func meet(_ certificate: OpaquePointer?) -> TrustFailure? {
         guard let name = unsafe peerName(of: certificate) else {
-            return .invalid(reason: "it names nobody")
+            return .invalid(reason: "it contains no name")
         }
         guard let key = unsafe keyHash(of: certificate) else {
             return .invalid(reason: "its key can't be read")

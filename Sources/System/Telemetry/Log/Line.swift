@@ -1,14 +1,14 @@
 internal import World
 
-/// One event, and how it is written:
+/// One log event. It is written as JSON on a single line, wrapped here for reading:
 ///
 ///     {"time":"2026-01-31T23:59:59.000000001Z","level":"info","component":"raft","node":3,
 ///      "group":7,"trace":"00000000000000010000000000000002","message":"became leader",
 ///      "fields":{"term":12}}
 ///
-/// on one line. `node`, `group`, `trace` and `fields` are left out where there are none. A text
-/// longer than `textByteCountMax` is cut, and fields that would make the line longer than
-/// `byteCountMax` are left out and counted in `fields_left_out`.
+/// `node`, `group`, `trace` and `fields` are omitted if they are empty. A string longer than
+/// `textByteCountMax` is truncated. Fields that would make the line longer than `byteCountMax` are
+/// omitted, and counted in `fields_left_out`.
 struct Line {
     static let textByteCountMax = 4 << 10
     static let byteCountMax = 32 << 10
@@ -109,7 +109,8 @@ extension [UInt8] {
         }
     }
 
-    /// UTC, in RFC 3339's form. Years outside 0 to 9999 do not happen in 64-bit nanoseconds.
+    /// Appends the time in UTC, in RFC 3339 format. 64-bit nanoseconds can't reach years outside 0
+    /// to 9999.
     mutating func append(_ time: WallTime) {
         let (second, nanosecond) = time.nanosecondsSince1970.floorDivided(by: 1_000_000_000)
         let (day, secondOfDay) = second.floorDivided(by: 86_400)
@@ -140,7 +141,7 @@ extension [UInt8] {
         switch value {
         case .text(let text): append(json: text.utf8)
         case .bytes(let bytes):
-            let cut = bytes.prefix(Line.textByteCountMax + 1)  // one more, so that it counts as cut
+            let cut = bytes.prefix(Line.textByteCountMax + 1)  // an extra byte triggers truncation
             append(json: String(decoding: cut, as: UTF8.self).utf8)
         case .signed(let number): append(utf8: String(number))
         case .unsigned(let number): append(decimal: number)
@@ -150,7 +151,7 @@ extension [UInt8] {
         }
     }
 
-    /// `text` is UTF-8.
+    /// Appends UTF-8 text as a JSON string, truncated if it is too long.
     mutating func append(json text: some Collection<UInt8>) {
         append(UInt8(ascii: "\""))
         var byteCount = 0
@@ -178,7 +179,7 @@ extension [UInt8] {
 }
 
 extension Int64 {
-    /// Rounded down, with a remainder that is never negative.
+    /// Divides and rounds down, so that the remainder is never negative.
     fileprivate func floorDivided(by divisor: Int64) -> (quotient: Int, remainder: Int) {
         Int(self).floorDivided(by: Int(divisor))
     }

@@ -4,17 +4,17 @@ package import World
 
 /// The process's log, with one JSON line per event. Lines from concurrent writers never mix.
 ///
-/// 1. A caller never waits for the sink. Lines go to a queue of bounded bytes; a line that finds it
-///    full is dropped and counted, and the log says so itself once there is room.
+/// 1. A caller never waits for the sink. Lines go to a bounded queue. If it is full, the line is
+///    dropped and counted, and the log reports the drops once there is space.
 /// 2. A message that repeats (same component, group, level and text) is written `repeatsMax` times
-///    in a window; the rest are counted, and one line at the window's end says how many.
-///    Messages are fixed texts for this reason: what varies belongs into the fields.
+///    in a window; the rest are counted, and one line at the window's end says how many. That is
+///    why messages are constant strings: variable data belongs in the fields.
 /// 3. A level that is off costs one relaxed load: fields are not even evaluated.
-/// 4. Every time comes from the clock that was passed in, so under a simulator's clock, with
+/// 4. Every timestamp comes from the clock that was passed in, so under a simulator's clock, with
 ///    `Delivery.immediate`, the same run writes the same bytes.
 ///
-/// When the process ends, call `flush`. What is in the queue when it crashes is lost: some
-/// milliseconds' worth, unless the sink was slow.
+/// Call `flush` before the process exits. A crash loses the queued lines: a few milliseconds'
+/// worth, unless the sink was slow.
 package final class Log: Sendable {
     package struct Options: Sendable {
         package var node: UInt64?
@@ -30,7 +30,7 @@ package final class Log: Sendable {
     }
 
     package enum Delivery: Sendable {
-        /// The caller writes to the sink. For the simulator and for tests.
+        /// The caller writes to the sink. This is for the simulator and for tests.
         case immediate
         /// The log's own thread writes to the sink.
         case queued
@@ -82,7 +82,7 @@ package final class Log: Sendable {
         components = Mutex(Components(level: options.level, levels: options.levels))
         writtenTotal = metrics.counter("cairn_log_lines_total", "Log lines queued for writing.")
         suppressedTotal = metrics.counter(
-            "cairn_log_lines_suppressed_total", "Log lines left out because they repeated.")
+            "cairn_log_lines_suppressed_total", "Log lines suppressed as repeats.")
         droppedTotal = metrics.counter(
             "cairn_log_lines_dropped_total",
             "Log lines lost because the sink was slow or failed.")
@@ -208,7 +208,7 @@ package final class Log: Sendable {
                 let count = LogValue.number(queue.droppedCount)
                 let line = Line(
                     component: own, level: .warning,
-                    message: "lines dropped: the sink is slower than what is logged",
+                    message: "lines dropped: the log sink is too slow",
                     fields: ["lines": count])
                 line.write(to: &buffer, at: clock.wallTime(), node: node)
                 queue.droppedCount = 0
@@ -225,11 +225,11 @@ package struct UnknownComponent: Error, Equatable, CustomStringConvertible {
     package let known: [String]
 
     package var description: String {
-        "no component '\(name)' logs here; there are: \(known.joined(separator: ", "))"
+        "unknown log component '\(name)'; available: \(known.joined(separator: ", "))"
     }
 }
 
-/// Where the lines go.
+/// The destination of log lines.
 package protocol LogSink: Sendable {
     /// Writes whole lines, and may block. Called by one thread at a time. Returns false if the
     /// lines are lost. Must not log.

@@ -6,7 +6,7 @@ package enum Level: UInt8, CaseIterable, Comparable, Sendable {
     package static func < (left: Level, right: Level) -> Bool { left.rawValue < right.rawValue }
 }
 
-/// Names one request across components and nodes.
+/// Identifies one request across components and nodes.
 package struct TraceID: Hashable, Sendable {
     package var high: UInt64
     package var low: UInt64
@@ -81,7 +81,8 @@ final class Component: Sendable {
     func setLevel(_ level: Level) { lowest.store(level.rawValue, ordering: .relaxed) }
 }
 
-/// `["path": "/a", "bytes": .number(count)]`, in this order, each key once.
+/// The key-value pairs of a log line, such as `["path": "/a", "bytes": .number(count)]`. They are
+/// written in order, and keys must be unique.
 package struct LogFields: ExpressibleByDictionaryLiteral, Sendable {
     var items: [(key: String, value: LogValue)]
 
@@ -92,7 +93,7 @@ package struct LogFields: ExpressibleByDictionaryLiteral, Sendable {
 
 package enum LogValue: Sendable {
     case text(String)
-    /// Shown as text, with invalid UTF-8 replaced by U+FFFD.
+    /// Bytes that are logged as text, with invalid UTF-8 replaced by U+FFFD.
     case bytes([UInt8])
     case signed(Int64)
     case unsigned(UInt64)
@@ -104,7 +105,7 @@ package enum LogValue: Sendable {
         return .unsigned(UInt64(clamping: number))
     }
 
-    /// In seconds.
+    /// A duration, logged in seconds.
     package static func duration(_ duration: Duration) -> LogValue { .real(duration / .seconds(1)) }
 }
 

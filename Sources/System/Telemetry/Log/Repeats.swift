@@ -34,7 +34,8 @@ struct Repeats {
         self.window = window
     }
 
-    /// `evicted` is the summary of a window that was closed to make room for this line.
+    /// Decides whether a line is written. `evicted` is the summary of a window that had to be
+    /// closed for this line.
     mutating func admit(_ line: Line, at now: Instant) -> (isAdmitted: Bool, evicted: Line?) {
         for index in windows.indices where windows[index].line.isRepeat(of: line) {
             if windows[index].admittedCount == admittedMax {
@@ -52,7 +53,7 @@ struct Repeats {
         return (true, evicted)
     }
 
-    /// Closes windows whose time is over, until one gives a summary or none is left.
+    /// Closes expired windows until one yields a summary, and returns that summary.
     mutating func nextFinished(at now: Instant) -> Line? {
         while let first = windows.first, now - first.opened >= window {
             windows.removeFirst()
@@ -61,7 +62,7 @@ struct Repeats {
         return nil
     }
 
-    /// Closes windows before their time is over.
+    /// Closes windows early until one yields a summary, and returns that summary.
     mutating func nextUnfinished() -> Line? {
         while !windows.isEmpty {
             if let summary = windows.removeFirst().summary { return summary }

@@ -7,7 +7,7 @@ package protocol Metric: AnyObject, Sendable {
     func write(to output: inout [UInt8], name: String, labels: [(String, String)])
 }
 
-/// Only grows. Adding is one relaxed atomic add.
+/// A monotonic counter. An increment is one relaxed atomic add.
 package final class Counter: Metric {
     package static let typeName = "counter"
 
@@ -27,7 +27,7 @@ package final class Counter: Metric {
     }
 }
 
-/// Goes up and down, in whole numbers: depths, sizes, counts, terms.
+/// An integer that goes up and down, such as a queue depth, a size or a Raft term.
 package final class Gauge: Metric {
     package static let typeName = "gauge"
 
@@ -45,7 +45,7 @@ package final class Gauge: Metric {
     }
 }
 
-/// A time that goes up and down, shown in seconds.
+/// A gauge for a duration, exported in seconds.
 package final class SecondsGauge: Metric {
     package static let typeName = "gauge"
 
@@ -64,7 +64,7 @@ package final class SecondsGauge: Metric {
     }
 }
 
-/// A time that only grows, shown in seconds.
+/// A monotonic counter for a duration, exported in seconds.
 package final class SecondsCounter: Metric {
     package static let typeName = "counter"
 
@@ -85,10 +85,10 @@ package final class SecondsCounter: Metric {
 /// The upper bounds of a histogram's buckets.
 package struct Buckets: Sendable {
     package enum Unit: Sendable {
-        /// Observed in nanoseconds, shown in seconds.
+        /// Durations, observed in nanoseconds and exported in seconds.
         case seconds
         case bytes
-        /// Plain numbers: how many in a batch.
+        /// Plain counts, such as the size of a batch.
         case items
 
         var suffix: String {
@@ -105,17 +105,17 @@ package struct Buckets: Sendable {
     let unit: Unit
     let bounds: [UInt64]
 
-    /// In ascending order, at most 31.
+    /// The bounds must be in ascending order, and there may be at most 31.
     package init(_ unit: Unit, _ bounds: [UInt64]) {
         precondition(
             !bounds.isEmpty && bounds.count <= Self.countMax
                 && zip(bounds, bounds.dropFirst()).allSatisfy(<),
-            "bounds ascend, and there are 1 to \(Self.countMax)")
+            "a histogram needs 1 to \(Self.countMax) ascending bounds")
         self.unit = unit
         self.bounds = bounds
     }
 
-    /// 10 µs to 50 s in steps of 1, 2 and 5: from a cached read to a stalled disk.
+    /// Latency buckets from 10 µs (a cached read) to 50 s (a stalled disk), in steps of 1, 2 and 5.
     package static let latency = Buckets(
         .seconds,
         (4...10).flatMap { exponent in
@@ -123,15 +123,15 @@ package struct Buckets: Sendable {
             return [decade, 2 * decade, 5 * decade]
         })
 
-    /// 64 bytes to 4 GiB in steps of 4.
+    /// Size buckets from 64 bytes to 4 GiB, growing by a factor of 4.
     package static let size = Buckets(.bytes, (3...16).map { 1 << (2 * $0) })
 
-    /// 1 to 4096 in steps of 2.
+    /// Batch size buckets from 1 to 4096, growing by a factor of 2.
     package static let batch = Buckets(.items, (0...12).map { 1 << $0 })
 }
 
-/// How values are distributed. Observing is two relaxed atomic adds after a search of at most five
-/// steps; no lock. The sum wraps after 2^64, which for nanoseconds is five hundred years.
+/// A lock-free histogram. An observation costs a search of at most five steps and two relaxed
+/// atomic adds. The sum wraps after 2^64, which for nanoseconds is five hundred years.
 package final class Histogram: Metric {
     package static let typeName = "histogram"
 
@@ -149,12 +149,13 @@ package final class Histogram: Metric {
         sum.wrappingAdd(value, ordering: .relaxed)
     }
 
-    /// For buckets in seconds. A negative duration, from a clock that jumped, counts as zero.
+    /// Records a duration; the buckets must be in seconds. A negative duration, from a clock that
+    /// jumped, counts as zero.
     package func observe(_ duration: Duration) {
         observe(UInt64(max(0, duration.nanoseconds)))
     }
 
-    /// The first bound that is not below the value.
+    /// Returns the index of the first bucket whose upper bound is at least `value`.
     private func bucket(of value: UInt64) -> Int {
         var low = 0
         var high = buckets.bounds.count
@@ -182,7 +183,7 @@ package final class Histogram: Metric {
 }
 
 extension Buckets.Unit {
-    /// Nanoseconds as decimal seconds, without rounding.
+    /// Formats a value in this unit. Nanoseconds become decimal seconds, without rounding.
     fileprivate func text(_ value: UInt64) -> String {
         guard case .seconds = self else { return String(value) }
         let (seconds, nanoseconds) = value.quotientAndRemainder(dividingBy: 1_000_000_000)

@@ -1,10 +1,10 @@
 internal import Synchronization
 
-/// The metrics of one process (or of one simulated node), and their text for Prometheus. Made by
-/// `main` and passed down; there is no global one.
+/// The metrics of one process (or of one simulated node), and their text for Prometheus. `main`
+/// creates the registry and passes it down; there is no global registry.
 ///
-/// 1. A family is registered once, or again with the same description, which gives the same one.
-///    Names and labels are part of the code, so a bad one is a bug and traps.
+/// 1. Registering a family again with the same description returns the existing family. Names and
+///    labels are constants in the code, so an invalid name is a bug, and traps.
 /// 2. A family has at most `childCountMax` sets of label values. Further ones are counted together
 ///    under the value "other" for every label, and the family's name appears in
 ///    `cairn_metrics_overflow_total`: use a label with fewer values.
@@ -25,7 +25,7 @@ package final class Registry: Sendable {
     }
 
     package func counter(_ name: String, _ help: String, labels: [String]) -> Family<Counter> {
-        precondition(name.hasSuffix("_total"), "\(name): a counter's name ends in _total")
+        precondition(name.hasSuffix("_total"), "\(name): the name must end in _total")
         return family(name, help, labels) { Counter() }
     }
 
@@ -44,12 +44,12 @@ package final class Registry: Sendable {
     package func seconds(
         _ name: String, _ help: String, labels: [String]
     ) -> Family<SecondsGauge> {
-        precondition(name.hasSuffix("_seconds"), "\(name): its name ends in its unit")
+        precondition(name.hasSuffix("_seconds"), "\(name): the name must end in the unit")
         return family(name, help, labels) { SecondsGauge() }
     }
 
     package func secondsCounter(_ name: String, _ help: String) -> SecondsCounter {
-        precondition(name.hasSuffix("_seconds_total"), "\(name): its name ends in its unit")
+        precondition(name.hasSuffix("_seconds_total"), "\(name): the name must end in the unit")
         return family(name, help, []) { SecondsCounter() }.child()
     }
 
@@ -61,7 +61,7 @@ package final class Registry: Sendable {
         _ name: String, _ help: String, _ buckets: Buckets, labels: [String]
     ) -> Family<Histogram> {
         precondition(
-            name.hasSuffix(buckets.unit.suffix), "\(name): its name ends in its unit")
+            name.hasSuffix(buckets.unit.suffix), "\(name): the name must end in the unit")
         return family(name, help, labels) { Histogram(buckets) }
     }
 
@@ -91,8 +91,8 @@ package final class Registry: Sendable {
 
     package static let contentType = "text/plain; version=0.0.4; charset=utf-8"
 
-    /// Appends everything in Prometheus's text format, families by name and children by label
-    /// values. Counters move meanwhile: each value is right at some moment of the call, and a
+    /// Appends all metrics in Prometheus's text format, sorted by name and then by label values.
+    /// Counters keep changing meanwhile: each value was current at some moment of the call, and a
     /// histogram's count is the sum of its buckets.
     package func write(to output: inout [UInt8]) {
         let families = families.withLock { families in
@@ -147,11 +147,11 @@ package final class Family<M: Metric>: AnyFamily {
         self.make = make
     }
 
-    /// The same child for the same values, which come in the order of the labels. Values longer
-    /// than 128 bytes are cut.
+    /// Returns the time series for these label values, which are given in the order of the labels.
+    /// Values longer than 128 bytes are truncated.
     package func child(_ values: String...) -> M {
         precondition(values.count == labels.count, "\(name) has \(labels.count) labels")
-        // A scalar has up to four bytes.
+        // A Unicode scalar has up to four bytes, so 32 scalars fit into 128.
         let values = values.map { $0.utf8.count <= 128 ? $0 : String($0.unicodeScalars.prefix(32)) }
         return children.withLock { children in
             if let known = children.byValues[values] { return known }

@@ -17,7 +17,7 @@ customElements.define(
             };
             const send = (values) =>
                 request("POST", "login", {
-                    body: { ...values, cookie: true, program: browserName() },
+                    body: { ...values, cookie: true, client_name: browserName() },
                 });
             // The error code tells which further step the server requires.
             const attempt = async (values) => {
@@ -25,7 +25,7 @@ customElements.define(
                     finish(await send(values));
                 } catch (error) {
                     if (error.code === "password_expired") showNewPasswordStep(values);
-                    else if (error.code === "second_factor") showCodeStep(values);
+                    else if (error.code === "code_required") showCodeStep(values);
                     else throw error;
                 }
             };
@@ -98,7 +98,7 @@ customElements.define(
                 try {
                     account = await request("POST", "login/link", { body: { code } });
                 } catch (error) {
-                    const isEnded = error.code === "login_link_over";
+                    const isEnded = error.code === "login_link_expired";
                     return show(
                         isEnded ? "This link has expired" : "Couldn't open this link",
                         isEnded

@@ -30,8 +30,8 @@ customElements.define(
                         "No notifications. Shares, comments and access requests appear here.",
                     ),
                 );
-                if (items.every(({ is_seen }) => is_seen)) return;
-                await this.host.api("POST", "notifications/seen", {
+                if (items.every(({ is_read }) => is_read)) return;
+                await this.host.api("POST", "notifications/read", {
                     notification_id: items[0].notification_id,
                 });
                 await this.host.refreshUser();
@@ -59,7 +59,7 @@ customElements.define(
                     h("p.hint", {}, timeText(item.time)),
                     item.share_with && this.#actions(item),
                 ),
-                !item.is_seen && h("span.badge", {}, "New"),
+                !item.is_read && h("span.badge", {}, "New"),
             );
 
         #actions({ file_id, share_with: name }) {

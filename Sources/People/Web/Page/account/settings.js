@@ -105,7 +105,7 @@ customElements.define(
         }
 
         async #showSecondFactor() {
-            const { has_second_factor: isOn } = await this.host.api("GET", "me");
+            const { has_two_factor: isOn } = await this.host.api("GET", "me");
             this.secondFactor.replaceChildren(
                 h(
                     "p.hint",
@@ -124,7 +124,7 @@ customElements.define(
         async #addSecondFactor() {
             const { api, showError } = this.host;
             try {
-                const { secret, address: url } = await api("POST", "me/second-factor");
+                const { secret, uri: url } = await api("POST", "me/two-factor");
                 openDialog("Set up two-factor authentication", (close) => [
                     h("p", {}, "Scan this QR code with your authenticator app:"),
                     drawQRCode(url, "QR code for the authenticator app"),
@@ -140,7 +140,7 @@ customElements.define(
                         ],
                         "Turn on",
                         async (values) => {
-                            const response = await api("PUT", "me/second-factor", {
+                            const response = await api("PUT", "me/two-factor", {
                                 secret,
                                 ...values,
                             });
@@ -168,7 +168,7 @@ customElements.define(
                     [currentPasswordField()],
                     "Turn off",
                     async (values) => {
-                        await this.host.api("POST", "me/second-factor/remove", values);
+                        await this.host.api("POST", "me/two-factor/remove", values);
                         close();
                         this.#showSecondFactor();
                     },

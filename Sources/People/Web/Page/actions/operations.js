@@ -141,7 +141,7 @@ export async function deletePermanently(items) {
     removeFromListings(items);
     const { failed } = await sendEach(
         items,
-        (item) => api("DELETE", `files/${item.file_id}?for_good=true`),
+        (item) => api("DELETE", `files/${item.file_id}?permanent=true`),
     );
     if (failed.length > 0) state.listing?.refresh();
     reportFailures(failed, "delete");

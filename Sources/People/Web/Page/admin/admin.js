@@ -160,7 +160,7 @@ customElements.define(
                 user.name,
                 user.status[0].toUpperCase() + user.status.slice(1) +
                 (user.is_administrator ? ", administrator" : ""),
-                `${sizeText(user.used)} of ${sizeText(user.quota_in_force)}`,
+                `${sizeText(user.used)} of ${sizeText(user.effective_quota)}`,
                 groups.filter(({ group_id }) => user.group_ids.includes(group_id)).map((
                     { name },
                 ) => name).join(", "),

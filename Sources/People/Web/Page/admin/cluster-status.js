@@ -80,7 +80,7 @@ function nodeRow(node) {
     ];
 }
 
-function nodeState({ state, is_reached: isReached, problems }) {
+function nodeState({ state, reachable: isReached, problems }) {
     const badge = (level, text) => h(`span.node-state.level-${level}`, {}, text);
     if (!isReached && state !== "drained") return badge("error", "Unreachable");
     if (state !== "active") return badge("unknown", capitalized(state));

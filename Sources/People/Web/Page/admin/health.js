@@ -8,9 +8,9 @@ function nodesInService({ nodes }) {
 }
 
 export function overallHealth(status) {
-    const { storage, may_fail: mayFail } = status;
+    const { storage, failure_tolerance: mayFail } = status;
     const nodes = nodesInService(status);
-    const downCount = nodes.filter((node) => !node.is_reached).length;
+    const downCount = nodes.filter((node) => !node.reachable).length;
     const result = (level, title) => ({ level, title, text: faultToleranceText(status) });
     const unreachable = `${downCount} of ${countText(nodes.length, "node")} ${
         downCount === 1 ? "is" : "are"
@@ -23,15 +23,15 @@ export function overallHealth(status) {
     if (troubledCount > 0) {
         return result("warning", `Degraded: problems on ${countText(troubledCount, "node")}`);
     }
-    return status.is_well ? result("ok", "Healthy") : result("unknown", "Checking replicas");
+    return status.healthy ? result("ok", "Healthy") : result("unknown", "Checking replicas");
 }
 
 function faultToleranceText(status) {
-    const { may_fail: mayFail } = status;
+    const { failure_tolerance: mayFail } = status;
     const nodes = nodesInService(status);
     if (mayFail < 0) return "Some files are unavailable until more nodes are back.";
     if (mayFail > 0) return `The cluster tolerates the failure of ${countText(mayFail, "node")}.`;
-    return nodes.every((node) => node.is_reached)
+    return nodes.every((node) => node.reachable)
         ? "The cluster can't tolerate a node failure. That takes at least three nodes."
         : "The cluster can't tolerate another node failure. Bring the unreachable nodes back.";
 }
@@ -59,7 +59,7 @@ export function replicaHealth({ storage }) {
 
 // While a repair runs, the result also has `fraction`: the share of all replicas that are in place.
 export function repairProgress({ storage, nodes }) {
-    const { copies_left: leftCount, seconds_left: seconds } = storage;
+    const { replicas_missing: leftCount, seconds_left: seconds } = storage;
     if (leftCount > 0) {
         const storedCount = nodes.reduce((sum, node) => sum + (node.chunks ?? 0), 0);
         return {
@@ -71,8 +71,8 @@ export function repairProgress({ storage, nodes }) {
             fraction: storedCount / (storedCount + leftCount),
         };
     }
-    if (storage.partitions_awaited > 0) {
-        const text = `${countText(storage.partitions_awaited, "partition")} to move`;
+    if (storage.partitions_pending > 0) {
+        const text = `${countText(storage.partitions_pending, "partition")} to move`;
         return { level: "unknown", title: "Rebalancing", text };
     }
     if (storage.needs_operator) {

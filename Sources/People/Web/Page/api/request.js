@@ -27,7 +27,7 @@ const errorMessages = {
     name_malformed: "Use only letters, digits, dots and hyphens.",
     name_slash: "A name can't contain a slash.",
     name_reserved: "This name is reserved. Choose another one.",
-    no_node: "This item doesn't exist, or you don't have access to it.",
+    no_item: "This item doesn't exist, or you don't have access to it.",
     forbidden: "You don't have permission to do this. Ask the owner for access.",
     cycle: "A folder can't be moved into itself. Choose another destination.",
     quota_exceeded: "Your storage is full. Empty the trash, or ask your administrator for more.",
@@ -35,7 +35,7 @@ const errorMessages = {
     unreachable: "Can't reach the server. Check your connection.",
     node_drained: "This server is out of service. Use another one, or try again later.",
     changed: "Someone else has changed this item. Reload it and try again.",
-    other_drive: "Items can't be moved to another user's drive. Make a copy instead.",
+    cross_drive: "Items can't be moved to another user's drive. Make a copy instead.",
     unauthorized: "Your session has expired. Log in again.",
     wrong_password: "Incorrect password. Try again.",
 };

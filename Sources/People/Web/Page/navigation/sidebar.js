@@ -84,8 +84,8 @@ export function showAccount() {
     const { user } = state;
     const name = user.display_name ?? user.name;
     clusterTitle.textContent = user.cluster_title || "Cairn";
-    unreadBadge.hidden = !user.unseen_count;
-    unreadBadge.textContent = `${user.unseen_count} new`;
+    unreadBadge.hidden = !user.unread_count;
+    unreadBadge.textContent = `${user.unread_count} new`;
     accountName.textContent = name;
     avatar.textContent = [...name][0].toUpperCase();
     const { quota } = user;

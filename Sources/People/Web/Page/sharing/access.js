@@ -43,7 +43,7 @@ export function effectiveShares(items) {
         const sameRecipient = items.filter((other) =>
             recipientOfShare(other) === recipientOfShare(share)
         );
-        const best = sameRecipient.find((other) => other.permission === other.permission_here);
+        const best = sameRecipient.find((other) => other.permission === other.effective_permission);
         return share.kind === "link" || share === (best ?? sameRecipient[0]);
     });
 }

@@ -70,7 +70,9 @@ struct LoginCommand {
         var login = Login(gateway: url, token: "", name: nil, authority: try authority())
         let client = try CloudClient(login)
         let (user, password) = try credentials(client)
-        var fields = ["name": user, "password": password, "program": "cairn on \(Self.hostName)"]
+        var fields = [
+            "name": user, "password": password, "client_name": "cairn on \(Self.hostName)",
+        ]
         fields["new_password"] = settings[Self.newPassword]
         fields["code"] = settings[Self.code]
         guard let token = try send(fields, with: client)["token"]?.string else { throw notCairn }
@@ -120,7 +122,7 @@ struct LoginCommand {
             do {
                 return try client.ask("POST", "login", object(fields.map { ($0, .string($1)) }))
             } catch let error as CloudClient.Refused
-                where error.code == "second_factor" && fields["code"] == nil
+                where error.code == "code_required" && fields["code"] == nil
             {
                 fields["code"] = try Prompt.line(
                     "Two-factor authentication code: ",

@@ -4,7 +4,7 @@ internal import Glibc
 internal import Platform
 internal import World
 
-/// `put` and `get`.
+/// The `put` and `get` commands.
 struct TransferCommands {
     private typealias Keys = FileCommands
 

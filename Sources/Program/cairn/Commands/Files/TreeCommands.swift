@@ -102,7 +102,7 @@ struct TreeCommands {
 
     private func remove() throws {
         var operands = Operands(settings)
-        let query = settings[Keys.isPermanent] ? "?for_good=true" : ""
+        let query = settings[Keys.isPermanent] ? "?permanent=true" : ""
         for path in settings[Keys.paths] {
             try operands.attempt("remove \"\(path)\"") {
                 guard !Self.endsInDots(path) else {
