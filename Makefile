@@ -7,6 +7,8 @@ PACKAGES = libargon2-dev libcurl4-openssl-dev libevent-dev libisal-dev libmicroh
 # The web page's tests need a browser, and the whole suite also needs the programs that render thumbnails.
 BROWSER_PACKAGES = chromium python3-venv
 THUMBNAIL_PACKAGES = bubblewrap ffmpeg libvips-tools
+# The examples in the documents use these.
+DOCS_PACKAGES = curl jq python3
 SWIFT_VERSION_MIN = 6.2
 
 # An import that Package.swift does not list for its target is an error.
@@ -37,14 +39,15 @@ cairn: deps
 # These suites repeat at length, with real nodes, what shorter tests and the simulator show.
 SLOW_SUITES = ^cairnTests\.(Chaos|LocalCluster|Storage|Upgrade)SlowTests
 
-test: deps ## Build everything, check the generated code, run the tests, try the web page
+test: deps ## Build everything, check the generated code, run the tests, try the web page and the documents
 	@mkdir -p .build && rm -f .build/phase-times
 	@Tests/timed 'build' swift build $(TESTED_FLAGS) --build-tests
 	@Tests/timed 'generated code' \
 	    $(MAKE) --no-print-directory schema-check SCHEMA_GENERATOR=$(TESTED)/schema-generator
 	@Tests/timed 'Swift tests and simulator' Tests/run $(TESTED) --skip '$(SLOW_SUITES)'
-	@Tests/timed 'browser installation' cluster/deps $(SWIFT_VERSION_MIN) $(BROWSER_PACKAGES)
+	@Tests/timed 'installation of test tools' cluster/deps $(SWIFT_VERSION_MIN) $(BROWSER_PACKAGES) $(DOCS_PACKAGES)
 	@CAIRN=$(TESTED)/cairn Tests/timed 'web page' Tests/Web/run -m smoke
+	@CAIRN=$(TESTED)/cairn Tests/timed 'documents' Tests/Docs/run
 	@echo && cat .build/phase-times
 
 test-slow: deps ## Run the long suites with real nodes, which `make test` leaves out
