@@ -27,7 +27,7 @@ struct ClusterCases {
     private var cluster: Cluster?
     private var nextID: UInt64 = 1
     private var nextIncarnation: UInt64 = 0x100
-    private var names = Names()
+    private var names = NumberAliases()
 
     static let opening = "members"
 
@@ -36,7 +36,7 @@ struct ClusterCases {
         guard var cluster else {
             throw CaseError(text: "error: no cluster; begin the script with members count=3")
         }
-        if let text = try look(command, cluster) { return names.shorten(text) }
+        if let text = try inspect(command, cluster) { return names.shorten(text) }
         cluster.journal = []
         try perform(command, &cluster)
         self.cluster = cluster
@@ -92,7 +92,7 @@ struct ClusterCases {
         "inflight-messages": \.inflightMessageCountMax,
         "uncommitted": \.uncommittedByteCountMax, "applying": \.applyingByteCountMax,
         "cached": \.cachedByteCountMax, "forwarded": \.forwardedProposalCountMax,
-        "most": \.memberCountMax, "promotion": \.promotionTicks, "put-back": \.putBackTicks,
+        "most": \.memberCountMax, "promotion": \.promotionTicks, "put-back": \.probationTicks,
         "kept": \.keptByteCount, "straggler": \.stragglerByteCountMax,
         "piece": \.snapshotPieceByteCountMax, "retry": \.snapshotRetryTicks,
         "quiescence": \.quiescenceTicks,
@@ -267,7 +267,7 @@ struct ClusterCases {
 
     // MARK: Inspection
 
-    private func look(_ command: Command, _ cluster: Cluster) throws(CaseError) -> String? {
+    private func inspect(_ command: Command, _ cluster: Cluster) throws(CaseError) -> String? {
         switch command.name {
         case "packets":
             return cluster.packets.isEmpty
@@ -322,7 +322,7 @@ struct ClusterCases {
 }
 
 /// Short names for numbers that a core has drawn at random: `a`, `a+1`, `b`.
-private struct Names {
+private struct NumberAliases {
     private var bases: [UInt64] = []
 
     mutating func shorten(_ text: String) -> String {

@@ -66,14 +66,14 @@ extension Model {
         SettingsAnswer(
             settings: Setting.all.map { setting in
                 let row = settings[setting.name]
-                return SettingItem(
+                return SettingInfo(
                     name: setting.name, value: row?.value ?? setting.defaultValue, row: row)
             })
     }
 
     private func trailExchanges(_ countMax: UInt32) -> [Exchange] {
         let items = audit.indices.dropFirst(trimmedCount).reversed().map {
-            AuditItem(sequence: UInt64($0) + 1, row: audit[$0])
+            AuditRowInfo(sequence: UInt64($0) + 1, row: audit[$0])
         }
         return pages(items, countMax) {
             .audit(AuditQuery(before: $0?.sequence, countMax: countMax))
@@ -86,7 +86,7 @@ extension Model {
 
     private func nodeExchanges(_ countMax: UInt32) -> [Exchange] {
         let items = nodes.sorted { $0.key < $1.key }
-            .map { ClusterNodeItem(node: $0.key, row: $0.value) }
+            .map { ClusterNodeInfo(node: $0.key, row: $0.value) }
         var exchanges = pages(items, countMax) {
             .nodes(NodesQuery(after: $0?.node ?? 0, countMax: countMax))
         } _: {
@@ -103,7 +103,7 @@ extension Model {
         let zones = zones.sorted { $0.key < $1.key }.map { name, zone in
             var row = zone
             row.nodeCount = UInt32(nodes.values.count { $0.zone == name })
-            return ZoneItem(name: name, row: row)
+            return ZoneInfo(name: name, row: row)
         }
         exchanges += pages(zones, countMax) {
             .zones(ZonesQuery(after: $0?.name ?? "", countMax: countMax))
@@ -115,7 +115,7 @@ extension Model {
 
     private func tokenExchanges(_ countMax: UInt32) -> [Exchange] {
         let items = tokens.sorted { $0.key < $1.key }.map { number, row in
-            TokenItem(
+            JoinTokenInfo(
                 token: number, roles: row.roles, useCountLeft: row.useCountLeft,
                 expires: row.expires, isRevoked: row.isRevoked, notes: row.notes,
                 createdBy: row.createdBy, created: row.created, revision: row.revision)
@@ -133,7 +133,7 @@ extension Model {
         let items = shards.sorted { $0.key < $1.key }.map { number, shard in
             var row = shard
             row.slotCount = UInt32(slots.count { $0 == number })
-            return ShardItem(shard: number, row: row)
+            return ShardInfo(shard: number, row: row)
         }
         return ([nil] + nodes.keys.sorted()).flatMap { node in
             let listed = items.filter { item in
@@ -166,7 +166,7 @@ extension Model {
     }
 
     private func moveExchanges(_ countMax: UInt32) -> [Exchange] {
-        let items = moves.sorted { $0.key < $1.key }.map { MoveItem(move: $0.key, row: $0.value) }
+        let items = moves.sorted { $0.key < $1.key }.map { SlotMoveInfo(move: $0.key, row: $0.value) }
         return [false, true].flatMap { isActive in
             pages(items.filter { !isActive || $0.row.state != .planned }, countMax) {
                 .moves(MovesQuery(after: $0?.move ?? 0, countMax: countMax, isActive: isActive))
@@ -194,7 +194,7 @@ extension Model {
     private func accountExchanges(_ countMax: UInt32) -> [Exchange] {
         let all = accounts.sorted { $0.key < $1.key }
         func list(_ accounts: [(key: UInt64, value: Account)], of domain: String?) -> [Exchange] {
-            pages(accounts.map { AccountItem(account: $0.key, row: $0.value.row) }, countMax) {
+            pages(accounts.map { AccountInfo(account: $0.key, row: $0.value.row) }, countMax) {
                 .accounts(
                     AccountsQuery(after: $0?.account ?? 0, countMax: countMax, domain: domain))
             } _: {
@@ -214,7 +214,7 @@ extension Model {
                 queries.append(AccountQuery(email: email.uppercased()))
             }
             let tokens = account.tokens.sorted { $0.key < $1.key }
-                .map { AccountTokenItem(token: $0.key, row: $0.value) }
+                .map { AccountTokenInfo(token: $0.key, row: $0.value) }
             if account.row.status != .deleted {
                 exchanges.append(
                     Exchange(
@@ -243,13 +243,13 @@ extension Model {
         let domain = account.domain.flatMap { domains[$0] == nil ? nil : $0 }
         let isFactorWanted = settings["account.require-two-factor"]?.value.flag == true
         return AccountAnswer(
-            account: AccountItem(account: number, row: account.row),
+            account: AccountInfo(account: number, row: account.row),
             groups: account.groups.sorted().map {
-                GroupNumber(group: $0, drive: OwnDrives.drive(ofGroup: $0))
+                GroupNumber(group: $0, drive: PrincipalDrives.drive(ofGroup: $0))
             },
             domain: domain, byteCountMax: account.row.byteCountMax ?? self.number("account.quota"),
-            lockedUntil: account.lockedUntil, drive: OwnDrives.drive(ofAccount: number),
-            domainDrive: domain.map(OwnDrives.drive(ofDomain:)),
+            lockedUntil: account.lockedUntil, drive: PrincipalDrives.drive(ofAccount: number),
+            domainDrive: domain.map(PrincipalDrives.drive(ofDomain:)),
             needsSecondFactor: isFactorWanted && account.factor == nil ? true : nil)
     }
 
@@ -258,7 +258,7 @@ extension Model {
             failureCount: UInt32(account.failures.count), failed: account.failures.last ?? 0,
             lockedUntil: account.lockedUntil, secondFactorStep: account.step)
         return CredentialsAnswer(
-            account: AccountItem(account: number, row: account.row),
+            account: AccountInfo(account: number, row: account.row),
             credentials: CredentialsRow(password: account.password, secondFactor: account.factor),
             login: login == LoginRow(failureCount: 0, failed: 0) ? nil : login)
     }
@@ -267,7 +267,7 @@ extension Model {
         let items = groups.sorted { $0.key < $1.key }.map { number, group in
             var row = group
             row.memberCount = UInt32(members(of: number).count)
-            return GroupItem(group: number, row: row)
+            return AccountGroupInfo(group: number, row: row)
         }
         var exchanges = pages(items, countMax) {
             .groups(GroupsQuery(after: $0?.group ?? 0, countMax: countMax))
@@ -280,7 +280,7 @@ extension Model {
                     .group(GroupQuery(name: item.row.name)),
                     .groups(GroupsAnswer(groups: [item], hasMore: false))))
             let members = members(of: item.group).compactMap { number in
-                accounts[number].map { AccountItem(account: number, row: $0.row) }
+                accounts[number].map { AccountInfo(account: number, row: $0.row) }
             }
             exchanges += pages(members, countMax) {
                 .members(
@@ -290,7 +290,7 @@ extension Model {
             }
         }
         let domains = domains.sorted { $0.key < $1.key }
-            .map { DomainItem(name: $0.key, row: $0.value) }
+            .map { DomainInfo(name: $0.key, row: $0.value) }
         exchanges += pages(domains, countMax) {
             .domains(DomainsQuery(after: $0?.name ?? "", countMax: countMax))
         } _: {

@@ -3,7 +3,7 @@ package import Schema
 
 // The model's permission checks.
 extension Model {
-    struct Right {
+    struct AccessRight {
         let role: AccessRole
         /// The expiry, or the maximum time if the right never expires.
         let expires: UInt64
@@ -14,12 +14,12 @@ extension Model {
     }
 
     func live(_ number: UInt64) -> [GrantRow] {
-        live((nodes[number] ?? deleted[number])?.grants ?? leftGrants[number] ?? [])
+        live((items[number] ?? deleted[number])?.grants ?? leftGrants[number] ?? [])
     }
 
     /// The grants of an original count for its conflicted copies.
     func withOriginals(_ way: [UInt64]) -> [UInt64] {
-        way.flatMap { [$0] + (nodes[$0]?.accessOf.map { [$0] } ?? []) }
+        way.flatMap { [$0] + (items[$0]?.accessOf.map { [$0] } ?? []) }
     }
 
     static func isSame(_ left: Principal, _ right: Principal) -> Bool {
@@ -37,13 +37,13 @@ extension Model {
     }
 
     /// The actor's right, capped at its value without the grants of deleted originals.
-    func right(along way: [UInt64], exceptOwnOn except: UInt64? = nil) -> Right? {
+    func right(along way: [UInt64], exceptOwnOn except: UInt64? = nil) -> AccessRight? {
         guard actor.user != 0 else { return nil }
         let all = withOriginals(way)
         let rights = [all, all.filter { leftGrants[$0] == nil }]
             .map { right(by: $0, exceptOwnOn: except) }
         guard let one = rights[0], let other = rights[1] else { return nil }
-        return Right(
+        return AccessRight(
             role: one.role.rawValue < other.role.rawValue ? one.role : other.role,
             expires: one.role == other.role
                 ? min(one.expires, other.expires)
@@ -52,7 +52,7 @@ extension Model {
 
     /// The highest right from the nearest owner grant to each of the actor's principals, up to the
     /// end of the search, and from editor grants.
-    private func right(by numbers: [UInt64], exceptOwnOn except: UInt64?) -> Right? {
+    private func right(by numbers: [UInt64], exceptOwnOn except: UInt64?) -> AccessRight? {
         var counting: [GrantRow] = []
         var countingBelowFirm: [GrantRow] = []
         for number in numbers {
@@ -84,7 +84,7 @@ extension Model {
         let role = counting.map(\.role.rawValue).max()
         let best = counting.filter { $0.role.rawValue == role }
         return best.first.map {
-            Right(role: $0.role, expires: best.map { $0.expires ?? .max }.max() ?? 0)
+            AccessRight(role: $0.role, expires: best.map { $0.expires ?? .max }.max() ?? 0)
         }
     }
 
@@ -94,20 +94,20 @@ extension Model {
         return role(of: link, along: way)
     }
 
-    func hasUploadLink(to folder: NodeReference) -> Bool {
+    func hasUploadLink(to folder: ItemReference) -> Bool {
         guard let token = actor.link?.token, let link = usableLink(token),
             link.isUploadOnly == true,
-            folder.number == link.node
+            folder.number == link.item
         else { return false }
-        let way = way(up: link.node)
+        let way = way(up: link.item)
         return way.contains(1) && role(of: link, along: way) != nil
     }
 
     private func role(of link: LinkRow, along way: [UInt64]) -> AccessRole? {
-        guard let place = way.firstIndex(of: link.node) else { return nil }
+        guard let place = way.firstIndex(of: link.item) else { return nil }
         let isFirm = link.isFirm == true
         // An original's denial applies if the link is on an ancestor of the copy.
-        let originals = (isFirm ? way[..<place] : way[...]).compactMap { nodes[$0]?.accessOf }
+        let originals = (isFirm ? way[..<place] : way[...]).compactMap { items[$0]?.accessOf }
         let isClosed = ((isFirm ? way[...place] : way[...]) + originals)
             .contains { live($0).contains { $0.principal.kind == .link } }
         return isClosed ? nil : link.role
@@ -121,13 +121,13 @@ extension Model {
         var maker = self
         maker.actor = Actor(
             user: link.grantedBy, groups: actor.link?.groups ?? [], domain: actor.link?.domain)
-        let right = maker.right(along: way(up: link.node))
+        let right = maker.right(along: way(up: link.item))
         return right?.role == .editor || right?.role == .owner ? link : nil
     }
 
     func formerWay(up number: UInt64) -> [UInt64] {
         var way = Array(way(up: number).dropLast())
-        while way.count <= limits.depthMax, let top = way.last, let mark = nodes[top]?.trashed {
+        while way.count <= limits.depthMax, let top = way.last, let mark = items[top]?.trashed {
             let above = self.way(up: mark.parent)
             if above.contains(1) { return way + above }
             guard above.contains(2) else { break }
@@ -137,11 +137,11 @@ extension Model {
     }
 
     func role(at number: UInt64) -> AccessRole? {
-        guard nodes[number] != nil else { return nil }
+        guard items[number] != nil else { return nil }
         if actor.user == owner { return .owner }
         let way = way(up: number)
         if way.contains(2) {
-            guard way.count > 1, nodes[way[way.count - 2]]?.trashed?.user == actor.user,
+            guard way.count > 1, items[way[way.count - 2]]?.trashed?.user == actor.user,
                 let right = right(along: formerWay(up: number)),
                 right.role == .editor || right.role == .owner
             else { return nil }
@@ -163,7 +163,7 @@ extension Model {
         }
     }
 
-    func visibleChildren(of folder: UInt64) -> [(number: UInt64, node: Node)] {
+    func visibleChildren(of folder: UInt64) -> [(number: UInt64, item: Item)] {
         children(of: folder).filter { role(at: $0.number) != nil }
     }
 
@@ -195,14 +195,14 @@ extension Model {
 
     // MARK: Grants
 
-    private func shareable(_ reference: NodeReference) throws(Refusal) -> UInt64 {
+    private func shareable(_ reference: ItemReference) throws(Refusal) -> UInt64 {
         let number = try visible(reference)
-        if way(up: number).contains(2) { throw Refusal(code: .noNode) }
+        if way(up: number).contains(2) { throw Refusal(code: .noItem) }
         return number
     }
 
-    private func requireMayGive(_ role: AccessRole, at number: UInt64) throws(Refusal) -> Right {
-        if actor.user == owner { return Right(role: .owner, expires: .max) }
+    private func requireMayGrant(_ role: AccessRole, at number: UInt64) throws(Refusal) -> AccessRight {
+        if actor.user == owner { return AccessRight(role: .owner, expires: .max) }
         guard let own = right(along: way(up: number)), own.role.rawValue >= 4 else {
             throw Refusal(code: .forbidden)
         }
@@ -213,10 +213,10 @@ extension Model {
     }
 
     /// Returns whether the grant is made by an owner.
-    private func requireMayLetIn(
+    private func requireMayAdmit(
         _ principal: Principal, _ role: AccessRole, until expires: UInt64?, at number: UInt64
     ) throws(Refusal) -> Bool {
-        let own = try requireMayGive(role, at: number)
+        let own = try requireMayGrant(role, at: number)
         if let expires, expires <= time { throw Refusal(code: .expiryInPast) }
         if expires ?? .max > own.expires { throw Refusal(code: .expiryTooLate) }
         let said = way(up: number).flatMap(live)
@@ -229,7 +229,7 @@ extension Model {
     }
 
     private func requireMayChange(_ grant: GrantRow, at number: UInt64) throws(Refusal) {
-        let own = try requireMayGive(grant.role, at: number)
+        let own = try requireMayGrant(grant.role, at: number)
         if own.role != .owner, grant.isFirm == true { throw Refusal(code: .roleTooHigh) }
     }
 
@@ -242,15 +242,15 @@ extension Model {
     }
 
     mutating func grant(_ grant: GrantAccess) throws(Refusal) -> DriveResult {
-        let number = try shareable(grant.node)
+        let number = try shareable(grant.item)
         let isOpenLink = grant.principal.kind == .link && grant.role != .denied
         let isToldWrongly = grant.tell != nil && grant.principal.kind == .link
         if isMalformed(grant.principal) || isOpenLink || isToldWrongly {
             throw Refusal(code: .principalMalformed)
         }
-        let isFirm = try requireMayLetIn(
+        let isFirm = try requireMayAdmit(
             grant.principal, grant.role, until: grant.expires, at: number)
-        var grants = nodes[number]?.grants ?? []
+        var grants = items[number]?.grants ?? []
         let before = grants.first { Self.isSame($0.principal, grant.principal) }
         if let before, before.expires ?? .max > time { try requireMayChange(before, at: number) }
         if before == nil, grants.count >= limits.grantCountMax {
@@ -265,15 +265,15 @@ extension Model {
                 isFirm: isFirm ? true : nil))
         try tell(before, grants[grants.count - 1])
         if grants.count > limits.grantCountMax { throw Refusal(code: .tooManyGrants) }
-        nodes[number]?.grants = grants
+        items[number]?.grants = grants
         return accessChanged(number, grant.principal)
     }
 
     mutating func revoke(_ revoke: RevokeAccess) throws(Refusal) -> DriveResult {
-        let number = try shareable(revoke.node)
+        let number = try shareable(revoke.item)
         if isMalformed(revoke.principal) { throw Refusal(code: .principalMalformed) }
         guard
-            let grant = nodes[number]?.grants.first(where: {
+            let grant = items[number]?.grants.first(where: {
                 Self.isSame($0.principal, revoke.principal)
             })
         else { throw Refusal(code: .noGrant) }
@@ -283,7 +283,7 @@ extension Model {
         if !isOwn || grant.role == .denied || leavesMore {
             try requireMayChange(grant, at: number)
         }
-        nodes[number]?.grants.removeAll { Self.isSame($0.principal, revoke.principal) }
+        items[number]?.grants.removeAll { Self.isSame($0.principal, revoke.principal) }
         try tell(grant, nil)
         return accessChanged(number, revoke.principal)
     }
@@ -291,15 +291,15 @@ extension Model {
     // MARK: Deliveries between drives
 
     package var waitingCount: UInt64 {
-        toldCounts.values.reduce(0, +) - clearedCounts.values.reduce(0, +)
+        sentCounts.values.reduce(0, +) - clearedCounts.values.reduce(0, +)
     }
 
     mutating func tell(_ before: GrantRow?, _ after: GrantRow?) throws(Refusal) {
         let after = after?.role == .denied ? nil : after
-        if let told = before?.told, told != after?.told { toldCounts[told, default: 0] += 1 }
+        if let told = before?.told, told != after?.told { sentCounts[told, default: 0] += 1 }
         guard let told = after?.told else { return }
         if waitingCount >= limits.deliveryCountMax { throw Refusal(code: .outboxFull) }
-        toldCounts[told, default: 0] += 1
+        sentCounts[told, default: 0] += 1
     }
 
     package mutating func deliver(
@@ -312,48 +312,48 @@ extension Model {
 
     mutating func take(_ delivery: DeliveryRow, from source: UInt64, time: UInt64) {
         guard delivery.principal == Principal(kind: .user, number: owner) else { return }
-        let place = Place(drive: source, node: delivery.node)
+        let place = Place(drive: source, item: delivery.item)
         if let row = delivery.shared, shared[place] == nil {
             notices.append(
                 NoticeRow(
                     kind: .shared, time: time, user: row.grantedBy, drive: place.drive,
-                    node: place.node, name: row.name))
+                    item: place.item, name: row.name))
         }
         shared[place] = delivery.shared
     }
 
     package mutating func clear(_ clear: ClearDelivery) {
         let cleared = clearedCounts[clear.target] ?? 0
-        guard clear.sequence == cleared + 1, cleared < toldCounts[clear.target] ?? 0 else { return }
+        guard clear.sequence == cleared + 1, cleared < sentCounts[clear.target] ?? 0 else { return }
         clearedCounts[clear.target] = clear.sequence
     }
 
     private mutating func accessChanged(
         _ number: UInt64, _ principal: Principal? = nil
     ) -> DriveResult {
-        guard let node = nodes[number] else { return DriveResult() }
-        let revision = record(.access, number, node, principal: principal)
-        nodes[number]?.revision = revision
+        guard let item = items[number] else { return DriveResult() }
+        let revision = record(.access, number, item, principal: principal)
+        items[number]?.revision = revision
         return result(number)
     }
 
     // MARK: Links
 
     mutating func put(_ put: PutLink) throws(Refusal) -> DriveResult {
-        let number = try shareable(put.node)
+        let number = try shareable(put.item)
         if put.role == .denied || put.role == .owner { throw Refusal(code: .roleTooHigh) }
-        let isFirm = try requireMayLetIn(
+        let isFirm = try requireMayAdmit(
             Principal(kind: .link), put.role, until: put.expires, at: number)
-        if put.isUploadOnly == true, nodes[number]?.kind != .folder {
+        if put.isUploadOnly == true, items[number]?.kind != .folder {
             throw Refusal(code: .notAFolder)
         }
         let before = links[put.token]
-        if let before, before.node != number { throw Refusal(code: .noLink) }
-        let count = links.values.filter { $0.node == number }.count
+        if let before, before.item != number { throw Refusal(code: .noLink) }
+        let count = links.values.filter { $0.item == number }.count
         if before == nil, count >= limits.linkCountMax { throw Refusal(code: .tooManyLinks) }
         if !isFirm, before?.isFirm == true { throw Refusal(code: .roleTooHigh) }
         links[put.token] = LinkRow(
-            node: number, role: put.role, expires: put.expires, password: put.password,
+            item: number, role: put.role, expires: put.expires, password: put.password,
             downloadCountMax: put.downloadCountMax, downloadCount: before?.downloadCount ?? 0,
             isDisabled: put.isDisabled, grantedBy: actor.user, granted: before?.granted ?? time,
             isFirm: isFirm ? true : nil, isUploadOnly: put.isUploadOnly)
@@ -362,8 +362,8 @@ extension Model {
 
     mutating func remove(_ remove: RemoveLink) throws(Refusal) -> DriveResult {
         guard let link = links[remove.token] else { throw Refusal(code: .noLink) }
-        let number = try shareable(.node(link.node))
-        let own = try requireMayGive(link.role, at: number)
+        let number = try shareable(.item(link.item))
+        let own = try requireMayGrant(link.role, at: number)
         if own.role != .owner, link.isFirm == true { throw Refusal(code: .roleTooHigh) }
         links[remove.token] = nil
         return accessChanged(number)
@@ -373,22 +373,22 @@ extension Model {
         guard let token = actor.link?.token, var link = usableLink(token) else {
             throw Refusal(code: .noLink)
         }
-        let way = way(up: link.node)
+        let way = way(up: link.item)
         guard way.contains(1), linkRole(along: way) != nil else { throw Refusal(code: .noLink) }
         if let max = link.downloadCountMax, link.downloadCount >= max {
             throw Refusal(code: .linkExhausted)
         }
         link.downloadCount += 1
         links[token] = link
-        return DriveResult(node: link.node, count: link.downloadCount)
+        return DriveResult(item: link.item, count: link.downloadCount)
     }
 }
 
-extension Model.Unmade {
+extension Model.UncreatedDrive {
     package mutating func deliver(_ delivery: DeliverToDrive) -> DriveErrorCode? {
         let result = heard.hear(delivery)
         if result.isNew {
-            let place = Model.Place(drive: delivery.source, node: delivery.delivery.node)
+            let place = Model.Place(drive: delivery.source, item: delivery.delivery.item)
             told[place] = delivery.delivery.shared == nil ? nil : delivery.delivery
         }
         return result.refused

@@ -10,7 +10,7 @@ extension Model {
 
     /// The total size of all versions.
     package var byteCountUsed: UInt64 {
-        (nodes.values.map { $0 } + deleted.values).flatMap(\.versions)
+        (items.values.map { $0 } + deleted.values).flatMap(\.versions)
             .reduce(0) { $0 + $1.byteCount }
     }
 
@@ -19,7 +19,7 @@ extension Model {
     /// All referenced chunks.
     package var chunks: Set<[UInt8]> {
         var chunks: Set<[UInt8]> = []
-        for node in nodes.values { chunks.formUnion(node.versions.flatMap(\.chunks)) }
+        for item in items.values { chunks.formUnion(item.versions.flatMap(\.chunks)) }
         for upload in uploads.values { chunks.formUnion(upload.pages.flatMap { Self.ids(of: $0) }) }
         return chunks
     }
@@ -82,19 +82,19 @@ extension Model {
         }
     }
 
-    func append(_ version: ModelVersion, to node: inout Node) {
+    func append(_ version: ModelVersion, to item: inout Item) {
         var version = version
-        node.versionLast += 1
-        version.number = node.versionLast
+        item.versionLast += 1
+        version.number = item.versionLast
         version.created = time
-        node.versions.append(version)
-        node.blurHash = nil
+        item.versions.append(version)
+        item.blurHash = nil
     }
 
     mutating func begin(_ begin: BeginUpload) throws(Refusal) -> DriveResult {
-        let node = try extendable(begin.node)
+        let item = try extendable(begin.item)
         if let draft = begin.draft, !draft.conditions.isEmpty {
-            let found = try occupant(of: begin.node, draft.name)
+            let found = try occupant(of: begin.item, draft.name)
             if !holds(draft.conditions, for: found),
                 draft.copiesOnConflict != true || !isVisibleFile(found)
             {
@@ -105,18 +105,18 @@ extension Model {
         try requireRoom(begin.byteCount ?? 0)
         let number = takeNumber()
         uploads[number] = Upload(
-            user: actor.user, link: actor.user == 0 ? actor.link?.token : nil, node: node,
+            user: actor.user, link: actor.user == 0 ? actor.link?.token : nil, item: item,
             expires: time + limits.uploadTime, reserved: begin.byteCount ?? 0,
             isOpen: begin.byteCount == nil, label: begin.label)
         return DriveResult(upload: number)
     }
 
-    private func extendable(_ place: NodeReference) throws(Refusal) -> UInt64 {
+    private func extendable(_ place: ItemReference) throws(Refusal) -> UInt64 {
         if hasUploadLink(to: place) { return place.number ?? 0 }
-        let node = try visible(place)
-        if way(up: node).contains(2) { throw Refusal(code: .noNode) }
-        try require(.editor, at: node)
-        return node
+        let item = try visible(place)
+        if way(up: item).contains(2) { throw Refusal(code: .noItem) }
+        try require(.editor, at: item)
+        return item
     }
 
     func upload(_ number: UInt64) throws(Refusal) -> Upload {
@@ -128,7 +128,7 @@ extension Model {
 
     mutating func add(_ add: AddChunks) throws(Refusal) -> DriveResult {
         var upload = try upload(add.upload)
-        if actor.user != owner { _ = try extendable(.node(upload.node)) }
+        if actor.user != owner { _ = try extendable(.item(upload.item)) }
         if add.page != upload.pages.count { throw Refusal(code: .uploadPage) }
         upload.pages.append(add.chunks)
         let missing = add.missing ?? []
@@ -147,7 +147,7 @@ extension Model {
 
     mutating func receive(_ receive: ReceiveChunk) throws(Refusal) -> DriveResult {
         var upload = try upload(receive.upload)
-        if actor.user != owner { _ = try extendable(.node(upload.node)) }
+        if actor.user != owner { _ = try extendable(.item(upload.item)) }
         let page = Int(receive.page)
         if page >= upload.pages.count { throw Refusal(code: .uploadPage) }
         if upload.missing[page].remove(Int(receive.place)) != nil {
@@ -160,32 +160,32 @@ extension Model {
 
     // MARK: Versions
 
-    func file(_ reference: NodeReference) throws(Refusal) -> (UInt64, Node) {
+    func file(_ reference: ItemReference) throws(Refusal) -> (UInt64, Item) {
         let number = try inTree(reference)
-        guard let node = nodes[number], node.kind == .file else { throw Refusal(code: .notAFile) }
-        return (number, node)
+        guard let item = items[number], item.kind == .file else { throw Refusal(code: .notAFile) }
+        return (number, item)
     }
 
     mutating func save(_ save: SaveFile) throws(Refusal) -> DriveResult {
-        var (number, node) = try file(save.node)
+        var (number, item) = try file(save.item)
         let version = try take(save.content, modified: save.modified ?? time)
-        guard save.baseVersion == node.versionLast else {
+        guard save.baseVersion == item.versionLast else {
             let device = actor.deviceName ?? "unknown device"
-            let name = Self.marked(node.name, "conflicted copy, \(device), \(day)")
-            var copy = Node(
-                parent: node.parent, name: try free(name, in: node.parent, .rename),
+            let name = Self.marked(item.name, "conflicted copy, \(device), \(day)")
+            var copy = Item(
+                parent: item.parent, name: try free(name, in: item.parent, .rename),
                 kind: .file, created: time, modified: save.modified ?? time, user: actor.user,
-                type: node.type, mode: node.mode)
+                type: item.type, mode: item.mode)
             append(version, to: &copy)
-            copy.grants = node.grants.filter { $0.role == .denied && $0.expires ?? .max > time }
-            copy.accessOf = node.accessOf ?? number
+            copy.grants = item.grants.filter { $0.role == .denied && $0.expires ?? .max > time }
+            copy.accessOf = item.accessOf ?? number
             for place in copy.grants.indices { copy.grants[place].told = nil }
             var result = try add(copy)
             result.isConflict = true
             return result
         }
-        node.modified = save.modified ?? time
-        return try set(number, node, version)
+        item.modified = save.modified ?? time
+        return try set(number, item, version)
     }
 
     /// The Gregorian date in UTC, computed by counting years from 1970.
@@ -207,128 +207,128 @@ extension Model {
     }
 
     mutating func restore(_ restore: RestoreVersion) throws(Refusal) -> DriveResult {
-        var (number, node) = try file(restore.node)
-        guard var version = node.versions.first(where: { $0.number == restore.version }) else {
+        var (number, item) = try file(restore.item)
+        guard var version = item.versions.first(where: { $0.number == restore.version }) else {
             throw Refusal(code: .noVersion)
         }
-        if version.number == node.versionLast { return result(number) }
+        if version.number == item.versionLast { return result(number) }
         if actor.user != owner { try requireRoom(version.byteCount) }
         version.isKept = false
-        node.modified = version.modified
-        return try set(number, node, version)
+        item.modified = version.modified
+        return try set(number, item, version)
     }
 
     private mutating func set(
-        _ number: UInt64, _ node: Node, _ version: ModelVersion
+        _ number: UInt64, _ item: Item, _ version: ModelVersion
     ) throws(Refusal) -> DriveResult {
-        var node = node
-        append(version, to: &node)
-        node.user = actor.user
-        node.revision = record(.content, number, node)
+        var item = item
+        append(version, to: &item)
+        item.user = actor.user
+        item.revision = record(.content, number, item)
         var removedCount = 0
-        let current = node
-        node.versions.removeAll { version in
+        let current = item
+        item.versions.removeAll { version in
             guard isOld(version, of: current), !version.isKept,
                 removedCount < limits.prunedVersionCount
             else { return false }
             removedCount += 1
             return true
         }
-        nodes[number] = node
+        items[number] = item
         return result(number)
     }
 
     mutating func keep(_ keep: KeepVersion) throws(Refusal) -> DriveResult {
-        let (number, node) = try file(keep.node)
-        guard let place = node.versions.firstIndex(where: { $0.number == keep.version }) else {
+        let (number, item) = try file(keep.item)
+        guard let place = item.versions.firstIndex(where: { $0.number == keep.version }) else {
             throw Refusal(code: .noVersion)
         }
         if !keep.isKept { try require(.owner, at: number) }
-        if keep.isKept, node.versions.filter(\.isKept).count >= limits.keptVersionCountMax {
+        if keep.isKept, item.versions.filter(\.isKept).count >= limits.keptVersionCountMax {
             throw Refusal(code: .tooManyKept)
         }
-        nodes[number]?.versions[place].isKept = keep.isKept
+        items[number]?.versions[place].isKept = keep.isKept
         return result(number)
     }
 
     mutating func delete(_ delete: DeleteVersion) throws(Refusal) -> DriveResult {
-        let (number, node) = try file(delete.node)
+        let (number, item) = try file(delete.item)
         try require(.owner, at: number)
-        if delete.version == node.versionLast, node.versionLast != 0 {
+        if delete.version == item.versionLast, item.versionLast != 0 {
             throw Refusal(code: .versionCurrent)
         }
-        guard let place = node.versions.firstIndex(where: { $0.number == delete.version }) else {
+        guard let place = item.versions.firstIndex(where: { $0.number == delete.version }) else {
             throw Refusal(code: .noVersion)
         }
-        nodes[number]?.versions.remove(at: place)
+        items[number]?.versions.remove(at: place)
         return result(number)
     }
 
     // MARK: Trash
 
-    mutating func trash(_ trash: TrashNode) throws(Refusal) -> DriveResult {
-        let number = try inTree(trash.node)
-        guard var node = nodes[number] else { throw Refusal(code: .noNode) }
-        let parentBefore = node.parent
-        node.trashed = TrashMark(time: time, user: actor.user, parent: parentBefore)
-        node.parent = 2
-        node.user = actor.user
-        node.revision = record(.trashed, number, node, parentBefore: parentBefore)
-        try place(number, node)
+    mutating func trash(_ trash: TrashItem) throws(Refusal) -> DriveResult {
+        let number = try inTree(trash.item)
+        guard var item = items[number] else { throw Refusal(code: .noItem) }
+        let parentBefore = item.parent
+        item.trashed = TrashMark(time: time, user: actor.user, parent: parentBefore)
+        item.parent = 2
+        item.user = actor.user
+        item.revision = record(.trashed, number, item, parentBefore: parentBefore)
+        try place(number, item)
         return result(number)
     }
 
-    mutating func restore(_ restore: RestoreNode) throws(Refusal) -> DriveResult {
-        let number = try visible(restore.node)
-        guard var node = nodes[number], let mark = node.trashed else {
+    mutating func restore(_ restore: RestoreItem) throws(Refusal) -> DriveResult {
+        let number = try visible(restore.item)
+        guard var item = items[number], let mark = item.trashed else {
             throw Refusal(code: .notInTrash)
         }
         // An actor who sees the item in the trash may edit it.
         if let parent = restore.parent {
-            node.parent = try folder(parent)
+            item.parent = try folder(parent)
         } else {
-            node.parent = way(up: mark.parent).contains(1) ? mark.parent : 1
+            item.parent = way(up: mark.parent).contains(1) ? mark.parent : 1
         }
-        try requireMayMove(from: formerWay(up: number), to: node.parent)
-        try checkDepth(node.parent, node.height)
-        node.trashed = nil
-        node.name = try free(node.name, in: node.parent, .rename)
-        node.user = actor.user
-        node.revision = record(.restored, number, node)
-        try place(number, node)
+        try requireMayMove(from: formerWay(up: number), to: item.parent)
+        try checkDepth(item.parent, item.height)
+        item.trashed = nil
+        item.name = try free(item.name, in: item.parent, .rename)
+        item.user = actor.user
+        item.revision = record(.restored, number, item)
+        try place(number, item)
         return result(number)
     }
 
-    mutating func delete(_ delete: DeleteNode) throws(Refusal) -> DriveResult {
-        let number = try visible(delete.node)
-        if nodes[number]?.trashed == nil { throw Refusal(code: .notInTrash) }
+    mutating func delete(_ delete: DeleteItem) throws(Refusal) -> DriveResult {
+        let number = try visible(delete.item)
+        if items[number]?.trashed == nil { throw Refusal(code: .notInTrash) }
         try require(.owner, at: number)
         return doom(number)
     }
 
     mutating func emptyTrash() throws(Refusal) -> DriveResult {
-        if actor.user != owner { throw Refusal(code: .noNode) }
+        if actor.user != owner { throw Refusal(code: .noItem) }
         for number in oldestInTrash().prefix(limits.trashBatchCount) { _ = doom(number) }
         return DriveResult(count: UInt64(children(of: 2).count))
     }
 
     func oldestInTrash() -> [UInt64] {
-        children(of: 2).map { (time: $0.node.trashed?.time ?? 0, number: $0.number) }
+        children(of: 2).map { (time: $0.item.trashed?.time ?? 0, number: $0.number) }
             .sorted { ($0.time, $0.number) < ($1.time, $1.number) }.map(\.number)
     }
 
     private mutating func doom(_ number: UInt64) -> DriveResult {
-        guard var node = nodes[number] else { return DriveResult() }
-        node.parent = 3
-        node.trashed = nil
-        node.user = actor.user
-        node.revision = record(.deleted, number, node)
-        nodes[number] = node
+        guard var item = items[number] else { return DriveResult() }
+        item.parent = 3
+        item.trashed = nil
+        item.user = actor.user
+        item.revision = record(.deleted, number, item)
+        items[number] = item
         let result = self.result(number)
         var waiting = [number]
         while let next = waiting.popLast() {
             waiting += children(of: next).map(\.number)
-            deleted[next] = nodes.removeValue(forKey: next)
+            deleted[next] = items.removeValue(forKey: next)
         }
         return result
     }
@@ -340,42 +340,42 @@ extension Model {
         uploads = uploads.filter { $0.value.expires >= time }
         for number in oldestInTrash()
         where time > limits.trashTime
-            && nodes[number]?.trashed?.time ?? .max < time - limits.trashTime
+            && items[number]?.trashed?.time ?? .max < time - limits.trashTime
         {
             audit(.deleted, doom(number))
         }
         for grant in deleted.values.flatMap(\.grants) {
-            if let told = grant.told { toldCounts[told, default: 0] += 1 }
+            if let told = grant.told { sentCounts[told, default: 0] += 1 }
         }
-        let originals = Set(nodes.values.compactMap(\.accessOf))
-        for (number, node) in deleted { leftGrants[number] = node.grants }
+        let originals = Set(items.values.compactMap(\.accessOf))
+        for (number, item) in deleted { leftGrants[number] = item.grants }
         leftGrants = leftGrants.filter { originals.contains($0.key) }
         deleted = [:]
-        links = links.filter { nodes[$0.value.node] != nil }
-        for (number, node) in nodes {
-            let left = node.versions.filter { !isOld($0, of: node) || $0.isKept }
-            nodes[number]?.versions = left
+        links = links.filter { items[$0.value.item] != nil }
+        for (number, item) in items {
+            let left = item.versions.filter { !isOld($0, of: item) || $0.isKept }
+            items[number]?.versions = left
         }
     }
 
-    private func isOld(_ version: ModelVersion, of node: Node) -> Bool {
-        end(of: version, of: node).map { time > $0 } ?? false
+    private func isOld(_ version: ModelVersion, of item: Item) -> Bool {
+        end(of: version, of: item).map { time > $0 } ?? false
     }
 
     /// When an old version expires; nil for the current one.
-    private func end(of version: ModelVersion, of node: Node) -> UInt64? {
-        let later = node.versions.filter { $0.number > version.number }
+    private func end(of version: ModelVersion, of item: Item) -> UInt64? {
+        let later = item.versions.filter { $0.number > version.number }
         guard let replaced = later.map(\.created).min() else { return nil }
-        let isOneOfMany = node.versionLast - version.number >= limits.versionCount
+        let isOneOfMany = item.versionLast - version.number >= limits.versionCount
         return replaced + (isOneOfMany ? limits.versionAge : limits.versionAgeMax)
     }
 
     /// The earliest expiry or deletion that no sweep has handled yet.
     package var sweepDue: UInt64? {
         var times = uploads.values.map(\.expires)
-        times += children(of: 2).compactMap { $0.node.trashed.map { $0.time + limits.trashTime } }
-        for node in nodes.values {
-            times += node.versions.filter { !$0.isKept }.compactMap { end(of: $0, of: node) }
+        times += children(of: 2).compactMap { $0.item.trashed.map { $0.time + limits.trashTime } }
+        for item in items.values {
+            times += item.versions.filter { !$0.isKept }.compactMap { end(of: $0, of: item) }
         }
         // The descendants of a deleted folder were deleted with it.
         times += deleted.values.filter { $0.parent == 3 }.map { changes[Int($0.revision) - 1].time }

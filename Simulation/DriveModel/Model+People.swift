@@ -3,15 +3,15 @@ internal import Schema
 
 // The model's comments, devices, search and feed visibility.
 extension Model {
-    private func commentable(_ reference: NodeReference) throws(Refusal) -> UInt64 {
+    private func commentable(_ reference: ItemReference) throws(Refusal) -> UInt64 {
         let number = try inTree(reference, as: .commenter)
         if actor.user == 0 { throw Refusal(code: .forbidden) }
         return number
     }
 
     mutating func put(_ put: PutComment) throws(Refusal) -> DriveResult {
-        let number = try commentable(put.node)
-        var comments = nodes[number]?.comments ?? [:]
+        let number = try commentable(put.item)
+        var comments = items[number]?.comments ?? [:]
         let comment: UInt64
         if let changed = put.comment {
             guard comments[changed]?.user == actor.user else { throw Refusal(code: .noComment) }
@@ -31,8 +31,8 @@ extension Model {
     }
 
     mutating func remove(_ remove: RemoveComment) throws(Refusal) -> DriveResult {
-        let number = try commentable(remove.node)
-        var comments = nodes[number]?.comments ?? [:]
+        let number = try commentable(remove.item)
+        var comments = items[number]?.comments ?? [:]
         guard let comment = comments[remove.comment],
             comment.user == actor.user || role(at: number) == .owner
         else { throw Refusal(code: .noComment) }
@@ -43,9 +43,9 @@ extension Model {
     private mutating func commented(
         _ number: UInt64, _ comments: [UInt64: CommentRow], _ comment: UInt64
     ) -> DriveResult {
-        nodes[number]?.comments = comments
-        if let node = nodes[number] { _ = record(.commented, number, node) }
-        return DriveResult(node: number, comment: comment)
+        items[number]?.comments = comments
+        if let item = items[number] { _ = record(.commented, number, item) }
+        return DriveResult(item: number, comment: comment)
     }
 
     mutating func put(_ put: PutDevice) throws(Refusal) -> DriveResult {
@@ -73,16 +73,16 @@ extension Model {
         func words(_ text: String) -> [Substring] {
             text.lowercased().split { !$0.isLetter && !$0.isNumber }
         }
-        let found = nodes.filter { number, node in
-            let own = words(node.name)
-            let tags = node.details.tags.map { $0.lowercased() }
+        let found = items.filter { number, item in
+            let own = words(item.name)
+            let tags = item.details.tags.map { $0.lowercased() }
             return number > 2 && way(up: number).contains(1) && role(at: number) != nil
                 && words(text ?? "").allSatisfy { word in own.contains { $0.hasPrefix(word) } }
                 && (tag.map { tags.contains($0.lowercased()) } ?? true)
-                && (node.type ?? "").hasPrefix(query.type ?? "")
-                && (query.kind ?? node.kind) == node.kind && (query.user ?? node.user) == node.user
-                && node.byteCount >= query.byteCountMin ?? 0
-                && node.modified <= query.modifiedMax ?? .max
+                && (item.type ?? "").hasPrefix(query.type ?? "")
+                && (query.kind ?? item.kind) == item.kind && (query.user ?? item.user) == item.user
+                && item.byteCount >= query.byteCountMin ?? 0
+                && item.modified <= query.modifiedMax ?? .max
                 && query.folder.map { way(up: number).dropFirst().contains($0) } ?? true
         }
         return Set(found.keys)
@@ -90,10 +90,10 @@ extension Model {
 
     /// Only the owner sees earlier names and other users' access.
     func shown(_ change: ChangeRow) -> ChangeRow {
-        guard actor.user != owner, let node = nodes[change.node] else { return change }
+        guard actor.user != owner, let item = items[change.item] else { return change }
         var change = change
-        change.name = node.name
-        change.parent = node.parent
+        change.name = item.name
+        change.parent = item.parent
         change.principal = nil
         if let before = change.parentBefore, role(at: before) == nil { change.parentBefore = nil }
         return change
@@ -102,14 +102,14 @@ extension Model {
     /// The stored changes of the feed, as the actor sees them.
     func visibleChanges() -> [ChangeRow] {
         changes.suffix(Int(limits.changeCountMax)).compactMap { change in
-            if actor.user == owner || role(at: change.node) != nil { return shown(change) }
+            if actor.user == owner || role(at: change.item) != nil { return shown(change) }
             var isTheirs = false
             switch change.kind {
             case .moved, .trashed:
-                let ownWay = nodes[change.node] != nil || deleted[change.node] != nil
+                let ownWay = items[change.item] != nil || deleted[change.item] != nil
                 isTheirs =
                     change.parentBefore.map { role(at: $0) != nil } ?? false
-                    || ownWay && hasAnything(for: change.node)
+                    || ownWay && hasAnything(for: change.item)
             case .access:
                 isTheirs = role(at: change.parent) != nil
                 switch change.principal?.kind {
@@ -128,13 +128,13 @@ extension Model {
             }
             guard isTheirs else { return nil }
             return ChangeRow(
-                kind: .deleted, node: change.node, parent: 0, name: "", time: change.time, user: 0)
+                kind: .deleted, item: change.item, parent: 0, name: "", time: change.time, user: 0)
         }
     }
 
     /// Whether the item has a grant or denial of its own that applies to the actor.
     private func hasAnything(for number: UInt64) -> Bool {
-        let grants = nodes[number]?.grants ?? deleted[number]?.grants ?? []
+        let grants = items[number]?.grants ?? deleted[number]?.grants ?? []
         return grants.contains { grant in
             guard grant.expires ?? .max > time else { return false }
             switch grant.principal.kind {

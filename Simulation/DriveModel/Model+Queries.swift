@@ -47,13 +47,13 @@ extension Model {
         case (.access(let query), _): try isRight(answer, to: query)
         case (.changes(let query), _): try isRight(answer, to: query)
         case (.comments(let query), .comments(let told)):
-            try self.node(query.node).comments.sorted { $0.key < $1.key }.map(\.value)
+            try self.item(query.item).comments.sorted { $0.key < $1.key }.map(\.value)
                 == told.comments.map(\.comment)
-        case (.comments(let query), _): try !isThere(query.node)
+        case (.comments(let query), _): try !isThere(query.item)
         case (.search(let query), _) where query.folder.map { role(at: $0) == nil } ?? false:
-            throw Refusal(code: .noNode)
+            throw Refusal(code: .noItem)
         case (.search(let query), .found(let told)):
-            found(query) == Set(told.items.map(\.entry.node)) && told.cursor == nil
+            found(query) == Set(told.items.map(\.entry.item)) && told.cursor == nil
                 && (query.order != .size
                     || zip(told.items, told.items.dropFirst())
                         .allSatisfy { $0.entry.byteCount ?? 0 <= $1.entry.byteCount ?? 0 })
@@ -94,20 +94,20 @@ extension Model {
 
     private var sharedItems: [SharedItem] {
         shared.filter { $0.value.expires ?? .max > time }
-            .sorted { ($0.key.drive, $0.key.node) < ($1.key.drive, $1.key.node) }
-            .map { SharedItem(drive: $0.key.drive, node: $0.key.node, shared: $0.value) }
+            .sorted { ($0.key.drive, $0.key.item) < ($1.key.drive, $1.key.item) }
+            .map { SharedItem(drive: $0.key.drive, item: $0.key.item, shared: $0.value) }
     }
 
     /// Throws if the actor may not see the item.
-    private func node(_ number: UInt64) throws(Refusal) -> Node {
-        guard role(at: number) != nil, let node = nodes[number] else {
-            throw Refusal(code: .noNode)
+    private func item(_ number: UInt64) throws(Refusal) -> Item {
+        guard role(at: number) != nil, let item = items[number] else {
+            throw Refusal(code: .noItem)
         }
-        return node
+        return item
     }
 
     private func isThere(_ number: UInt64) throws(Refusal) -> Bool {
-        _ = try node(number)
+        _ = try item(number)
         return true
     }
 
@@ -120,77 +120,77 @@ extension Model {
         _ answer: DriveQueryAnswerAnswer, to query: StatQuery
     ) throws(Refusal) -> Bool {
         let number =
-            query.path.map { self.number(at: $0, below: query.node ?? 1) } ?? query.node ?? 1
-        let node = try node(number)
+            query.path.map { self.number(at: $0, below: query.item ?? 1) } ?? query.item ?? 1
+        let item = try item(number)
         guard case .stat(let told) = answer else { return false }
-        return told.role == role(at: number) && isSame(told.item, number, node)
-            && told.details == node.details && told.isStarred == node.stars.contains(actor.user)
-            && (query.wantsChanges != true || isUpToDate(told.item))
+        return told.role == role(at: number) && isSame(told.info, number, item)
+            && told.details == item.details && told.isStarred == item.stars.contains(actor.user)
+            && (query.wantsChanges != true || isUpToDate(told.info))
     }
 
     /// The slash-separated path from the root. Nil for an item in the trash.
     package func path(of number: UInt64) -> String? {
         let way = way(up: number)
         guard way.last == 1 else { return nil }
-        return way.dropLast().reversed().compactMap { nodes[$0]?.name }.joined(separator: "/")
+        return way.dropLast().reversed().compactMap { items[$0]?.name }.joined(separator: "/")
     }
 
     /// Returns 0 if the path doesn't exist.
     private func number(at path: String, below start: UInt64) -> UInt64 {
         path.split(separator: "/").reduce(start) { folder, name in
-            children(of: folder).first { Array($0.node.name.utf8) == Array(name.utf8) }?.number ?? 0
+            children(of: folder).first { Array($0.item.name.utf8) == Array(name.utf8) }?.number ?? 0
         }
     }
 
-    private func isSame(_ item: Item, _ number: UInt64, _ node: Node) -> Bool {
-        let entry = item.entry
-        return item.parent == node.parent && item.name.utf8.elementsEqual(node.name.utf8)
-            && entry.node == number && entry.kind == node.kind && entry.created == node.created
-            && entry.modified == node.modified && entry.user == node.user
-            && entry.revision == node.revision && entry.type == node.type
-            && entry.blurHash == node.blurHash && entry.mode == node.mode
-            && entry.byteCount ?? 0 == node.byteCount && entry.version ?? 0 == node.versionLast
-            && item.trashed == node.trashed
+    private func isSame(_ info: ItemInfo, _ number: UInt64, _ item: Item) -> Bool {
+        let entry = info.entry
+        return info.parent == item.parent && info.name.utf8.elementsEqual(item.name.utf8)
+            && entry.item == number && entry.kind == item.kind && entry.created == item.created
+            && entry.modified == item.modified && entry.user == item.user
+            && entry.revision == item.revision && entry.type == item.type
+            && entry.blurHash == item.blurHash && entry.mode == item.mode
+            && entry.byteCount ?? 0 == item.byteCount && entry.version ?? 0 == item.versionLast
+            && info.trashed == item.trashed
             && entry.hasAccess ?? false
-                == (!node.grants.isEmpty || links.values.contains { $0.node == number })
+                == (!item.grants.isEmpty || links.values.contains { $0.item == number })
     }
 
     /// Whether a folder's entry includes the latest change below it.
-    private func isUpToDate(_ item: Item) -> Bool {
-        item.entry.kind != .folder
-            || item.entry.folder?.changeLast == nodes[item.entry.node]?.changeLast
+    private func isUpToDate(_ info: ItemInfo) -> Bool {
+        info.entry.kind != .folder
+            || info.entry.folder?.changeLast == items[info.entry.item]?.changeLast
     }
 
     /// The order of the trash isn't checked, because only the drive knows its sort keys.
     private func isRight(
         _ answer: DriveQueryAnswerAnswer, to query: ListQuery
     ) throws(Refusal) -> Bool {
-        if try node(query.folder).kind != .folder { throw Refusal(code: .notAFolder) }
+        if try item(query.folder).kind != .folder { throw Refusal(code: .notAFolder) }
         guard case .list(let told) = answer else { return false }
         guard query.folder != 2 else {
-            return told.items.allSatisfy { item in
-                let number = item.entry.node
-                return nodes[number].map { isSame(item, number, $0) } ?? false
+            return told.items.allSatisfy { info in
+                let number = info.entry.item
+                return items[number].map { isSame(info, number, $0) } ?? false
             }
         }
         let sorted = sorted(visibleChildren(of: query.folder), by: query.order)
         let listed = query.isDescending ? sorted.reversed() : sorted
         return told.cursor == nil && told.items.count == listed.count
             && told.childCount == children(of: query.folder).count
-            && zip(told.items, listed).allSatisfy { isSame($0, $1.number, $1.node) }
+            && zip(told.items, listed).allSatisfy { isSame($0, $1.number, $1.item) }
             && (query.wantsChanges != true || told.items.allSatisfy(isUpToDate))
     }
 
     private func isRight(
         _ answer: DriveQueryAnswerAnswer, to query: VersionsQuery
     ) throws(Refusal) -> Bool {
-        let node = try node(query.node)
-        try require(.editor, at: query.node)
-        if node.kind != .file { throw Refusal(code: .notAFile) }
-        guard case .versions(let told) = answer, told.versions.count == node.versions.count else {
+        let item = try item(query.item)
+        try require(.editor, at: query.item)
+        if item.kind != .file { throw Refusal(code: .notAFile) }
+        guard case .versions(let told) = answer, told.versions.count == item.versions.count else {
             return false
         }
-        return zip(told.versions.reversed(), node.versions).allSatisfy { told, own in
+        return zip(told.versions.reversed(), item.versions).allSatisfy { told, own in
             told.number == own.number && told.isKept == own.isKept
                 && told.version.byteCount == own.byteCount && told.version.created == own.created
         }
@@ -199,11 +199,11 @@ extension Model {
     private func isRight(
         _ answer: DriveQueryAnswerAnswer, to query: ManifestQuery
     ) throws(Refusal) -> Bool {
-        let node = try node(query.node)
-        if node.kind != .file { throw Refusal(code: .notAFile) }
-        let number = query.version ?? node.versionLast
-        if number != node.versionLast { try require(.editor, at: query.node) }
-        let version = node.versions.first { $0.number == number }
+        let item = try item(query.item)
+        if item.kind != .file { throw Refusal(code: .notAFile) }
+        let number = query.version ?? item.versionLast
+        if number != item.versionLast { try require(.editor, at: query.item) }
+        let version = item.versions.first { $0.number == number }
         if query.version != nil, version == nil { throw Refusal(code: .noVersion) }
         guard case .manifest(let told) = answer else { return false }
         let ids = Self.ids(of: told.chunks)
@@ -214,7 +214,7 @@ extension Model {
     }
 
     private func known(_ chunks: [UInt8]) -> [UInt8] {
-        let saved = (nodes.values.map { $0 } + deleted.values).flatMap {
+        let saved = (items.values.map { $0 } + deleted.values).flatMap {
             $0.versions.flatMap(\.chunks)
         }
         return stride(from: 0, to: chunks.count, by: 32).map {
@@ -226,7 +226,7 @@ extension Model {
         _ answer: DriveQueryAnswerAnswer, to query: LinkQuery
     ) throws(Refusal) -> Bool {
         guard let link = links[query.token], !link.isDisabled, link.expires ?? .max > time,
-            way(up: link.node).contains(1)
+            way(up: link.item).contains(1)
         else { throw Refusal(code: .noLink) }
         guard case .link(let told) = answer else { return false }
         return told.link == link
@@ -235,56 +235,56 @@ extension Model {
     private func isRight(
         _ answer: DriveQueryAnswerAnswer, to query: AccessQuery
     ) throws(Refusal) -> Bool {
-        _ = try node(query.node)
+        _ = try item(query.item)
         if actor.user == 0 { throw Refusal(code: .forbidden) }
         guard case .access(let told) = answer else { return false }
-        let way = way(up: query.node)
+        let way = way(up: query.item)
         let grants = withOriginals(way).flatMap { step in
-            ((nodes[step] ?? deleted[step])?.grants ?? []).filter { $0.expires ?? .max > time }
+            ((items[step] ?? deleted[step])?.grants ?? []).filter { $0.expires ?? .max > time }
                 .map { grant in
                     var other = self
                     other.actor = Actor(only: grant.principal)
                     let role = other.right(along: way)?.role
-                    return AccessItem(node: step, grant: grant, role: role)
+                    return GrantInfo(item: step, grant: grant, role: role)
                 }
         }
-        let links = links.filter { way.contains($0.value.node) }
+        let links = links.filter { way.contains($0.value.item) }
         return told.grants.count == grants.count && grants.allSatisfy(told.grants.contains)
             && told.links.count == links.count
-            && told.links.allSatisfy { item in
-                guard let link = links[item.token] else { return false }
+            && told.links.allSatisfy { info in
+                guard let link = links[info.token] else { return false }
                 var visitor = self
                 let isOwn = link.grantedBy == actor.user
                 visitor.actor = Actor(
                     user: 0,
                     link: ActorLink(
-                        token: item.token, password: link.password,
+                        token: info.token, password: link.password,
                         groups: isOwn ? actor.groups : [], domain: isOwn ? actor.domain : nil))
-                return item.role == (way.contains(2) ? nil : visitor.linkRole(along: way))
+                return info.role == (way.contains(2) ? nil : visitor.linkRole(along: way))
             }
     }
 
     /// Checks that a single page lists all shared items that are in the tree.
     private func isRight(_ told: SharesAnswer) -> Bool {
-        let shared = nodes.keys.sorted(by: >).filter { way(up: $0).contains(1) }
+        let shared = items.keys.sorted(by: >).filter { way(up: $0).contains(1) }
             .map { number in
                 (
                     number, live(number).filter { $0.role != .denied },
-                    links.filter { $0.value.node == number && $0.value.expires ?? .max > time }
+                    links.filter { $0.value.item == number && $0.value.expires ?? .max > time }
                 )
             }
             .filter { !$0.1.isEmpty || !$0.2.isEmpty }
-        return told.before == nil && told.nodes.map(\.item.entry.node) == shared.map(\.0)
-            && zip(told.nodes, shared).allSatisfy { node, own in
-                node.grants.count == own.1.count && node.links.count == own.2.count
-                    && node.grants.allSatisfy { own.1.contains($0.grant) }
-                    && node.links.allSatisfy { own.2[$0.token] != nil }
+        return told.before == nil && told.items.map(\.info.entry.item) == shared.map(\.0)
+            && zip(told.items, shared).allSatisfy { item, own in
+                item.grants.count == own.1.count && item.links.count == own.2.count
+                    && item.grants.allSatisfy { own.1.contains($0.grant) }
+                    && item.links.allSatisfy { own.2[$0.token] != nil }
             }
     }
 
     private func requireFeed() throws(Refusal) {
         let isShared =
-            (nodes.values.map { $0 } + deleted.values).contains { !$0.grants.isEmpty }
+            (items.values.map { $0 } + deleted.values).contains { !$0.grants.isEmpty }
             || leftGrants.values.contains { !$0.isEmpty }
         let isLinked = actor.link.map { usableLink($0.token) != nil } ?? false
         if actor.user != owner, !isShared, !isLinked { throw Refusal(code: .noDrive) }
@@ -294,7 +294,7 @@ extension Model {
         _ answer: DriveQueryAnswerAnswer, to query: ActivityQuery
     ) throws(Refusal) -> Bool {
         try requireFeed()
-        if let node = query.node { _ = try self.node(node) }
+        if let item = query.item { _ = try self.item(item) }
         guard case .activity(let told) = answer else { return false }
         return told.before == nil && told.changes.map(\.change) == activity(query)
     }
@@ -332,7 +332,7 @@ extension Model {
             .search(SearchQuery(type: "image", countMax: 1_000)),
             .search(SearchQuery(user: 20, byteCountMin: 100, countMax: 1_000)),
             .search(SearchQuery(text: "a", modifiedMax: 9, countMax: 1_000)),
-            .search(SearchQuery(countMax: 1_000, folder: nodes.keys.max(), order: .size)),
+            .search(SearchQuery(countMax: 1_000, folder: items.keys.max(), order: .size)),
             .search(SearchQuery(countMax: 1_000, folder: 1, order: .size)),
         ]
         for (text, tag) in [
@@ -344,7 +344,7 @@ extension Model {
         questions += Workload.tokens.map { .link(LinkQuery(token: $0)) }
         questions += uploads.keys.sorted().map { .upload(UploadQuery(upload: $0, page: 0)) }
         questions.append(.knownChunks(KnownChunksQuery(chunks: Workload.chunkIDs.flatMap(\.self))))
-        for number in nodes.keys.sorted() + deleted.keys.sorted() {
+        for number in items.keys.sorted() + deleted.keys.sorted() {
             questions += Self.questions(about: number)
             if let path = path(of: number) { questions.append(.stat(StatQuery(path: path))) }
         }
@@ -353,20 +353,20 @@ extension Model {
         }
     }
 
-    package static func questions(about node: UInt64) -> [DriveQueryQuestion] {
+    package static func questions(about item: UInt64) -> [DriveQueryQuestion] {
         [
-            .stat(StatQuery(node: node, wantsChanges: true)),
-            .versions(VersionsQuery(node: node, countMax: 1_000)),
-            .manifest(ManifestQuery(node: node, page: 0)),
-            .manifest(ManifestQuery(node: node, version: 1, page: 0)),
-            .comments(CommentsQuery(node: node, countMax: 200)),
-            .access(AccessQuery(node: node)),
-            .activity(ActivityQuery(node: node, countMax: 1_000)),
+            .stat(StatQuery(item: item, wantsChanges: true)),
+            .versions(VersionsQuery(item: item, countMax: 1_000)),
+            .manifest(ManifestQuery(item: item, page: 0)),
+            .manifest(ManifestQuery(item: item, version: 1, page: 0)),
+            .comments(CommentsQuery(item: item, countMax: 200)),
+            .access(AccessQuery(item: item)),
+            .activity(ActivityQuery(item: item, countMax: 1_000)),
         ]
             + [ListOrder.name, .size, .time, .type].map {
                 .list(
                     ListQuery(
-                        folder: node, order: $0, isDescending: node % 2 == 0, countMax: 1_000,
+                        folder: item, order: $0, isDescending: item % 2 == 0, countMax: 1_000,
                         wantsChanges: true))
             }
     }

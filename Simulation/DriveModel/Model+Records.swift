@@ -14,9 +14,9 @@ extension Model {
                 row.role = grant.role
             }
         case .revokeAccess(let revoke):
-            let node = result.node ?? 0
-            let left = nodes[node]?.grants ?? []
-            let gone = before.nodes[node]?.grants.first { !left.contains($0) }
+            let item = result.item ?? 0
+            let left = items[item]?.grants ?? []
+            let gone = before.items[item]?.grants.first { !left.contains($0) }
             audit(.revoked, result) { row in
                 row.principal = revoke.principal
                 row.role = gone?.role
@@ -30,10 +30,10 @@ extension Model {
             guard let token = actor.link?.token else { return }
             let role = links[token]?.role
             audit(.linkUsed, result) { ($0.link, $0.role) = (token, role) }
-        case .deleteNode: audit(.deleted, result)
+        case .deleteItem: audit(.deleted, result)
         case .emptyTrash:
-            for number in before.oldestInTrash() where nodes[number] == nil {
-                audit(.deleted, DriveResult(node: number, name: before.nodes[number]?.name))
+            for number in before.oldestInTrash() where items[number] == nil {
+                audit(.deleted, DriveResult(item: number, name: before.items[number]?.name))
             }
         case .deleteVersion(let delete):
             audit(.versionDeleted, result) { $0.number = delete.version }
@@ -46,13 +46,13 @@ extension Model {
             guard put.comment == nil, actor.user != owner else { return }
             notices.append(
                 NoticeRow(
-                    kind: .commented, time: time, user: actor.user, node: result.node,
-                    name: result.node.flatMap { nodes[$0]?.name }, comment: result.comment))
+                    kind: .commented, time: time, user: actor.user, item: result.item,
+                    name: result.item.flatMap { items[$0]?.name }, comment: result.comment))
         case .save, .write:
             guard result.isConflict == true else { return }
             notices.append(
                 NoticeRow(
-                    kind: .conflict, time: time, user: actor.user, node: result.node,
+                    kind: .conflict, time: time, user: actor.user, item: result.item,
                     name: result.name))
         default: return
         }
@@ -64,8 +64,8 @@ extension Model {
     ) {
         var row = DriveAuditRow(
             kind: kind, time: time, user: actor.user, device: actor.device,
-            address: actor.address, node: result.node,
-            name: result.node.flatMap { nodes[$0]?.name ?? deleted[$0]?.name })
+            address: actor.address, item: result.item,
+            name: result.item.flatMap { items[$0]?.name ?? deleted[$0]?.name })
         fill(&row)
         audits.append(row)
     }
@@ -89,9 +89,9 @@ extension Model {
     /// The activity of an item or a user, newest first, as the actor sees it.
     func activity(_ query: ActivityQuery) -> [ChangeRow] {
         changes.suffix(Int(limits.changeCountMax)).reversed().filter { change in
-            (query.node == nil || change.node == query.node || change.parent == query.node)
+            (query.item == nil || change.item == query.item || change.parent == query.item)
                 && (query.user == nil || change.user == query.user)
-                && (actor.user == owner || role(at: change.node) != nil)
+                && (actor.user == owner || role(at: change.item) != nil)
         }.map(shown)
     }
 }

@@ -5,10 +5,10 @@ package import Schema
 /// linearly. It shares only the messages and the limits with the real implementation. Tests compare
 /// it with one drive, and the simulator with all drives of a run.
 package struct Model {
-    package struct Node: Equatable {
+    package struct Item: Equatable {
         package var parent: UInt64
         package var name: String
-        package var kind: NodeKind
+        package var kind: ItemKind
         package var created: UInt64
         package var modified: UInt64
         package var user: UInt64
@@ -47,7 +47,7 @@ package struct Model {
     }
 
     /// The deliveries that a drive received before it was created.
-    package struct Unmade {
+    package struct UncreatedDrive {
         package var heard: [UInt64: DeliveryPlace] = [:]
         package var told: [Place: DeliveryRow] = [:]
 
@@ -57,7 +57,7 @@ package struct Model {
     package struct Upload: Equatable {
         package let user: UInt64
         package let link: FixedBytes<32>?
-        package let node: UInt64
+        package let item: UInt64
         package var expires: UInt64
         package var reserved: UInt64
         package let isOpen: Bool
@@ -79,17 +79,17 @@ package struct Model {
     /// Identifies an item of another drive.
     package struct Place: Hashable {
         package let drive: UInt64
-        package let node: UInt64
+        package let item: UInt64
 
-        package init(drive: UInt64, node: UInt64) {
+        package init(drive: UInt64, item: UInt64) {
             self.drive = drive
-            self.node = node
+            self.item = item
         }
     }
 
     package let limits: Limits
     package let owner: UInt64
-    package var nodes: [UInt64: Node] = [:]
+    package var items: [UInt64: Item] = [:]
     package var changes: [ChangeRow] = []
     package var audits: [DriveAuditRow] = []
     /// The notifications, except those about the quota.
@@ -101,14 +101,14 @@ package struct Model {
     package var links: [FixedBytes<32>: LinkRow] = [:]
     package var devices: [UInt64: DeviceRow] = [:]
     /// The number of deliveries sent to each other drive, and the number that were cleared.
-    package var toldCounts: [UInt64: UInt64] = [:]
+    package var sentCounts: [UInt64: UInt64] = [:]
     package var clearedCounts: [UInt64: UInt64] = [:]
     /// The last delivery from each other drive, and the shared items that are in force.
     package var heard: [UInt64: DeliveryPlace] = [:]
     package var shared: [Place: SharedRow] = [:]
     package var byteCountMax: UInt64
     /// Deleted items that aren't swept yet. They still count towards the item limit and the quota.
-    package var deleted: [UInt64: Node] = [:]
+    package var deleted: [UInt64: Item] = [:]
     /// The grants of deleted originals that still have conflicted copies.
     var leftGrants: [UInt64: [GrantRow]] = [:]
     var numberNext: UInt64 = 16
@@ -123,7 +123,7 @@ package struct Model {
 
     package init(
         limits: Limits, owner: UInt64, time: UInt64, byteCountMax: UInt64 = 1 << 30,
-        _ unmade: Unmade = Unmade(),
+        _ unmade: UncreatedDrive = UncreatedDrive(),
         normalised: @escaping @Sendable (String) -> String = Workload.composed
     ) {
         self.normalised = normalised
@@ -131,11 +131,11 @@ package struct Model {
         self.byteCountMax = byteCountMax
         self.owner = owner
         for (number, name) in [(1 as UInt64, "root"), (2, "trash")] {
-            nodes[number] = Node(
+            items[number] = Item(
                 parent: 0, name: name, kind: .folder, created: time, modified: time, user: owner)
         }
         heard = unmade.heard
-        let told = unmade.told.sorted { ($0.key.drive, $0.key.node) < ($1.key.drive, $1.key.node) }
+        let told = unmade.told.sorted { ($0.key.drive, $0.key.item) < ($1.key.drive, $1.key.item) }
         for (place, delivery) in told { take(delivery, from: place.drive, time: time) }
     }
 
@@ -166,7 +166,7 @@ package struct Model {
                     result.outcome = answered.results[place].outcome
                 }
                 note(operation, result, since: previous)
-                made.append(result.node)
+                made.append(result.item)
                 results.append(result)
             } catch {
                 if transaction.isIndependent == true {
@@ -210,11 +210,11 @@ package struct Model {
 
     private mutating func carryOut(_ operation: DriveOperation) throws(Refusal) -> DriveResult {
         for expectation in operation.expectations {
-            let number = try visible(expectation.node)
-            if let revision = expectation.revision, nodes[number]?.revision != revision {
+            let number = try visible(expectation.item)
+            if let revision = expectation.revision, items[number]?.revision != revision {
                 throw Refusal(code: .changed)
             }
-            if let version = expectation.version, version != nodes[number]?.versionLast ?? 0 {
+            if let version = expectation.version, version != items[number]?.versionLast ?? 0 {
                 throw Refusal(code: .changed)
             }
             if !holds(expectation.conditions, for: number) { throw Refusal(code: .changed) }
@@ -226,10 +226,10 @@ package struct Model {
         case .setDetails(let set): return try setDetails(set)
         case .setStar(let set): return try setStar(set)
         case .setBlurHash(let set):
-            let number = try visible(set.node)
-            if way(up: number).contains(2) { throw Refusal(code: .noNode) }
-            if nodes[number]?.versionLast == set.version, nodes[number]?.blurHash == nil {
-                nodes[number]?.blurHash = set.blurHash
+            let number = try visible(set.item)
+            if way(up: number).contains(2) { throw Refusal(code: .noItem) }
+            if items[number]?.versionLast == set.version, items[number]?.blurHash == nil {
+                items[number]?.blurHash = set.blurHash
             }
             return result(number)
         case .beginUpload(let begin): return try self.begin(begin)
@@ -247,7 +247,7 @@ package struct Model {
         case .deleteVersion(let delete): return try self.delete(delete)
         case .trash(let trash): return try self.trash(trash)
         case .restore(let restore): return try self.restore(restore)
-        case .deleteNode(let delete): return try self.delete(delete)
+        case .deleteItem(let delete): return try self.delete(delete)
         case .emptyTrash: return try emptyTrash()
         case .grantAccess(let grant): return try self.grant(grant)
         case .revokeAccess(let revoke): return try self.revoke(revoke)
@@ -267,22 +267,22 @@ package struct Model {
 
     // MARK: The tree
 
-    package func children(of folder: UInt64) -> [(number: UInt64, node: Node)] {
-        nodes.filter { $0.value.parent == folder }.sorted { $0.key < $1.key }
+    package func children(of folder: UInt64) -> [(number: UInt64, item: Item)] {
+        items.filter { $0.value.parent == folder }.sorted { $0.key < $1.key }
             .map { ($0.key, $0.value) }
     }
 
     package func way(up number: UInt64) -> [UInt64] {
         var way: [UInt64] = []
         var next = number
-        while let node = nodes[next] {
+        while let item = items[next] {
             way.append(next)
-            next = node.parent
+            next = item.parent
         }
         return way
     }
 
-    func visible(_ reference: NodeReference) throws(Refusal) -> UInt64 {
+    func visible(_ reference: ItemReference) throws(Refusal) -> UInt64 {
         let number: UInt64
         if let given = reference.number {
             number = given
@@ -292,24 +292,24 @@ package struct Model {
             else { throw Refusal(code: .noReference) }
             number = earlier
         }
-        guard role(at: number) != nil else { throw Refusal(code: .noNode) }
+        guard role(at: number) != nil else { throw Refusal(code: .noItem) }
         return number
     }
 
     func inTree(
-        _ reference: NodeReference, as role: AccessRole = .editor
+        _ reference: ItemReference, as role: AccessRole = .editor
     ) throws(Refusal) -> UInt64 {
         let number = try visible(reference)
         if number <= 2 { throw Refusal(code: .root) }
-        if way(up: number).contains(2) { throw Refusal(code: .noNode) }
+        if way(up: number).contains(2) { throw Refusal(code: .noItem) }
         try require(role, at: number)
         return number
     }
 
-    func folder(_ reference: NodeReference) throws(Refusal) -> UInt64 {
+    func folder(_ reference: ItemReference) throws(Refusal) -> UInt64 {
         let number = try visible(reference)
-        if way(up: number).contains(2) { throw Refusal(code: .noNode) }
-        if nodes[number]?.kind != .folder { throw Refusal(code: .notAFolder) }
+        if way(up: number).contains(2) { throw Refusal(code: .noItem) }
+        if items[number]?.kind != .folder { throw Refusal(code: .notAFolder) }
         try require(.editor, at: number)
         return number
     }
@@ -328,7 +328,7 @@ package struct Model {
 
     func isFree(_ name: String, in folder: UInt64, for number: UInt64?) -> Bool {
         !children(of: folder).contains {
-            $0.number != number && Array($0.node.name.utf8) == Array(name.utf8)
+            $0.number != number && Array($0.item.name.utf8) == Array(name.utf8)
         }
     }
 
@@ -369,106 +369,106 @@ package struct Model {
         if way(up: folder).count + height > Int(limits.depthMax) { throw Refusal(code: .tooDeep) }
     }
 
-    mutating func place(_ number: UInt64, _ node: Node) throws(Refusal) {
-        let parentBefore = nodes[number]?.parent
-        let stays = parentBefore == node.parent
-        if !stays, node.parent != 2, children(of: node.parent).count >= Int(limits.childCountMax) {
+    mutating func place(_ number: UInt64, _ item: Item) throws(Refusal) {
+        let parentBefore = items[number]?.parent
+        let stays = parentBefore == item.parent
+        if !stays, item.parent != 2, children(of: item.parent).count >= Int(limits.childCountMax) {
             throw Refusal(code: .folderFull)
         }
-        nodes[number] = node
-        if let parentBefore, children(of: parentBefore).isEmpty { nodes[parentBefore]?.height = 0 }
-        var height = node.height
+        items[number] = item
+        if let parentBefore, children(of: parentBefore).isEmpty { items[parentBefore]?.height = 0 }
+        var height = item.height
         for above in way(up: number).dropFirst() where above != 2 {
             height += 1
-            if let known = nodes[above]?.height, known < height { nodes[above]?.height = height }
+            if let known = items[above]?.height, known < height { items[above]?.height = height }
         }
     }
 
     mutating func record(
-        _ kind: ChangeKind, _ number: UInt64, _ node: Node, parentBefore: UInt64? = nil,
+        _ kind: ChangeKind, _ number: UInt64, _ item: Item, parentBefore: UInt64? = nil,
         principal: Principal? = nil
     ) -> UInt64 {
         changes.append(
             ChangeRow(
-                kind: kind, node: number, parent: node.parent, name: node.name, time: time,
+                kind: kind, item: number, parent: item.parent, name: item.name, time: time,
                 user: actor.user, device: actor.device, parentBefore: parentBefore,
-                version: node.versionLast == 0 || kind == .commented ? nil : node.versionLast,
+                version: item.versionLast == 0 || kind == .commented ? nil : item.versionLast,
                 principal: principal))
         let sequence = UInt64(changes.count)
-        for start in [node.parent, parentBefore ?? 0] {
-            for folder in way(up: start) { nodes[folder]?.changeLast = sequence }
+        for start in [item.parent, parentBefore ?? 0] {
+            for folder in way(up: start) { items[folder]?.changeLast = sequence }
         }
         return sequence
     }
 
     func result(_ number: UInt64) -> DriveResult {
-        let version = nodes[number]?.versionLast ?? 0
+        let version = items[number]?.versionLast ?? 0
         return DriveResult(
-            node: number, name: nodes[number]?.name, revision: nodes[number]?.revision,
+            item: number, name: items[number]?.name, revision: items[number]?.revision,
             version: version == 0 ? nil : version)
     }
 
     mutating func add(
-        _ node: Node, as taken: UInt64? = nil
+        _ item: Item, as taken: UInt64? = nil
     ) throws(Refusal) -> DriveResult {
-        if nodes.count + deleted.count - 2 >= Int(limits.nodeCountMax) {
+        if items.count + deleted.count - 2 >= Int(limits.itemCountMax) {
             throw Refusal(code: .driveFull)
         }
         let number = taken ?? takeNumber()
-        var node = node
-        node.created = time
-        node.user = actor.user
-        node.revision = record(.created, number, node)
-        try place(number, node)
+        var item = item
+        item.created = time
+        item.user = actor.user
+        item.revision = record(.created, number, item)
+        try place(number, item)
         return result(number)
     }
 
-    mutating func create(_ create: CreateNode) throws(Refusal) -> DriveResult {
+    mutating func create(_ create: CreateItem) throws(Refusal) -> DriveResult {
         let parent =
             try create.kind == .file && hasUploadLink(to: create.parent)
             ? create.parent.number ?? 0 : folder(create.parent)
         let name = try free(checked(create.name), in: parent, create.onClash)
         try checkDepth(parent, 0)
         let number = takeNumber()
-        var node = Node(
+        var item = Item(
             parent: parent, name: name, kind: create.kind, created: time,
             modified: create.modified ?? time, user: actor.user,
             type: create.kind == .file ? create.type : nil, mode: create.mode.map { $0 % 512 })
         if let content = create.content {
             if create.kind != .file { throw Refusal(code: .notAFile) }
-            append(try take(content, modified: node.modified), to: &node)
+            append(try take(content, modified: item.modified), to: &item)
         }
-        return try add(node, as: number)
+        return try add(item, as: number)
     }
 
-    private mutating func move(_ move: MoveNode) throws(Refusal) -> DriveResult {
-        let number = try inTree(move.node)
+    private mutating func move(_ move: MoveItem) throws(Refusal) -> DriveResult {
+        let number = try inTree(move.item)
         var parent: UInt64?
         if let reference = move.parent { parent = try folder(reference) }
-        guard let before = nodes[number] else { throw Refusal(code: .noNode) }
-        var node = before
-        node.parent = parent ?? before.parent
-        if let name = move.name { node.name = try checked(name) }
-        if node.parent != before.parent {
-            if way(up: node.parent).contains(number) { throw Refusal(code: .cycle) }
-            try checkDepth(node.parent, node.height)
-            try requireMayMove(from: way(up: number), to: node.parent)
+        guard let before = items[number] else { throw Refusal(code: .noItem) }
+        var item = before
+        item.parent = parent ?? before.parent
+        if let name = move.name { item.name = try checked(name) }
+        if item.parent != before.parent {
+            if way(up: item.parent).contains(number) { throw Refusal(code: .cycle) }
+            try checkDepth(item.parent, item.height)
+            try requireMayMove(from: way(up: number), to: item.parent)
         }
-        node.name = try free(node.name, in: node.parent, move.onClash, for: number)
-        if node.parent == before.parent, Array(node.name.utf8) == Array(before.name.utf8) {
+        item.name = try free(item.name, in: item.parent, move.onClash, for: number)
+        if item.parent == before.parent, Array(item.name.utf8) == Array(before.name.utf8) {
             return result(number)
         }
-        node.user = actor.user
-        node.revision = record(.moved, number, node, parentBefore: before.parent)
-        try place(number, node)
+        item.user = actor.user
+        item.revision = record(.moved, number, item, parentBefore: before.parent)
+        try place(number, item)
         return result(number)
     }
 
-    private mutating func copy(_ copy: CopyNode) throws(Refusal) -> DriveResult {
-        let number = try inTree(copy.node, as: .viewer)
+    private mutating func copy(_ copy: CopyItem) throws(Refusal) -> DriveResult {
+        let number = try inTree(copy.item, as: .viewer)
         let parent = try folder(copy.parent)
         if way(up: parent).contains(number) { throw Refusal(code: .cycle) }
-        guard let original = nodes[number] else { throw Refusal(code: .noNode) }
+        guard let original = items[number] else { throw Refusal(code: .noItem) }
         let name = try free(
             checked(copy.name ?? original.name), in: parent, copy.onClash)
         try checkDepth(parent, original.height)
@@ -478,20 +478,20 @@ package struct Model {
     /// Numbers are allocated folder by folder, starting with the last folder seen. Children are
     /// numbered in name order.
     private mutating func copyTree(
-        _ original: Node, _ number: UInt64, to parent: UInt64, _ name: String
+        _ original: Item, _ number: UInt64, to parent: UInt64, _ name: String
     ) throws(Refusal) -> DriveResult {
-        func plain(_ node: Node, in parent: UInt64, _ name: String) throws(Refusal) -> Node {
-            var copy = Node(
-                parent: parent, name: name, kind: node.kind, created: 0, modified: node.modified,
-                user: 0, type: node.type, mode: node.mode)
-            if var version = node.versions.last {
+        func plain(_ item: Item, in parent: UInt64, _ name: String) throws(Refusal) -> Item {
+            var copy = Item(
+                parent: parent, name: name, kind: item.kind, created: 0, modified: item.modified,
+                user: 0, type: item.type, mode: item.mode)
+            if var version = item.versions.last {
                 try requireRoom(version.byteCount)
                 version.isKept = false
                 append(version, to: &copy)
-                copy.blurHash = node.blurHash
+                copy.blurHash = item.blurHash
             }
-            var grants = live(node.grants)
-            for grant in node.accessOf.map({ live($0) }) ?? []
+            var grants = live(item.grants)
+            for grant in item.accessOf.map({ live($0) }) ?? []
             where !grants.contains(where: { Self.isSame($0.principal, grant.principal) }) {
                 grants.append(grant)
             }
@@ -506,13 +506,13 @@ package struct Model {
         }
         let first = try add(try plain(original, in: parent, name))
         var copiedCount = 1
-        var waiting = [(number, first.node ?? 0)]
+        var waiting = [(number, first.item ?? 0)]
         while let (from, to) = waiting.popLast() {
             copiedCount += children(of: from).count
             if copiedCount > limits.copiedCountMax { throw Refusal(code: .copyTooLarge) }
             for child in sorted(visibleChildren(of: from), by: .name) {
-                let made = try add(try plain(child.node, in: to, child.node.name))
-                if child.node.kind == .folder { waiting.append((child.number, made.node ?? 0)) }
+                let made = try add(try plain(child.item, in: to, child.item.name))
+                if child.item.kind == .folder { waiting.append((child.number, made.item ?? 0)) }
             }
         }
         return first
@@ -521,49 +521,49 @@ package struct Model {
     // MARK: Details
 
     private mutating func setDetails(_ set: SetDetails) throws(Refusal) -> DriveResult {
-        let number = try inTree(set.node)
-        guard var node = nodes[number] else { throw Refusal(code: .noNode) }
+        let number = try inTree(set.item)
+        guard var item = items[number] else { throw Refusal(code: .noItem) }
         var properties: [String: String] = [:]
-        for property in node.details.properties { properties[property.name] = property.value }
+        for property in item.details.properties { properties[property.name] = property.value }
         for name in set.propertiesRemoved { properties[name] = nil }
         for property in set.properties { properties[property.name] = property.value }
         var tags: [String: String] = [:]
-        for tag in node.details.tags { tags[tag.lowercased()] = tag }
+        for tag in item.details.tags { tags[tag.lowercased()] = tag }
         for tag in set.tagsRemoved { tags[tag.lowercased()] = nil }
         var isNew: Set<String> = []
         for tag in set.tags where isNew.insert(tag.lowercased()).inserted {
             tags[tag.lowercased()] = tag
         }
         if let description = set.description {
-            node.details.description = description.isEmpty ? nil : description
+            item.details.description = description.isEmpty ? nil : description
         }
-        node.details.properties = properties.sorted { $0.key < $1.key }
+        item.details.properties = properties.sorted { $0.key < $1.key }
             .map { Property(name: $0.key, value: $0.value) }
-        node.details.tags = tags.values.sorted()
+        item.details.tags = tags.values.sorted()
         if properties.count > limits.propertyCountMax || tags.count > limits.tagCountMax {
             throw Refusal(code: .detailsTooLarge)
         }
-        if let modified = set.modified { node.modified = modified }
-        if let mode = set.mode { node.mode = mode % 512 }
+        if let modified = set.modified { item.modified = modified }
+        if let mode = set.mode { item.mode = mode % 512 }
         if let type = set.type {
-            if node.kind != .file { throw Refusal(code: .notAFile) }
-            node.type = type.isEmpty ? nil : type
+            if item.kind != .file { throw Refusal(code: .notAFile) }
+            item.type = type.isEmpty ? nil : type
         }
-        if node == nodes[number] { return result(number) }
-        node.user = actor.user
-        node.revision = record(.details, number, node)
-        nodes[number] = node
+        if item == items[number] { return result(number) }
+        item.user = actor.user
+        item.revision = record(.details, number, item)
+        items[number] = item
         return result(number)
     }
 
     private mutating func setStar(_ set: SetStar) throws(Refusal) -> DriveResult {
-        let number = try visible(set.node)
-        if way(up: number).contains(2) { throw Refusal(code: .noNode) }
+        let number = try visible(set.item)
+        if way(up: number).contains(2) { throw Refusal(code: .noItem) }
         if actor.user == 0 { throw Refusal(code: .forbidden) }
         if set.isStarred {
-            nodes[number]?.stars.insert(actor.user)
+            items[number]?.stars.insert(actor.user)
         } else {
-            nodes[number]?.stars.remove(actor.user)
+            items[number]?.stars.remove(actor.user)
         }
         return result(number)
     }
@@ -571,25 +571,25 @@ package struct Model {
     // MARK: Listing
 
     package func sorted(
-        _ children: [(number: UInt64, node: Node)], by order: ListOrder
-    ) -> [(number: UInt64, node: Node)] {
-        func key(_ node: Node) -> [[UInt8]] {
-            let folded = Array(node.name.lowercased().utf8)
-            let own = Array(node.name.utf8)
+        _ children: [(number: UInt64, item: Item)], by order: ListOrder
+    ) -> [(number: UInt64, item: Item)] {
+        func key(_ item: Item) -> [[UInt8]] {
+            let folded = Array(item.name.lowercased().utf8)
+            let own = Array(item.name.utf8)
             let name = [folded, own == folded ? [] : own]
             switch order {
             case .name: return name
             case .size:
-                return [(0..<8).map { UInt8(truncatingIfNeeded: node.byteCount >> (56 - 8 * $0)) }]
+                return [(0..<8).map { UInt8(truncatingIfNeeded: item.byteCount >> (56 - 8 * $0)) }]
                     + name
             case .time:
-                return [(0..<8).map { UInt8(truncatingIfNeeded: node.modified >> (56 - 8 * $0)) }]
+                return [(0..<8).map { UInt8(truncatingIfNeeded: item.modified >> (56 - 8 * $0)) }]
                     + name
-            case .type: return [Array((node.type ?? "").utf8)] + name
+            case .type: return [Array((item.type ?? "").utf8)] + name
             }
         }
         return children.sorted { left, right in
-            for (left, right) in zip(key(left.node), key(right.node)) where left != right {
+            for (left, right) in zip(key(left.item), key(right.item)) where left != right {
                 return left.lexicographicallyPrecedes(right)
             }
             return false

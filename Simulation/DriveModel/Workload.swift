@@ -73,11 +73,11 @@ package struct Workload {
         for _ in 0..<count {
             var operation = DriveOperation(action: action(model))
             if draws.chance(8) {
-                let number = node(model)
+                let number = item(model)
                 operation.expectations = [
                     Expectation(
-                        node: NodeReference(number: number),
-                        revision: draws.chance(80) ? model.nodes[number]?.revision : 1,
+                        item: ItemReference(number: number),
+                        revision: draws.chance(80) ? model.items[number]?.revision : 1,
                         conditions: conditions(number, model))
                 ]
             }
@@ -109,7 +109,7 @@ package struct Workload {
         case 205..<230: return peopleAction(model)
         case 100..<160: return contentAction(model)
         case 0..<35:
-            var create = CreateNode(
+            var create = CreateItem(
                 parent: folder(model), name: name(), kind: draws.chance(50) ? .folder : .file,
                 onClash: onClash(), modified: draws.chance(50) ? modified() : nil,
                 type: draws.chance(30) ? draws.pick(["t/0", "image/1", "video/2"]) : nil)
@@ -118,22 +118,22 @@ package struct Workload {
             return .create(create)
         case 35..<65:
             return .move(
-                MoveNode(
-                    node: reference(model), parent: draws.chance(70) ? folder(model) : nil,
+                MoveItem(
+                    item: reference(model), parent: draws.chance(70) ? folder(model) : nil,
                     name: draws.chance(60) ? name() : nil, onClash: onClash()))
         case 65..<75:
             return .copy(
-                CopyNode(
-                    node: reference(model), parent: folder(model),
+                CopyItem(
+                    item: reference(model), parent: folder(model),
                     name: draws.chance(50) ? name() : nil, onClash: onClash()))
         case 75..<92:
             return .setDetails(setDetails(model))
         case 92..<94:
             let version = UInt64(1 + draws.below(2))
             return .setBlurHash(
-                SetBlurHash(node: reference(model), version: version, blurHash: "b\(made)"))
+                SetBlurHash(item: reference(model), version: version, blurHash: "b\(made)"))
         default:
-            return .setStar(SetStar(node: reference(model), isStarred: draws.chance(60)))
+            return .setStar(SetStar(item: reference(model), isStarred: draws.chance(60)))
         }
     }
 
@@ -145,36 +145,36 @@ package struct Workload {
 
     /// A write by name or by number, often to an existing file.
     private mutating func write(_ model: Model) -> WriteFile {
-        let number = node(model)
+        let number = item(model)
         var write = WriteFile(
-            node: .node(number), content: content(model),
+            item: .item(number), content: content(model),
             modified: draws.chance(50) ? UInt64(draws.below(9)) : nil,
             type: draws.chance(30) ? "t/0" : nil, defaultType: draws.chance(30) ? "image/1" : nil,
             conditions: conditions(number, model), copiesOnConflict: draws.chance(30) ? true : nil)
         write.mode = Self.mode(for: write.modified)
         if draws.chance(40) {
-            write.node = folder(model)
+            write.item = folder(model)
             write.name = name()
-        } else if let known = model.nodes[number], draws.chance(60) {
-            write.node = .node(known.parent)
+        } else if let known = model.items[number], draws.chance(60) {
+            write.item = .item(known.parent)
             write.name = known.name
         }
         return write
     }
 
     private mutating func conditions(_ number: UInt64, _ model: Model) -> [FileCondition] {
-        let current = model.nodes[number]?.versionLast ?? 0
-        let saved = model.nodes[number]?.versions.last?.created ?? 0
+        let current = model.items[number]?.versionLast ?? 0
+        let saved = model.items[number]?.versions.last?.created ?? 0
         return (0..<draws.pick([0, 0, 1, 1, 2])).map { _ in
             let tag = FileTag(
-                node: number, version: draws.chance(70) ? current : 1,
+                item: number, version: draws.chance(70) ? current : 1,
                 saved: draws.chance(90) ? saved : 1)
             return FileCondition(isNegated: draws.chance(30), isAny: draws.chance(25), tags: [tag])
         }
     }
 
     private mutating func draft(_ model: Model) -> FileDraft {
-        let number = node(model)
+        let number = item(model)
         return FileDraft(
             name: draws.chance(70) ? name() : nil, conditions: conditions(number, model),
             copiesOnConflict: draws.chance(30) ? true : nil)
@@ -184,7 +184,7 @@ package struct Workload {
         switch draws.below(45) {
         case 0..<20:
             var grant = GrantAccess(
-                node: reference(model), principal: principal(), role: role(),
+                item: reference(model), principal: principal(), role: role(),
                 expires: expires(model))
             if let number = grant.principal.number, grant.principal.kind == .user {
                 grant.tell = told[number]
@@ -192,19 +192,19 @@ package struct Workload {
             return .grantAccess(grant)
         case 20..<29:
             // Prefer items that have grants to revoke.
-            let granted = model.nodes.filter { !$0.value.grants.isEmpty }.keys.sorted()
+            let granted = model.items.filter { !$0.value.grants.isEmpty }.keys.sorted()
             guard !granted.isEmpty, draws.chance(90) else {
-                return .revokeAccess(RevokeAccess(node: reference(model), principal: principal()))
+                return .revokeAccess(RevokeAccess(item: reference(model), principal: principal()))
             }
-            let node = draws.pick(granted)
-            let principal = draws.pick(model.nodes[node]?.grants ?? []).principal
-            return .revokeAccess(RevokeAccess(node: .node(node), principal: principal))
+            let item = draws.pick(granted)
+            let principal = draws.pick(model.items[item]?.grants ?? []).principal
+            return .revokeAccess(RevokeAccess(item: .item(item), principal: principal))
         case 29..<38:
             let token = draws.pick(Self.tokens)
-            let known = model.links[token]?.node
+            let known = model.links[token]?.item
             return .putLink(
                 PutLink(
-                    node: known.map { draws.chance(80) ? .node($0) : reference(model) }
+                    item: known.map { draws.chance(80) ? .item($0) : reference(model) }
                         ?? reference(model),
                     token: token, role: role(), expires: expires(model),
                     password: draws.chance(30) ? [UInt8(draws.below(2))] : nil,
@@ -216,21 +216,21 @@ package struct Workload {
     }
 
     private mutating func peopleAction(_ model: Model) -> DriveOperationAction {
-        let commented = model.nodes.filter { !$0.value.comments.isEmpty }.keys.sorted()
-        let node = commented.isEmpty ? node(model) : draws.pick(commented)
-        let comments = model.nodes[node]?.comments.keys.sorted() ?? []
+        let commented = model.items.filter { !$0.value.comments.isEmpty }.keys.sorted()
+        let item = commented.isEmpty ? item(model) : draws.pick(commented)
+        let comments = model.items[item]?.comments.keys.sorted() ?? []
         let comment = comments.isEmpty ? UInt64(draws.below(30)) : draws.pick(comments)
         switch draws.below(25) {
         case 0..<10:
             return .putComment(
                 PutComment(
-                    node: reference(model), replyTo: draws.chance(10) ? comment : nil,
+                    item: reference(model), replyTo: draws.chance(10) ? comment : nil,
                     text: "t\(draws.below(9))"))
         case 10..<14:
             return .putComment(
-                PutComment(node: .node(node), comment: comment, text: "t\(draws.below(9))"))
+                PutComment(item: .item(item), comment: comment, text: "t\(draws.below(9))"))
         case 14..<17:
-            return .removeComment(RemoveComment(node: .node(node), comment: comment))
+            return .removeComment(RemoveComment(item: .item(item), comment: comment))
         case 17..<23:
             return .putDevice(
                 PutDevice(
@@ -242,7 +242,7 @@ package struct Workload {
         default:
             let last = UInt64(draws.below(9))
             return last % 3 == 1
-                ? .requestAccess(RequestAccess(node: node)) : .seeNotices(SeeNotices(last: last))
+                ? .requestAccess(RequestAccess(item: item)) : .seeNotices(SeeNotices(last: last))
         }
     }
 
@@ -274,7 +274,7 @@ package struct Workload {
             return .beginUpload(
                 BeginUpload(
                     byteCount: draws.chance(70) ? uploadSize() : nil,
-                    node: reference(model), label: draws.chance(30) ? "photo" : nil,
+                    item: reference(model), label: draws.chance(30) ? "photo" : nil,
                     draft: draws.chance(30) ? draft(model) : nil))
         case 7..<14:
             let upload = upload(model)
@@ -294,27 +294,27 @@ package struct Workload {
                 ))
         case 14..<16: return .cancelUpload(CancelUpload(upload: upload(model)))
         case 16..<32:
-            let node = reference(model)
-            let current = model.nodes[node.number ?? 0]?.versionLast ?? 0
+            let item = reference(model)
+            let current = model.items[item.number ?? 0]?.versionLast ?? 0
             return .save(
                 SaveFile(
-                    node: node, baseVersion: draws.chance(80) ? current : version,
+                    item: item, baseVersion: draws.chance(80) ? current : version,
                     content: content(model),
                     modified: draws.chance(50) ? modified() : nil))
         case 32..<36:
-            return .restoreVersion(RestoreVersion(node: reference(model), version: version))
+            return .restoreVersion(RestoreVersion(item: reference(model), version: version))
         case 36..<40:
             return .keepVersion(
                 KeepVersion(
-                    node: reference(model), version: version, isKept: draws.chance(70)))
+                    item: reference(model), version: version, isKept: draws.chance(70)))
         case 40..<42:
-            return .deleteVersion(DeleteVersion(node: reference(model), version: version))
-        case 42..<50: return .trash(TrashNode(node: reference(model)))
+            return .deleteVersion(DeleteVersion(item: reference(model), version: version))
+        case 42..<50: return .trash(TrashItem(item: reference(model)))
         case 50..<55:
             return .restore(
-                RestoreNode(
-                    node: trashed(model), parent: draws.chance(30) ? folder(model) : nil))
-        case 55..<59: return .deleteNode(DeleteNode(node: trashed(model)))
+                RestoreItem(
+                    item: trashed(model), parent: draws.chance(30) ? folder(model) : nil))
+        case 55..<59: return .deleteItem(DeleteItem(item: trashed(model)))
         default: return .emptyTrash(EmptyTrash())
         }
     }
@@ -324,7 +324,7 @@ package struct Workload {
         let uploads = model.uploads.filter { $0.value.user == 0 }.keys.sorted()
         guard !uploads.isEmpty, draws.chance(70) else {
             return .beginUpload(
-                BeginUpload(byteCount: uploadSize(), node: reference(model)))
+                BeginUpload(byteCount: uploadSize(), item: reference(model)))
         }
         let upload = draws.pick(uploads)
         let page = model.uploads[upload]?.pages.count ?? 0
@@ -364,13 +364,13 @@ package struct Workload {
         return uploads.isEmpty || draws.chance(5) ? UInt64(draws.below(40)) : draws.pick(uploads)
     }
 
-    private mutating func trashed(_ model: Model) -> NodeReference {
-        let trashed = model.nodes.filter { $0.value.parent == 2 }.keys.sorted()
-        return trashed.isEmpty || draws.chance(10) ? reference(model) : .node(draws.pick(trashed))
+    private mutating func trashed(_ model: Model) -> ItemReference {
+        let trashed = model.items.filter { $0.value.parent == 2 }.keys.sorted()
+        return trashed.isEmpty || draws.chance(10) ? reference(model) : .item(draws.pick(trashed))
     }
 
     private mutating func setDetails(_ model: Model) -> SetDetails {
-        var set = SetDetails(node: reference(model))
+        var set = SetDetails(item: reference(model))
         if draws.chance(40) { set.description = draws.chance(30) ? "" : "d\(draws.below(3))" }
         if draws.chance(40) {
             set.properties = [Property(name: "p\(draws.below(4))", value: "\(draws.below(3))")]
@@ -405,28 +405,28 @@ package struct Workload {
         return size < 870 ? size : huge[Int(size) % huge.count]
     }
 
-    private mutating func node(_ model: Model) -> UInt64 {
-        if draws.chance(95) { return draws.pick(model.nodes.keys.sorted()) }
+    private mutating func item(_ model: Model) -> UInt64 {
+        if draws.chance(95) { return draws.pick(model.items.keys.sorted()) }
         // Pick a reserved or unallocated number, or that of a deleted item or an upload.
-        let others = Array(model.deleted.keys) + model.uploads.keys + model.changes.map(\.node)
+        let others = Array(model.deleted.keys) + model.uploads.keys + model.changes.map(\.item)
         return draws.pick(others.sorted() + [0, 3, 15, model.numberNext - 1, model.numberNext])
     }
 
-    private mutating func reference(_ model: Model) -> NodeReference {
+    private mutating func reference(_ model: Model) -> ItemReference {
         made > 0 && draws.chance(40)
-            ? .made(UInt32(draws.below(made + 1))) : .node(node(model))
+            ? .made(UInt32(draws.below(made + 1))) : .item(item(model))
     }
 
-    private mutating func folder(_ model: Model) -> NodeReference {
-        let folders = model.nodes.filter { $0.value.kind == .folder && $0.key != 2 }.keys.sorted()
-        return draws.chance(85) ? .node(draws.pick(folders)) : reference(model)
+    private mutating func folder(_ model: Model) -> ItemReference {
+        let folders = model.items.filter { $0.value.kind == .folder && $0.key != 2 }.keys.sorted()
+        return draws.chance(85) ? .item(draws.pick(folders)) : reference(model)
     }
 }
 
-extension NodeReference {
-    package static func node(_ number: UInt64) -> NodeReference { NodeReference(number: number) }
+extension ItemReference {
+    package static func item(_ number: UInt64) -> ItemReference { ItemReference(number: number) }
     /// Refers to the item that an earlier operation of the transaction created.
-    package static func made(_ operation: UInt32) -> NodeReference {
-        NodeReference(operation: operation)
+    package static func made(_ operation: UInt32) -> ItemReference {
+        ItemReference(operation: operation)
     }
 }

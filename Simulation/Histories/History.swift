@@ -50,10 +50,10 @@ struct History {
             }
             for value in operation.successors.values { isUncertain[value] = true }
         }
-        markWhatHasHappened(writers)
+        markEffectiveOperations(writers)
     }
 
-    private mutating func markWhatHasHappened(_ writers: [Int?]) {
+    private mutating func markEffectiveOperations(_ writers: [Int?]) {
         var numbers = operations.indices.filter { operations[$0].hasHappened }
         while let number = numbers.popLast() {
             guard let value = operations[number].required, !isUncertain[value],

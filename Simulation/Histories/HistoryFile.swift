@@ -12,13 +12,13 @@ package struct HistoryFile {
     package private(set) var registers: [String: [Observation<RegisterOperation>]] = [:]
     package private(set) var texts: [String: [Observation<TextOperation>]] = [:]
 
-    package struct Flaw: Error, Equatable, CustomStringConvertible {
+    package struct ParseError: Error, Equatable, CustomStringConvertible {
         package let line: Int
         package let reason: String
         package var description: String { "line \(line): \(reason)" }
     }
 
-    package init(_ text: String) throws(Flaw) {
+    package init(_ text: String) throws(ParseError) {
         var pending: [String: (line: Int, call: Event)] = [:]
         var lineNumber = 0
         for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
@@ -34,7 +34,7 @@ package struct HistoryFile {
             }
             guard let (line, call) = pending.removeValue(forKey: event.process),
                 call.function == event.function, call.key == event.key
-            else { throw Flaw(line: lineNumber, reason: "an answer without its call") }
+            else { throw ParseError(line: lineNumber, reason: "an answer without its call") }
             try add(call, calledAt: line, answer: event, answeredAt: lineNumber)
         }
         for (line, call) in pending.values.sorted(by: { $0.line < $1.line }) {
@@ -59,11 +59,11 @@ package struct HistoryFile {
 
     private mutating func add(
         _ call: Event, calledAt line: Int, answer: Event?, answeredAt: Int?
-    ) throws(Flaw) {
+    ) throws(ParseError) {
         let isKnown = answer?.type == "ok" || answer?.type == "fail"
         let failed = answer?.type == "fail"
         let time = isKnown ? answeredAt.map(UInt64.init) : nil
-        let flaw = Flaw(line: line, reason: "\(call.function) with the value \(call.value)")
+        let flaw = ParseError(line: line, reason: "\(call.function) with the value \(call.value)")
 
         func addRegister(_ operation: RegisterOperation) {
             registers[call.key, default: []].append(
@@ -94,7 +94,7 @@ package struct HistoryFile {
         case "append":
             if !failed { addText(.append(call.value)) }
         default:
-            throw Flaw(line: line, reason: "no operation \(call.function) is known")
+            throw ParseError(line: line, reason: "no operation \(call.function) is known")
         }
     }
 
@@ -112,13 +112,13 @@ package struct HistoryFile {
         let value: String
 
         /// Parses a line; nil if the line is not an event.
-        init?(_ line: Substring, number: Int) throws(Flaw) {
+        init?(_ line: Substring, number: Int) throws(ParseError) {
             if line.hasPrefix("{") {
                 let fields = Self.fields(line)
                 guard let process = fields["process"], let type = fields["type"],
                     let function = fields["f"], let key = fields["key"],
                     let value = fields["value"]
-                else { throw Flaw(line: number, reason: "a field is missing") }
+                else { throw ParseError(line: number, reason: "a field is missing") }
                 (self.process, self.type, self.function) = (process, type, function)
                 (self.key, self.value) = (key, value)
                 return

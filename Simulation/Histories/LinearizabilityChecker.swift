@@ -28,8 +28,8 @@ package struct LinearizabilityChecker {
     }
 
     private func check(_ history: History) -> Verdict {
-        let verdict = Search(history.relaxed).verdict(stepCountMax: stepCountMax)
+        let verdict = LinearizationSearch(history.relaxed).verdict(stepCountMax: stepCountMax)
         guard verdict == .linearizable, !history.isRelaxed else { return verdict }
-        return Search(history).verdict(stepCountMax: stepCountMax)
+        return LinearizationSearch(history).verdict(stepCountMax: stepCountMax)
     }
 }

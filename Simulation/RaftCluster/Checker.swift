@@ -34,19 +34,19 @@ package struct Checker: Sendable {
         let leaderTerm: Term
     }
 
-    private var leaders: [Term: Reign] = [:]
+    private var leaders: [Term: TermLeader] = [:]
     private var votes: [Vote: NodeID] = [:]
-    private var entries: [Place: Seen] = [:]
-    private var holders: [Place: [Holder]] = [:]
+    private var entries: [EntryID: KnownEntry] = [:]
+    private var holders: [EntryID: [Holder]] = [:]
     private var states: [LogIndex: UInt64] = [:]
     private var floors: [ReadID: LogIndex] = [:]
-    private var proposals: [ProposalID: Proposed] = [:]
+    private var proposals: [ProposalID: KnownProposal] = [:]
     private var refused: [[UInt8]: ProposalID] = [:]
     private var doubled: Set<ProposalID> = []
     private var membership: Membership?
-    private var latest: [NodeID: Latest] = [:]
+    private var latest: [NodeID: MemberState] = [:]
 
-    private struct Reign: Hashable, Sendable {
+    private struct TermLeader: Hashable, Sendable {
         let id: NodeID
         let life: UInt64
     }
@@ -57,12 +57,12 @@ package struct Checker: Sendable {
         let term: Term
     }
 
-    private struct Place: Hashable, Sendable {
+    private struct EntryID: Hashable, Sendable {
         let index: LogIndex
         let term: Term
     }
 
-    private struct Seen: Sendable {
+    private struct KnownEntry: Sendable {
         var payload: Payload
         let previousTerm: Term?
     }
@@ -72,13 +72,13 @@ package struct Checker: Sendable {
         let incarnation: Incarnation
     }
 
-    private struct Proposed: Sendable {
+    private struct KnownProposal: Sendable {
         let first: [UInt8]
         let member: NodeID
     }
 
     /// A member as of its last step.
-    private struct Latest: Sendable {
+    private struct MemberState: Sendable {
         var role = Role.follower
         var term = Term.zero
         var commit = LogIndex.zero
@@ -95,7 +95,7 @@ package struct Checker: Sendable {
 
     mutating func started(_ member: ClusterMember) {
         guard let replica = member.replica else { return }
-        latest[member.id] = Latest(
+        latest[member.id] = MemberState(
             term: replica.term, commit: replica.baseIndex, membership: replica.membership,
             membershipIndex: replica.membershipIndex, base: replica.baseIndex)
         if member.store.loss.through > .zero { coverage.note(.damagedStart) }
@@ -115,7 +115,7 @@ package struct Checker: Sendable {
         _ id: ProposalID, _ commands: [[UInt8]], at member: ClusterMember
     ) {
         guard let first = commands.first else { return }
-        proposals[id] = Proposed(first: first, member: member.id)
+        proposals[id] = KnownProposal(first: first, member: member.id)
     }
 
     /// Records that the network duplicated a proposal. One copy's answer says nothing about the
@@ -128,7 +128,7 @@ package struct Checker: Sendable {
     mutating func durable(_ write: Write, _ member: ClusterMember) {
         let holder = Holder(id: member.id, incarnation: member.store.incarnation)
         for entry in write.entries {
-            holders[Place(index: entry.index, term: entry.term), default: []].append(holder)
+            holders[EntryID(index: entry.index, term: entry.term), default: []].append(holder)
         }
     }
 
@@ -164,7 +164,7 @@ package struct Checker: Sendable {
         for message in effects.messages {
             if let flaw = seeCampaign(message, replica) { return flaw }
         }
-        if let flaw = look(at: member, settings) { return flaw }
+        if let flaw = checkState(at: member, settings) { return flaw }
         for message in effects.messages {
             if let flaw = see(message, member, settings) { return flaw }
         }
@@ -203,9 +203,9 @@ package struct Checker: Sendable {
         if let first = write.entries.first { previousTerm = replica.term(at: first.index - 1) }
         for entry in write.entries {
             defer { previousTerm = entry.term }
-            let place = Place(index: entry.index, term: entry.term)
+            let place = EntryID(index: entry.index, term: entry.term)
             guard var known = entries[place] else {
-                entries[place] = Seen(payload: entry.payload, previousTerm: previousTerm)
+                entries[place] = KnownEntry(payload: entry.payload, previousTerm: previousTerm)
                 continue
             }
             if known.payload == .withheld {
@@ -261,7 +261,7 @@ package struct Checker: Sendable {
             }
         // A removed leader is exempt: it hands over at once, to the member with the longest log.
         case .campaignNow where replica.role == .leader:
-            let place = Place(index: replica.lastIndex, term: replica.lastTerm)
+            let place = EntryID(index: replica.lastIndex, term: replica.lastTerm)
             let isHeld = holders[place]?.contains { $0.id == message.to } ?? false
             guard isHeld || latest[message.to].map({ $0.base >= place.index }) ?? false else {
                 return
@@ -299,7 +299,7 @@ package struct Checker: Sendable {
             }
         case .appended(let index, let term):
             guard let proposal = proposals[answer.id] else { return nil }  // a membership change
-            guard let entry = entries[Place(index: index, term: term)],
+            guard let entry = entries[EntryID(index: index, term: term)],
                 entry.payload == .command(proposal.first)
             else { return "(9) \(answer.id) is not at \(index)/\(term)" }
         }
@@ -353,7 +353,7 @@ package struct Checker: Sendable {
 
     // MARK: The state after a step
 
-    private mutating func look(at member: ClusterMember, _ settings: Settings) -> String? {
+    private mutating func checkState(at member: ClusterMember, _ settings: Settings) -> String? {
         guard let replica = member.replica, var before = latest[member.id] else { return nil }
         if replica.term < before.term {
             return "member \(member.id) goes back from term \(before.term) to \(replica.term)"
@@ -371,7 +371,7 @@ package struct Checker: Sendable {
         }
         let index = replica.membershipIndex
         if index > replica.baseIndex {
-            let entry = replica.term(at: index).flatMap { entries[Place(index: index, term: $0)] }
+            let entry = replica.term(at: index).flatMap { entries[EntryID(index: index, term: $0)] }
             guard entry?.payload == .membership(replica.membership) else {
                 return
                     "(10) member \(member.id) goes by a membership at \(index) that its log has not"
@@ -404,7 +404,7 @@ package struct Checker: Sendable {
     private mutating func elected(_ member: ClusterMember, _ replica: Replica) -> String? {
         coverage.note(.election)
         if replica.membership.configuration.isJoint { coverage.note(.electionInJoint) }
-        let reign = Reign(id: member.id, life: member.life)
+        let reign = TermLeader(id: member.id, life: member.life)
         if let other = leaders[replica.term], other != reign {
             return "(1) members \(other.id) and \(member.id) both lead term \(replica.term)"
         }
@@ -458,7 +458,7 @@ package struct Checker: Sendable {
 
     /// Records and checks the first commit of this index by any member.
     private mutating func commit(_ index: LogIndex, _ term: Term, _ replica: Replica) -> String? {
-        let place = Place(index: index, term: term)
+        let place = EntryID(index: index, term: term)
         guard let entry = entries[place] else { return "\(index)/\(term) was never written" }
         let holders = holders[place] ?? []
         let membership = replica.membership

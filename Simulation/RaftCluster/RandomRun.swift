@@ -9,7 +9,7 @@ package struct RandomRun: Sendable {
     package private(set) var stepCount = 0
 
     private var draws: SeededGenerator
-    private let profile: Profile
+    private let profile: RunProfile
     private let founderCount: Int
     private var nextID: UInt64 = 1
     private var nextIncarnation: UInt64 = 1_000
@@ -19,9 +19,9 @@ package struct RandomRun: Sendable {
     /// Members that lost all or part of their disk and aren't repaired yet. There are never more
     /// than the group can tolerate.
     private var impaired: Set<NodeID> = []
-    private var asked: [Asked] = []
+    private var asked: [PendingRequest] = []
 
-    private struct Asked: Sendable {
+    private struct PendingRequest: Sendable {
         enum Question: Sendable {
             case proposal(ProposalID)
             case read(ReadID)
@@ -67,7 +67,7 @@ package struct RandomRun: Sendable {
     package init(seed: UInt64, memberCount: Int) {
         self.seed = seed
         draws = SeededGenerator(seed: seed)
-        profile = Profile(&draws)
+        profile = RunProfile(&draws)
         founderCount = memberCount
         cluster = Cluster(settings: profile.settings, seed: seed)
         let isWitnessed = profile.hasWitness && memberCount > 2
@@ -102,7 +102,7 @@ package struct RandomRun: Sendable {
             // The network's capacity is limited, so drop the oldest packets.
             while cluster.packets.count > 300 { cluster.drop(0) }
         }
-        if cluster.failure == nil { comeToRest() }
+        if cluster.failure == nil { checkLiveness() }
     }
 
     // MARK: One event
@@ -115,7 +115,7 @@ package struct RandomRun: Sendable {
         }
     }
 
-    private mutating func perform(_ action: Profile.Action) {
+    private mutating func perform(_ action: RunProfile.Action) {
         let id = anyone()
         switch action {
         case .deliver: deliver()
@@ -207,7 +207,7 @@ package struct RandomRun: Sendable {
             return (0..<8).map { UInt8(truncatingIfNeeded: number >> (8 * $0)) }
                 + [UInt8](repeating: 0, count: padding)
         }
-        asked.append(Asked(question: .proposal(proposal), member: id, life: member.life))
+        asked.append(PendingRequest(question: .proposal(proposal), member: id, life: member.life))
         cluster.step(id, .propose(proposal, commands))
         return proposal
     }
@@ -217,7 +217,7 @@ package struct RandomRun: Sendable {
             replica.membership[id]?.isWitness != true
         else { return }
         let read = ReadID(fresh())
-        asked.append(Asked(question: .read(read), member: id, life: member.life))
+        asked.append(PendingRequest(question: .read(read), member: id, life: member.life))
         cluster.step(id, .read(read))
     }
 
@@ -312,7 +312,7 @@ package struct RandomRun: Sendable {
 
     /// Ends all faults. A leader must then be elected, commit a new entry, and bring all members up
     /// to date.
-    private mutating func comeToRest() {
+    private mutating func checkLiveness() {
         cluster.note("peace")
         cluster.heal()
         stalled = []

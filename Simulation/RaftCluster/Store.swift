@@ -12,7 +12,7 @@ package struct Store: Hashable, Sendable {
     /// The state machine as of its last flush.
     package var state: AppliedState
     package var incoming: Incoming?
-    package var loss = Loss()
+    package var loss = LogLoss()
 
     /// An incoming snapshot, stored in part.
     package struct Incoming: Hashable, Sendable {
@@ -89,8 +89,8 @@ package struct Store: Hashable, Sendable {
     }
 
     /// The initial state of a core that starts from this store.
-    func restart(_ id: NodeID, _ settings: Settings, seed: UInt64) -> Restart {
-        var restart = Restart(id: id, incarnation: incarnation, seed: seed)
+    func restart(_ id: NodeID, _ settings: Settings, seed: UInt64) -> InitialState {
+        var restart = InitialState(id: id, incarnation: incarnation, seed: seed)
         restart.settings = settings
         restart.hardState = hardState
         restart.base = base
@@ -101,7 +101,7 @@ package struct Store: Hashable, Sendable {
             }
             if case .membership(let membership) = entry.payload {
                 restart.memberships.append(
-                    PlacedMembership(index: entry.index, membership: membership))
+                    IndexedMembership(index: entry.index, membership: membership))
             }
             restart.logByteCount += entry.byteCount
         }

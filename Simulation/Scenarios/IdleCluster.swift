@@ -8,7 +8,7 @@ internal import World
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 package final class IdleCluster: @unchecked Sendable {
     /// Statistics that the nodes report.
-    package struct Figures: Equatable, Sendable {
+    package struct IdleStatistics: Equatable, Sendable {
         /// The number of groups that each node leads.
         package fileprivate(set) var leaderCounts: [Int] = []
         package fileprivate(set) var quietReplicaCount = 0
@@ -19,7 +19,7 @@ package final class IdleCluster: @unchecked Sendable {
 
     private let simulator: Simulator
     private let cluster: SimulatedCluster
-    private var collected = Figures()
+    private var collected = IdleStatistics()
 
     package init(groupCount: Int, seed: UInt64) {
         var plan = Plan(seed: seed)
@@ -46,8 +46,8 @@ package final class IdleCluster: @unchecked Sendable {
         cluster.nodes[place].machine.disk.settings.stallDuration = .seconds(4)...(.seconds(5))
     }
 
-    package func figures() -> Figures {
-        collected = Figures()
+    package func figures() -> IdleStatistics {
+        collected = IdleStatistics()
         for node in cluster.nodes {
             node.host?.enter { [self] host in
                 let statuses = cluster.groupNumbers.compactMap { host.status(of: $0) }

@@ -45,12 +45,12 @@ extension Operator {
             node.host?.enter { [self] host in
                 for group in groups {
                     guard let report = host.recoveryReport(of: group), report.leader != nil,
-                        let survey = try? RecoverySurvey([report], givenUp: all)
+                        let survey = try? RecoveryAssessment([report], givenUp: all)
                     else { continue }
                     host.recover(group, survey.plan) { [self] error in
                         guard error == nil else { return }
                         cluster.record.note(
-                            Flaw(
+                            CheckFailure(
                                 .invariant,
                                 "group \(group): member \(report.id) was made leader by decree "
                                     + "while it heard another"))
@@ -107,7 +107,7 @@ extension Operator {
             begin("recover group \(group)")
             recover(group, loss) { [self] in
                 loss.missing -= 1
-                if loss.missing == 0 { goOn(loss) }
+                if loss.missing == 0 { resumeAfterLoss(loss) }
             }
         }
     }
@@ -141,9 +141,9 @@ extension Operator {
     }
 
     private func decree(_ group: UInt64, _ reports: [RecoveryReport], _ loss: Loss) {
-        do throws(RecoverySurveyError) {
+        do throws(RecoveryAssessmentError) {
             let left = NodeSet(loss.left.map(\.id))
-            let survey = try RecoverySurvey(
+            let survey = try RecoveryAssessment(
                 reports, givenUp: NodeSet(cluster.nodes.map(\.id)).subtracting(left))
             guard let node = loss.left.first(where: { $0.id == survey.leader }) else { return }
             simulator.note("operator: group \(group): \(survey)")
@@ -158,7 +158,7 @@ extension Operator {
     }
 
     /// Adds new members, and removes the groups from lost nodes that return.
-    private func goOn(_ loss: Loss) {
+    private func resumeAfterLoss(_ loss: Loss) {
         cluster.isHeld = false
         let spares = cluster.nodes.filter { node in
             !cluster.founders.contains { $0 === node }

@@ -13,7 +13,7 @@ package struct Run {
     package struct Report: Sendable {
         package let plan: Plan
         /// The first check that failed.
-        package internal(set) var flaw: Flaw?
+        package internal(set) var flaw: CheckFailure?
         package internal(set) var digest: UInt64 = 0
         package internal(set) var eventCount = 0
         package internal(set) var nanoseconds: UInt64 = 0
@@ -100,7 +100,7 @@ package struct Run {
         let restDuration = max(.zero, plan.endAt - plan.stopAt - Self.auditDuration)
         simulator.run(for: restDuration)
         let storageFlaw = storageFlaw
-        cluster.files?.machines.endUpkeep()
+        cluster.files?.machines.stopMaintenance()
         // Damage has to be repaired even though no requests came for a while. Skip this if members
         // come and go, since that still causes requests.
         let restFlaw = plan.spareCount == 0 ? digestFlaw : nil
@@ -147,20 +147,20 @@ package struct Run {
         return report
     }
 
-    private func findFlaw() -> Flaw? {
+    private func findFlaw() -> CheckFailure? {
         let progress = progressFlaw
         for client in clients { client.close() }
         let told = callers.compactMap(\.flaw).first ?? auditor.flaw
         if let flaw = invariantFlaw ?? cluster.record.flaw { return flaw }
-        if let told { return Flaw(.answers, told) }
-        if let flaw = cluster.record.control.flaw { return Flaw(.control, flaw) }
-        if let flaw = cluster.record.shards.flaw { return Flaw(.drives, flaw) }
+        if let told { return CheckFailure(.answers, told) }
+        if let flaw = cluster.record.control.flaw { return CheckFailure(.control, flaw) }
+        if let flaw = cluster.record.shards.flaw { return CheckFailure(.drives, flaw) }
         return linearizabilityFlaw ?? progress ?? changesFlaw ?? digestFlaw ?? drivesFlaw
             ?? sweepsFlaw ?? backupsFlaw
     }
 
     /// Finds chunk replicas that are still missing after an idle period, and leftover garbage.
-    private var storageFlaw: Flaw? {
+    private var storageFlaw: CheckFailure? {
         guard let files = cluster.files else { return nil }
         var flaw: String?
         for _ in 0..<12 {
@@ -176,77 +176,77 @@ package struct Run {
             if flaw == nil { return nil }
             simulator.run(for: .seconds(5))
         }
-        return flaw.map { Flaw(.durability, $0) }
+        return flaw.map { CheckFailure(.durability, $0) }
     }
 
-    private var backupsFlaw: Flaw? {
+    private var backupsFlaw: CheckFailure? {
         guard cluster.hasBackups else { return nil }
-        cluster.backups.lookBack(with: cluster.machine)
-        return cluster.backups.flaw.map { Flaw(.backup, $0) }
+        cluster.backups.verifyBackups(with: cluster.machine)
+        return cluster.backups.flaw.map { CheckFailure(.backup, $0) }
     }
 
-    private var invariantFlaw: Flaw? {
+    private var invariantFlaw: CheckFailure? {
         if let flaw = cluster.flaws.first ?? cluster.files?.machines.flaw {
-            return Flaw(.invariant, flaw)
+            return CheckFailure(.invariant, flaw)
         }
         guard simulator.escapeCount > 0 else { return nil }
-        return Flaw(
+        return CheckFailure(
             .escape,
             "\(simulator.escapeCount) times something left for real threads, clocks or randomness")
     }
 
-    private var linearizabilityFlaw: Flaw? {
+    private var linearizabilityFlaw: CheckFailure? {
         let checker = LinearizabilityChecker()
         for key in Set(clients.flatMap { $0.history.keys }).sorted() {
             let history = clients.flatMap { $0.history[key] ?? [] }
             let verdict = checker.check(history + (auditor.history[key] ?? []))
             guard verdict != .linearizable else { continue }
             return checker.check(history) == .linearizable
-                ? Flaw(.durability, "\(key): its last value is not what callers left there")
-                : Flaw(.linearizability, "\(key): \(verdict)")
+                ? CheckFailure(.durability, "\(key): its last value is not what callers left there")
+                : CheckFailure(.linearizability, "\(key): \(verdict)")
         }
         return nil
     }
 
     /// Checks, after enough healthy time, that no caller still waits or waited too long, and that
     /// some work was done.
-    private var progressFlaw: Flaw? {
+    private var progressFlaw: CheckFailure? {
         for client in callers + [auditor as any Caller] where !client.isIdle {
-            return Flaw(.progress, "\(client.pendingText) long after all was mended")
+            return CheckFailure(.progress, "\(client.pendingText) long after all was mended")
         }
         for client in callers where client.longestWait > Self.patience {
-            return Flaw(
+            return CheckFailure(
                 .progress, "\(client.name) waited for \(client.longestWait) while all was well")
         }
         guard plan.workingTime >= Self.patience else { return nil }
         for client in callers where !client.hasBegun {
-            return Flaw(.progress, "\(client.name) got no answer at all")
+            return CheckFailure(.progress, "\(client.name) got no answer at all")
         }
         return nil
     }
 
-    private var changesFlaw: Flaw? {
+    private var changesFlaw: CheckFailure? {
         if let memberships = cluster.memberships {
-            if let flaw = memberships.finalFlaw() { return Flaw(.changes, flaw) }
-            do { return try memberships.leftover().map { Flaw(.changes, $0) } } catch {
-                return Flaw(.changes, "\(error)")
+            if let flaw = memberships.finalFlaw() { return CheckFailure(.changes, flaw) }
+            do { return try memberships.leftover().map { CheckFailure(.changes, $0) } } catch {
+                return CheckFailure(.changes, "\(error)")
             }
         }
-        do { return try cluster.admin.finalFlaw().map { Flaw(.changes, $0) } } catch {
-            return Flaw(.changes, "\(error)")
+        do { return try cluster.admin.finalFlaw().map { CheckFailure(.changes, $0) } } catch {
+            return CheckFailure(.changes, "\(error)")
         }
     }
 
     /// Checks that, at rest, all members of a group have the same applied index and state.
-    private var digestFlaw: Flaw? {
+    private var digestFlaw: CheckFailure? {
         // Entries may still be in flight. A leader may just have moved because a disk recovered, or
         // drives may be delivering the results of a sweep.
         for _ in 0..<6 where isApplying { simulator.run(for: .milliseconds(500)) }
         for group in cluster.groupNumbers {
             do {
-                if let flaw = try digestFlaw(of: group) { return Flaw(.digest, flaw) }
+                if let flaw = try digestFlaw(of: group) { return CheckFailure(.digest, flaw) }
             } catch {
-                return Flaw(.digest, "group \(group): \(error)")
+                return CheckFailure(.digest, "group \(group): \(error)")
             }
         }
         return nil
@@ -286,9 +286,9 @@ package struct Run {
         return nil
     }
 
-    private var drivesFlaw: Flaw? {
+    private var drivesFlaw: CheckFailure? {
         guard plan.hasDrives else { return nil }
-        if let flaw = cluster.record.shards.endFlaw { return Flaw(.drives, flaw) }
+        if let flaw = cluster.record.shards.endFlaw { return CheckFailure(.drives, flaw) }
         for group in cluster.groupNumbers {
             let replicas = (cluster.groups[group] ?? []).filter { !$0.isWitness && !$0.isLost }
             for (place, node) in replicas.enumerated() {
@@ -297,13 +297,13 @@ package struct Run {
                     if plan.hasMoves, group == GroupMachines.control {
                         let flaw = try cluster.record.control.flaw(of: rows, isFirst: place == 0)
                         guard let flaw else { continue }
-                        return Flaw(.control, "\(node.machine.name): \(flaw)")
+                        return CheckFailure(.control, "\(node.machine.name): \(flaw)")
                     }
                     let flaw = try cluster.record.shards.flaw(
                         of: rows, group, isFirst: place == 0)
-                    if let flaw { return Flaw(.drives, "\(node.machine.name): \(flaw)") }
+                    if let flaw { return CheckFailure(.drives, "\(node.machine.name): \(flaw)") }
                 } catch {
-                    return Flaw(.drives, "\(node.machine.name), group \(group): \(error)")
+                    return CheckFailure(.drives, "\(node.machine.name), group \(group): \(error)")
                 }
             }
         }
@@ -311,7 +311,7 @@ package struct Run {
     }
 
     /// Checks, after enough healthy time, that everything due was swept.
-    private var sweepsFlaw: Flaw? {
+    private var sweepsFlaw: CheckFailure? {
         guard plan.hasDrives else { return nil }
         let record = cluster.record
         for group in cluster.groupNumbers {
@@ -324,9 +324,9 @@ package struct Run {
                     group == GroupMachines.control
                     ? record.control.sweepFlaw(at: time)
                     : try record.shards.sweepFlaw(of: rows, group, at: time)
-                if let flaw { return Flaw(.sweeps, "group \(group): \(flaw)") }
+                if let flaw { return CheckFailure(.sweeps, "group \(group): \(flaw)") }
             } catch {
-                return Flaw(.sweeps, "group \(group): \(error)")
+                return CheckFailure(.sweeps, "group \(group): \(error)")
             }
         }
         return nil

@@ -29,7 +29,7 @@ final class SimulatedClient: @unchecked Sendable {
         case compareAndSet(key: Key, from: Int, to: Int)
         case get(key: Key)
         /// Repeats a recent request.
-        case again(Done)
+        case again(AnsweredRequest)
 
         var description: String {
             switch self {
@@ -50,7 +50,7 @@ final class SimulatedClient: @unchecked Sendable {
     }
 
     /// A request that was answered.
-    private struct Done {
+    private struct AnsweredRequest {
         let command: ClientCommand
         let answer: [UInt8]
     }
@@ -71,10 +71,10 @@ final class SimulatedClient: @unchecked Sendable {
     private let keyCount: Int
     private let valueByteCount: Int
     private let number: Int
-    private let requests: RequestCarrier
+    private let requests: RequestTransport
     /// Each group's latest requests with their answers, including some that the session has
     /// forgotten.
-    private var done: [UInt64: [Done]] = [:]
+    private var done: [UInt64: [AnsweredRequest]] = [:]
     /// The command that was sent last.
     private var command: ClientCommand?
     /// The highest request number of each session.
@@ -102,7 +102,7 @@ final class SimulatedClient: @unchecked Sendable {
         valueByteCount = plan.valueByteCount
         mayExpire = plan.mayExpireSessions
         random = cluster.simulator.draws(for: name)
-        requests = RequestCarrier(for: name, in: cluster)
+        requests = RequestTransport(for: name, in: cluster)
         requests.whenSent = { [unowned self] in note(sent: $0) }
     }
 
@@ -117,7 +117,7 @@ final class SimulatedClient: @unchecked Sendable {
         mayExpire = true
         random = cluster.simulator.draws(for: name)
         // With many groups, there is no time for losses.
-        requests = RequestCarrier(for: name, in: cluster, lossProbability: 0)
+        requests = RequestTransport(for: name, in: cluster, lossProbability: 0)
     }
 
     func audit() {
@@ -311,7 +311,7 @@ final class SimulatedClient: @unchecked Sendable {
 
     private func remember(_ answer: [UInt8]) {
         guard let command else { return }
-        done[command.group, default: []].append(Done(command: command, answer: answer))
+        done[command.group, default: []].append(AnsweredRequest(command: command, answer: answer))
         if let count = done[command.group]?.count, count > Self.doneCountMax {
             done[command.group]?.removeFirst()
         }

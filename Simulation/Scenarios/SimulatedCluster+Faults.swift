@@ -61,7 +61,7 @@ extension SimulatedCluster {
         damage(.silent, node, in: rows)
     }
 
-    private func damage(_ rot: MemoryDevice.Rot, _ node: Node, in range: KeyRange) {
+    private func damage(_ rot: MemoryDevice.CorruptionKind, _ node: Node, in range: KeyRange) {
         let key = node.device.damage(rot, in: range) {
             Int.random(in: 0..<$0, using: &node.random)
         }
@@ -85,8 +85,8 @@ extension SimulatedCluster {
             other.host?.enter { host in
                 let heard =
                     copy.isBlackout
-                    ? host.sequenceKept(from: copy.node.id)
-                    : host.sequenceHeard(from: copy.node.id)
+                    ? host.lastSavedSequence(from: copy.node.id)
+                    : host.lastReportedSequence(from: copy.node.id)
                 // One batch may have been on its way when the copy was made.
                 if let sequence = copy.sequence, heard > sequence + 1 { copy.heardCount += 1 }
             }
@@ -205,7 +205,7 @@ extension SimulatedCluster {
         simulator.note("all is mended")
         healedAt = simulator.now
         record.isMended = true
-        network.mendAll()
+        network.healAll()
         let delay = network.settings.delay
         network.settings = NetworkSettings()
         network.settings.delay = delay

@@ -28,10 +28,10 @@ final class SimulatedCluster: @unchecked Sendable {
     var callersWaiting = 0
     private(set) lazy var admin = Operator(self)
     private(set) lazy var backups = Backups(self)
-    private(set) lazy var traps = Traps(self)
+    private(set) lazy var traps = PoisonInjector(self)
     /// Whether the plan takes backups.
     let hasBackups: Bool
-    let record: Record
+    let record: RunRecord
     let machine: any StateMachine
     /// Changes the answers that callers get. For tests of the checkers.
     var distort: (Answer) -> Answer = { $0 }
@@ -55,7 +55,7 @@ final class SimulatedCluster: @unchecked Sendable {
     let hasDrives: Bool
     private(set) var files: FileStorage?
     /// Present if the nodes manage their groups themselves.
-    private(set) var memberships: MembershipRecord?
+    private(set) var memberships: MembershipChecker?
 
     /// `@unchecked Sendable` for the reason that `Simulator` gives.
     final class Node: @unchecked Sendable {
@@ -111,8 +111,8 @@ final class SimulatedCluster: @unchecked Sendable {
 
     init(_ plan: Plan, simulator: Simulator) {
         self.simulator = simulator
-        record = Record(plan, simulator)
-        machine = plan.hasDrives ? WatchedMachines(record) : WatchedMap(record)
+        record = RunRecord(plan, simulator)
+        machine = plan.hasDrives ? ObservedMachines(record) : ObservedMap(record)
         hasDrives = plan.hasDrives
         hasBackups = plan.faults.contains { $0.kind == .backup }
         usesLeases = plan.usesLeases
@@ -125,9 +125,9 @@ final class SimulatedCluster: @unchecked Sendable {
             && !plan.hasStewards && !plan.faults.contains { $0.kind.damagesDisks }
         nodes = (1...plan.nodeCount + plan.spareCount).map { number in
             let machine = Machine(name: "n\(number)", simulator: simulator, disk: plan.disk)
-            var conditions = MemoryDevice.Conditions()
+            var conditions = MemoryDevice.SimulationHooks()
             conditions.time = { simulator.time.nanoseconds }
-            conditions.pastTime = { simulator.now.nanoseconds }
+            conditions.earliestPowerCutTime = { simulator.now.nanoseconds }
             let room: @Sendable () throws(StoreError) -> Void = {
                 () throws(StoreError) in
                 guard machine.disk.settings.byteCountMax > 0 else {
@@ -173,7 +173,7 @@ final class SimulatedCluster: @unchecked Sendable {
         }
         if plan.hasMoves { groups[GroupMachines.control] = founders }
         if plan.hasStewards { groups[GroupMachines.map] = founders }
-        if plan.hasStewards { memberships = MembershipRecord(self) }
+        if plan.hasStewards { memberships = MembershipChecker(self) }
         let founding = groups.mapValues { membership(of: $0) }
         if plan.hasFiles { files = FileStorage(plan, simulator, network) }
         for node in founders {
@@ -193,7 +193,7 @@ final class SimulatedCluster: @unchecked Sendable {
                 }
                 self.bootLater(node)
             }
-            node.machine.whenDiceCrash = { [unowned self, unowned node] in
+            node.machine.whenRandomCrash = { [unowned self, unowned node] in
                 var fault = Fault(at: simulator.now - Instant(nanoseconds: 0), .crash)
                 fault.nodes = [Int(node.id.rawValue)]
                 fault.duration = node.random.duration(in: Self.downtimes)
@@ -242,7 +242,7 @@ final class SimulatedCluster: @unchecked Sendable {
 
     /// Raises the version as the control group does, once every node has reported a later one. The
     /// nodes learn of it one by one.
-    private func tellVersions(of node: Node, _ versions: FormatVersions) {
+    private func reportVersions(of node: Node, _ versions: FormatVersions) {
         guard !versionsTold.isEmpty else { return }
         versionsTold[node.id] = versions
         if let agreed = FormatVersions.agreed(by: Array(versionsTold.values)), agreed > version {
@@ -261,7 +261,7 @@ final class SimulatedCluster: @unchecked Sendable {
             guard let host = node.host, node.machine.process === process else { return }
             let version = version
             node.clusterVersion = version
-            host.enter { $0.clusterWorks(at: version) }
+            host.enter { $0.setClusterVersion(at: version) }
         }
     }
 
@@ -276,7 +276,7 @@ final class SimulatedCluster: @unchecked Sendable {
 
     func boot(_ node: Node) {
         node.life += 1
-        let watch = NodeWatch(node.id, life: node.life, record)
+        let watch = NodeObserver(node.id, life: node.life, record)
         node.machine.boot { process in
             var setup = NodeSetup(
                 identity: NodeIdentity(
@@ -319,7 +319,7 @@ final class SimulatedCluster: @unchecked Sendable {
                             files.began(gateway, at: node.id)
                         }
                         node.isNew = false
-                        tellVersions(of: node, versions)
+                        reportVersions(of: node, versions)
                     },
                     whenFailed: { [self] failure in fail(node, failure) },
                     whenNoticed: { [self] notice in
@@ -336,11 +336,11 @@ final class SimulatedCluster: @unchecked Sendable {
         let tasks = host.assumeIsolated { ClusterTasks.begin(on: $0, slots: slots) }
         node.tasks = tasks
         if memberships != nil {
-            tasks.assumeIsolated { $0.beginReconciling(MembershipRecord.settings) }
+            tasks.assumeIsolated { $0.beginReconciling(MembershipChecker.settings) }
         }
     }
 
-    private func take(_ notice: NodeNotice, of node: Node) {
+    private func take(_ notice: NodeEvent, of node: Node) {
         simulator.note("\(node.machine.name): \(notice)")
         if case .fenced = notice { damagedCount += 1 }
         traps.took(notice, of: node)
@@ -404,7 +404,7 @@ final class SimulatedCluster: @unchecked Sendable {
         settings.raft.commandByteCountMax = 1 << 10
         settings.raft.memberCountMax = 16
         settings.raft.quiescenceTicks = 20
-        settings.raft.putBackTicks = 60
+        settings.raft.probationTicks = 60
         settings.raft.uncommittedByteCountMax = 16 << 10
         settings.raft.applyingByteCountMax = 16 << 10
         settings.raft.inflightByteCountMax = 16 << 10

@@ -33,7 +33,7 @@ package final class ChunkRun: @unchecked Sendable {
         var saved: Instant?
     }
 
-    package typealias Coverage = VirtualWorld.Coverage<ChunkLandmark>
+    package typealias Coverage = VirtualWorld.Coverage<ChunkCoveragePoint>
 
     package private(set) var flaw: String?
     package private(set) var coverage = Coverage()
@@ -122,7 +122,7 @@ package final class ChunkRun: @unchecked Sendable {
         simulator.run(for: .seconds(1))
         actLater()
         for _ in 0..<40 {
-            lookForDeleted()
+            checkForDeletedChunks()
             for node in machines.numbers where isBusy {
                 machines.host(node)?.run { host in
                     for _ in 0..<10 { host.storage?.demand.countRequest() }
@@ -146,7 +146,7 @@ package final class ChunkRun: @unchecked Sendable {
         simulator.run(for: .seconds(30))
         flaw = flaw ?? machines.flaw ?? machines.flaw(referenced) ?? damageLeft
         flaw = flaw ?? machines.leak()  // (6)
-        machines.endUpkeep()
+        machines.stopMaintenance()
         simulator.run(for: .seconds(5))  // the last answers of shards
         simulator.end()
     }
@@ -344,7 +344,7 @@ package final class ChunkRun: @unchecked Sendable {
     }
 
     /// Checks invariant 3: no chunk of a saved file is ever deleted.
-    private func lookForDeleted() {
+    private func checkForDeletedChunks() {
         let nodes = machines.view.addresses.keys.sorted()
         let saved = chunksOfFiles
         runSomewhere { run, host, client in
@@ -447,7 +447,7 @@ extension StorageHost {
 }
 
 /// Events that runs should reach occasionally.
-package enum ChunkLandmark: Int, CaseIterable, Sendable {
+package enum ChunkCoveragePoint: Int, CaseIterable, Sendable {
     case savedShort
     case savedNamed
     case copied

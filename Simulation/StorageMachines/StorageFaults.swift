@@ -163,7 +163,7 @@ package final class StorageFaults: @unchecked Sendable {
 
     package func heal() {
         isOver = true
-        machines.network.mendAll()
+        machines.network.healAll()
         for node in machines.numbers {
             machines.machine(node)?.disk.settings = DiskSettings()
             machines.start(node)

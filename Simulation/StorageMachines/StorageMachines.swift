@@ -28,7 +28,7 @@ package final class StorageMachines: @unchecked Sendable {
     /// partition.
     var whenConfirmed: (_ node: UInt64, _ partitions: [UInt8]) -> Void = { _, _ in }
     /// Clients on other machines, which also receive placement changes.
-    private var followers: [any StorageFollower] = []
+    private var followers: [any PlacementSubscriber] = []
     /// The partitions of the next placement that each node has confirmed.
     private var confirmed: [UInt64: [UInt8]] = [:]
     /// The reason why a node could not start.
@@ -59,12 +59,12 @@ package final class StorageMachines: @unchecked Sendable {
     }
 
     /// Maintenance settings that suit a run of a few seconds.
-    static let upkeep: StorageUpkeep.Settings = {
-        var settings = StorageUpkeep.Settings()
+    static let upkeep: StorageMaintenance.Settings = {
+        var settings = StorageMaintenance.Settings()
         settings.comparisonInterval = .seconds(5)
         settings.comparisonIntervalShort = .seconds(1)
-        settings.verificationTime = .seconds(60)
-        settings.collectionInterval = .seconds(2)
+        settings.scrubInterval = .seconds(60)
+        settings.garbageCollectionInterval = .seconds(2)
         settings.condemnedTime = .seconds(5)
         settings.deletedTime = .seconds(30)
         settings.purgeInterval = .seconds(2)
@@ -104,9 +104,9 @@ package final class StorageMachines: @unchecked Sendable {
     }
 
     private func makeDevice() -> MemoryDevice {
-        var conditions = MemoryDevice.Conditions()
+        var conditions = MemoryDevice.SimulationHooks()
         conditions.time = { [simulator] in simulator.time.nanoseconds }
-        conditions.pastTime = { [simulator] in simulator.now.nanoseconds }
+        conditions.earliestPowerCutTime = { [simulator] in simulator.now.nanoseconds }
         return MemoryDevice(conditions)
     }
 
@@ -123,7 +123,7 @@ package final class StorageMachines: @unchecked Sendable {
     }
 
     /// Stops background maintenance. From now on, storage nodes only answer requests.
-    package func endUpkeep() {
+    package func stopMaintenance() {
         for node in hosts.keys.sorted() { hosts[node]?.run { await $0.upkeep?.end() } }
         simulator.run(for: .seconds(2))
     }
@@ -237,12 +237,12 @@ package final class StorageMachines: @unchecked Sendable {
 
     // MARK: Placement
 
-    package func add(_ follower: any StorageFollower) {
+    package func add(_ follower: any PlacementSubscriber) {
         followers.append(follower)
         follower.follow(view)
     }
 
-    package func remove(_ follower: any StorageFollower) { followers.removeAll { $0 === follower } }
+    package func remove(_ follower: any PlacementSubscriber) { followers.removeAll { $0 === follower } }
 
     /// Starts a placement change to these nodes, as the control group does, and abandons an
     /// unfinished change. The old table applies until the new owners have confirmed all partitions.
@@ -255,7 +255,7 @@ package final class StorageMachines: @unchecked Sendable {
         for node in nodes { view.addresses[node] = Self.address(node) }
         confirmed = [:]
         simulator.note("placement \(view.epoch) on \(nodes)")
-        tellView()
+        publishPlacement()
         finishPlacement()
     }
 
@@ -282,11 +282,11 @@ package final class StorageMachines: @unchecked Sendable {
         view.current = next
         view.next = nil
         simulator.note("placement \(view.epoch) counts alone")
-        tellView()
+        publishPlacement()
     }
 
     /// Sends the placement to each node, at a different moment for each.
-    private func tellView() {
+    private func publishPlacement() {
         for node in hosts.keys.sorted() {
             simulator.schedule(after: newsDelay) { [self] in hosts[node]?.follow(view) }
         }
@@ -301,7 +301,7 @@ package final class StorageMachines: @unchecked Sendable {
 }
 
 /// A receiver of placement changes.
-package protocol StorageFollower: AnyObject {
+package protocol PlacementSubscriber: AnyObject {
     func follow(_ view: PlacementView)
 }
 
@@ -322,7 +322,7 @@ package actor StorageHost {
     package nonisolated let lane: any Lane
     package private(set) var storage: StorageNode?
     package private(set) var client: StorageClient?
-    package private(set) var upkeep: StorageUpkeep?
+    package private(set) var upkeep: StorageMaintenance?
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe lane.asUnownedSerialExecutor()
@@ -349,8 +349,8 @@ package actor StorageHost {
     fileprivate func begin(_ world: World, _ machines: StorageMachines) async {
         do {
             var settings = StorageNode.Settings()
-            settings.chunks.byteCountSpared = 0
-            settings.chunks.byteCountAhead = 1 << 20
+            settings.chunks.reservedByteCount = 0
+            settings.chunks.preallocationByteCount = 1 << 20
             settings.chunks.sliceByteCount = machines.sliceByteCount
             let disk = StorageNode.Disk(world.files) { [node] in machines.index(of: node) }
             let storage = try await StorageNode.start(
@@ -364,7 +364,7 @@ package actor StorageHost {
                 peerName: { _ in nil })
             await client.follow(machines.view)
             (self.storage, self.client) = (storage, client)
-            let groups = StorageUpkeep.Groups(
+            let groups = StorageMaintenance.Groups(
                 confirm: { [node] epoch, partitions in
                     machines.confirm(epoch, by: node, partitions)
                     return true
@@ -379,9 +379,9 @@ package actor StorageHost {
                 })
             let upkeepClient = StorageClient(
                 node, local: storage, on: try world.makeLane("upkeep", false),
-                over: world.messages, byteCountMax: 32 << 20, isForUpkeep: true,
+                over: world.messages, byteCountMax: 32 << 20, isForMaintenance: true,
                 peerName: { _ in nil })
-            let upkeep = StorageUpkeep(of: storage, upkeepClient, groups, StorageMachines.upkeep)
+            let upkeep = StorageMaintenance(of: storage, upkeepClient, groups, StorageMachines.upkeep)
             await upkeep.follow(machines.view)
             self.upkeep = upkeep
             await upkeep.run()

@@ -14,7 +14,7 @@ package final class Machine: @unchecked Sendable {
     /// Called when a process has ended, so that other devices can drop their volatile state.
     package var whenDown: () -> Void = {}
     /// Called when a random disk fault is about to cut the power.
-    package var whenDiceCrash: () -> Void = {}
+    package var whenRandomCrash: () -> Void = {}
     /// The factor by which every operation on this machine is slowed down.
     package var slowness = 1.0
     /// Until this time no job runs on this machine, though clocks advance and messages arrive.
@@ -30,7 +30,7 @@ package final class Machine: @unchecked Sendable {
         clock = MachineClock(simulator: simulator)
         self.disk.crash = { [unowned self] in
             guard isUp else { return }
-            whenDiceCrash()
+            whenRandomCrash()
             crash()
         }
     }

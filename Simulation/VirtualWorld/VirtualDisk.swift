@@ -15,7 +15,7 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
     private let simulator: Simulator
     private var random: SeededGenerator
     private var tree = FolderTree()
-    private var tricks: [(trick: Trick, folder: String)] = []
+    private var tricks: [(trick: WriteFault, folder: String)] = []
     /// An action to run during a sync, and how many syncs precede that one.
     private var interruption: (syncCount: Int, action: () -> Void)?
 
@@ -92,14 +92,14 @@ package final class VirtualDisk: FileSystem, @unchecked Sendable {
     }
 
     /// A way in which a write fails while the disk reports success.
-    package enum Trick: String, Sendable {
+    package enum WriteFault: String, Sendable {
         case loses
         /// The write lands elsewhere in the same file.
         case misdirects
     }
 
     /// Makes the next write to a file in this folder go wrong.
-    package func play(_ trick: Trick, in folder: String) {
+    package func play(_ trick: WriteFault, in folder: String) {
         tricks.append((trick, folder + "/"))
     }
 

@@ -44,7 +44,7 @@ package final class VirtualNetwork: @unchecked Sendable {
         simulator.note("network: \(source) reaches \(target) again")
     }
 
-    package func mendAll() {
+    package func healAll() {
         cuts = []
         simulator.note("network: all is mended")
     }
@@ -73,7 +73,7 @@ package final class VirtualNetwork: @unchecked Sendable {
     }
 
     /// Simulates a handshake of one round trip, after which both sides hold a connection.
-    fileprivate func connect(_ near: VirtualLink, to endpoint: Endpoint, settings: LinkSettings) {
+    fileprivate func connect(_ near: VirtualLink, to endpoint: Endpoint, settings: ConnectionSettings) {
         let begun = simulator.time
         simulator.schedule(after: drawDelay()) { [self] in
             guard near.process.didDo(at: begun) else { return }
@@ -152,9 +152,9 @@ private final class VirtualMessages: MessageNetwork, @unchecked Sendable {
     }
 
     func connect(
-        to endpoint: Endpoint, expecting expected: PeerName?, settings: LinkSettings,
-        on lane: any Lane, handler: any LinkHandler
-    ) -> any MessageLink {
+        to endpoint: Endpoint, expecting expected: PeerName?, settings: ConnectionSettings,
+        on lane: any Lane, handler: any ConnectionHandler
+    ) -> any MessageConnection {
         let link = VirtualLink(
             network: network, process: process, lane: lane, remote: endpoint, settings: settings)
         link.handler = handler
@@ -165,8 +165,8 @@ private final class VirtualMessages: MessageNetwork, @unchecked Sendable {
     }
 
     func listen(
-        at endpoint: Endpoint, settings: LinkSettings, on lane: any Lane,
-        accept: @escaping @Sendable (any MessageLink) -> (any LinkHandler)?,
+        at endpoint: Endpoint, settings: ConnectionSettings, on lane: any Lane,
+        accept: @escaping @Sendable (any MessageConnection) -> (any ConnectionHandler)?,
         refused: @escaping @Sendable (Endpoint, NetworkError) -> Void
     ) throws(NetworkError) -> any Listener {
         // A virtual listener never sees the connections that it refuses, so `refused` isn't called.
@@ -182,12 +182,12 @@ private final class VirtualListener: Listener, @unchecked Sendable {
     let process: Process
     private let network: VirtualNetwork
     private let lane: any Lane
-    private let settings: LinkSettings
-    private let accept: @Sendable (any MessageLink) -> (any LinkHandler)?
+    private let settings: ConnectionSettings
+    private let accept: @Sendable (any MessageConnection) -> (any ConnectionHandler)?
 
     init(
         network: VirtualNetwork, process: Process, lane: any Lane, endpoint: Endpoint,
-        settings: LinkSettings, accept: @escaping @Sendable (any MessageLink) -> (any LinkHandler)?
+        settings: ConnectionSettings, accept: @escaping @Sendable (any MessageConnection) -> (any ConnectionHandler)?
     ) throws(NetworkError) {
         self.network = network
         self.process = process
@@ -227,7 +227,7 @@ private final class VirtualListener: Listener, @unchecked Sendable {
 /// One end of a connection.
 ///
 /// `@unchecked Sendable` because the simulation runs on one thread (see `Simulator`).
-private final class VirtualLink: MessageLink, @unchecked Sendable {
+private final class VirtualLink: MessageConnection, @unchecked Sendable {
     private enum State { case connecting, open, ended }
 
     let process: Process
@@ -235,20 +235,20 @@ private final class VirtualLink: MessageLink, @unchecked Sendable {
     let remote: Endpoint
     private(set) var peer = PeerName("")
     private(set) var byteCountUnsent = 0
-    var handler: (any LinkHandler)?
+    var handler: (any ConnectionHandler)?
     var expected: PeerName?
     /// The arrival time of this end's last message that wasn't late. It keeps messages in order.
     var lastArrival = Instant(nanoseconds: 0)
 
     private let network: VirtualNetwork
-    private let settings: LinkSettings
+    private let settings: ConnectionSettings
     private var state = State.connecting
     private var other: VirtualLink?
     private var isPaused = false
 
     init(
         network: VirtualNetwork, process: Process, lane: any Lane, remote: Endpoint,
-        settings: LinkSettings
+        settings: ConnectionSettings
     ) {
         self.network = network
         self.process = process
@@ -276,7 +276,7 @@ private final class VirtualLink: MessageLink, @unchecked Sendable {
     func open() {
         guard state == .connecting else { return }
         state = .open
-        handler?.linkOpened(self)
+        handler?.connectionOpened(self)
     }
 
     func send(_ head: RawSpan, _ body: RawSpan) -> WriteOutcome {
@@ -293,7 +293,7 @@ private final class VirtualLink: MessageLink, @unchecked Sendable {
         network.carry(message, from: self, to: other) { [weak self] in
             self?.settle(byteCount)
         }
-        guard byteCountUnsent >= settings.stream.byteCountHighMark else { return .accepted }
+        guard byteCountUnsent >= settings.stream.highWatermark else { return .accepted }
         isPaused = true
         return .acceptedPause
     }
@@ -305,10 +305,10 @@ private final class VirtualLink: MessageLink, @unchecked Sendable {
 
     private func settle(_ byteCount: Int) {
         byteCountUnsent -= byteCount
-        guard isPaused, byteCountUnsent <= settings.stream.byteCountLowMark else { return }
+        guard isPaused, byteCountUnsent <= settings.stream.lowWatermark else { return }
         isPaused = false
         lane.run { [self] in
-            if state == .open { handler?.linkDrained(self) }
+            if state == .open { handler?.connectionDrained(self) }
         }
     }
 
@@ -352,6 +352,6 @@ private final class VirtualLink: MessageLink, @unchecked Sendable {
         // The handler may hold the connection, and the connection the handler.
         let handler = handler
         self.handler = nil
-        handler?.linkClosed(self, reason: reason)
+        handler?.connectionClosed(self, reason: reason)
     }
 }

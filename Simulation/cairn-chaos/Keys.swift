@@ -3,7 +3,7 @@ internal import CommandLine
 
 enum Job: Sendable {
     case run
-    case story(Story.Title)
+    case story(ChaosScenario.Title)
 
     var name: String {
         switch self {
@@ -84,7 +84,7 @@ let program = Program<Job>(
         story(.strangers, "Open ten thousand unauthenticated connections to every port."),
     ])
 
-private func story(_ title: Story.Title, _ summary: String) -> Command<Job> {
+private func story(_ title: ChaosScenario.Title, _ summary: String) -> Command<Job> {
     Command(
         title.rawValue, summary: summary, sections: [ChaosKeys.common], action: .story(title))
 }

@@ -7,7 +7,7 @@ do {
     var isRun = false
     if case .run = job { isRun = true }
     let network = isRun ? settings[ChaosKeys.network] : nil
-    let stage = try await Stage.enter(
+    let stage = try await ChaosEnvironment.enter(
         lab: isRun && network != .loopback ? settings[ChaosKeys.nodes] : nil,
         requiresLab: network == .lab, mounts: job.mounts,
         words: Array(CommandLine.arguments.dropFirst()))
@@ -16,14 +16,14 @@ do {
         Terminal.exit(.done)
     }
     if isRun { Terminal.put(RandomFaults.summary(at: stage)) }
-    var order = Trial.Order()
+    var order = ChaosRun.Options()
     if isRun { order.nodeCount = settings[ChaosKeys.nodes] }
     order.seed = settings[ChaosKeys.seed].map(UInt64.init) ?? .random(in: 1...999_999)
     order.cairn = settings[ChaosKeys.cairn]
     order.gapMax = settings[ChaosKeys.gapMax]
     order.folder = "\(settings[ChaosKeys.folder])/\(job.name)-\(order.seed)"
     if case .lab(let network) = stage { order.lab = network }
-    let trial = try await Trial(order) { Terminal.put($0) }
+    let trial = try await ChaosRun(order) { Terminal.put($0) }
     var isPassed = false
     switch job {
     case .run:
@@ -36,7 +36,7 @@ do {
         }
         isPassed = try await faults.run()
     case .story(let title):
-        isPassed = try await Story(trial).run(title)
+        isPassed = try await ChaosScenario(trial).run(title)
     }
     Terminal.exit(isPassed ? .done : .failed)
 } catch {

@@ -14,14 +14,14 @@ import World
         time: 5, digest: FixedBytes { _ in 0 })
 
     /// A machine with backups on its disk, used on the test's thread.
-    final class Vault {
+    final class BackupFixture {
         let machine: Machine
         let archive: BackupArchive
 
         init() {
             machine = Machine(name: "vault", simulator: Simulator(seed: 1))
             machine.boot { _ in }
-            archive = BackupArchive(FolderStore(machine.disk))
+            archive = BackupArchive(FolderBackupStore(machine.disk))
         }
 
         /// Creates a backup of one group, with an empty state as of `index` and a log of these
@@ -63,7 +63,7 @@ import World
     }
 
     @Test func `a published backup survives a power loss, and reads back intact`() throws {
-        let vault = Vault()
+        let vault = BackupFixture()
         let name = try vault.make(10, log: [[1], [2, 3]])
         vault.crash()
         #expect(try vault.archive.list().backups.map(\.name) == [name])
@@ -72,7 +72,7 @@ import World
     }
 
     @Test func `a damaged blob is reported, set aside, and stored again next time`() throws {
-        let vault = Vault()
+        let vault = BackupFixture()
         let name = try vault.make(10, log: [[1]])
         vault.machine.disk.rot(in: "blobs")
         let findings = try vault.archive.verify(name, settingAside: true).findings
@@ -91,11 +91,11 @@ import World
     }
 
     /// A store whose first read of each object returns damaged data.
-    private final class WrongOnce: BackupStore {
-        private let store: FolderStore
+    private final class FlakyReadStore: BackupStore {
+        private let store: FolderBackupStore
         private let readNames = Mutex<Set<String>>([])
 
-        init(_ store: FolderStore) {
+        init(_ store: FolderBackupStore) {
             self.store = store
         }
 
@@ -118,15 +118,15 @@ import World
     }
 
     @Test func `a single bad read does not count as damage`() throws {
-        let vault = Vault()
+        let vault = BackupFixture()
         let name = try vault.make(10, log: [[1]])
-        let archive = BackupArchive(WrongOnce(FolderStore(vault.machine.disk)))
+        let archive = BackupArchive(FlakyReadStore(FolderBackupStore(vault.machine.disk)))
         #expect(try archive.verify(name, settingAside: true).findings == [])
         #expect(try vault.files("blobs").map { $0.hasSuffix(".damaged") } == [false])
     }
 
     @Test func `a log-only backup does not continue a backup with a missing blob`() throws {
-        let vault = Vault()
+        let vault = BackupFixture()
         let name = try vault.make(10, log: [[1]])
         let cluster = FixedBytes<16> { _ in 1 }
         _ = try vault.archive.next(of: cluster, [7], isLogOnly: true, made: 11)
@@ -139,7 +139,7 @@ import World
     }
 
     @Test func `pruning keeps the first and last backup of each of the newest states`() throws {
-        let vault = Vault()
+        let vault = BackupFixture()
         var names: [String] = []
         for state in 0..<3 as Range<UInt64> {
             for minute in 1...4 as ClosedRange<UInt64> {
@@ -160,7 +160,7 @@ import World
     }
 
     @Test func `a damaged manifest is listed as damaged, and then nothing is swept`() throws {
-        let vault = Vault()
+        let vault = BackupFixture()
         let name = try vault.make(10, log: [[1]])
         _ = try vault.archive.put([9, 9, 9])
         vault.machine.disk.rot(in: "backups")
@@ -174,7 +174,7 @@ import World
     @Test func `a damaged manifest can be removed, and is never passed over for an older one`()
         throws
     {
-        let vault = Vault()
+        let vault = BackupFixture()
         let name = try vault.make(10, log: [[1]])
         vault.machine.disk.rot(in: "backups")
         let error = #expect(throws: BackupError.self) { try vault.archive.newest() }
@@ -189,7 +189,7 @@ import World
     }
 
     @Test func `a full disk ends a backup with an error, and leaves earlier ones alone`() throws {
-        let vault = Vault()
+        let vault = BackupFixture()
         let name = try vault.make(10, log: [[1]])
         vault.machine.disk.settings.byteCountMax = 0
         let error = #expect(throws: BackupError.self) { try vault.make(11, log: [[2]]) }
@@ -201,7 +201,7 @@ import World
     }
 
     @Test func `unreferenced blobs and half-written files are swept`() throws {
-        let vault = Vault()
+        let vault = BackupFixture()
         let first = try vault.make(10, log: [[1]])
         let second = try vault.make(11, log: [[2]])
         _ = try vault.archive.put([9, 9, 9])
@@ -214,7 +214,7 @@ import World
     }
 
     @Test func `a time is found in the first backup that covers it`() throws {
-        let vault = Vault()
+        let vault = BackupFixture()
         let first = try vault.make(10, log: [[1]])
         let second = try vault.make(20, log: [[1], [2]])
         #expect(try vault.archive.backup(for: 5).name == first)

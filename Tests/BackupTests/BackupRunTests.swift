@@ -92,7 +92,7 @@ import Testing
         for group in [0, 7] as [UInt64] {
             run.take(.log(Self.log(2)), to: .open(group: group), into: &effects)
             let body = [UInt8](repeating: UInt8(group), count: 100)
-            let sum = try BackupArchiveTests.Vault().archive.put(body)
+            let sum = try BackupArchiveTests.BackupFixture().archive.put(body)
             let block = ExportedBlock(
                 sum: FixedBytes { sum[$0] }, byteCount: 100, keyLast: [1], body: body)
             let page = ExportedPage(

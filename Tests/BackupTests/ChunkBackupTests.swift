@@ -33,7 +33,7 @@ import Testing
     private enum Fate { case copied, absent, lost }
 
     private func fate(_ answers: ChunkContent..., isInFile: Bool) async throws -> Fate {
-        let vault = BackupArchiveTests.Vault()
+        let vault = BackupArchiveTests.BackupFixture()
         var manifest = try vault.archive.manifest(vault.make(10, log: []))
         let list = try vault.archive.put(Self.id.array)
         manifest.groups[0].chunks = [BackupBlob(sum: FixedBytes { list[$0] }, byteCount: 32)]

@@ -17,13 +17,13 @@ internal import World
 /// Storage nodes with their own disks under /var/tmp, and TLS between them, all in this process.
 let chunksBenchmark = Benchmark(name: "chunks") { try await smallChunks() + largeChunks() }
 
-let chunkIndexBenchmark = Benchmark(name: "chunk-index") { try indexFigures() }
+let chunkIndexBenchmark = Benchmark(name: "chunk-index") { try measureIndex() }
 
-private func smallChunks() async throws -> [Figure] {
+private func smallChunks() async throws -> [BenchmarkResult] {
     let count = 100_000
     let nodes = try await ChunkNodes(count: 3)
     var figures = [
-        Figure(
+        BenchmarkResult(
             name: "8 KiB chunks stored in three replicas, 64 at a time",
             value: try await rate(count) { try await nodes.store(count, byteCount: 8 << 10) },
             unit: "a second")
@@ -32,26 +32,26 @@ private func smallChunks() async throws -> [Figure] {
     let (median, slowest) = try await nodes.secondsPerCheck()
     let redis = try RedisSet(count: count).map { try $0.secondsPerCheck() }
     figures.append(
-        Figure(
+        BenchmarkResult(
             name: "existence checks of 512 chunks at their owners", value: 1 / median,
             unit: "a second",
             peer: redis.map { (name: "SMISMEMBER of a Redis set", value: 1 / $0, ratioMin: 1) }))
     figures.append(
-        Figure(
+        BenchmarkResult(
             name: "p99 of these checks", value: slowest * 1_000, unit: "ms", limit: 5))
     let seconds = try await nodes.secondsToReplaceNode()
     figures.append(
-        Figure(
+        BenchmarkResult(
             name: "until \(count) chunks of a lost node have their third replica", value: seconds,
             unit: "seconds"))
     let deleted = try await rate(count) { try await nodes.collectAll() }
     figures.append(
-        Figure(name: "unused chunks deleted at three owners", value: deleted, unit: "a second"))
+        BenchmarkResult(name: "unused chunks deleted at three owners", value: deleted, unit: "a second"))
     await nodes.stop()
     return figures
 }
 
-private func largeChunks() async throws -> [Figure] {
+private func largeChunks() async throws -> [BenchmarkResult] {
     let (count, byteCount) = (256, 4 << 20)
     let megabytes = Double(count * byteCount) / 1e6
     let nodes = try await ChunkNodes(count: 3)
@@ -62,19 +62,19 @@ private func largeChunks() async throws -> [Figure] {
     let replaced = try await nodes.secondsToReplaceNode()
     await nodes.stop()
     return [
-        Figure(
+        BenchmarkResult(
             name: "4 MiB chunks scrubbed", value: megabytes / verified,
             unit: "MB/s",
             peer: (name: "reading the disk", value: disk.readRate, ratioMin: nil)),
-        Figure(
+        BenchmarkResult(
             name: "4 MiB chunks copied to replace a lost node", value: megabytes / replaced,
             unit: "MB/s",
             peer: (name: "writing to the disk", value: disk.writeRate, ratioMin: nil)),
-        Figure(
+        BenchmarkResult(
             name: "the same", value: megabytes / replaced, unit: "MB/s",
             peer: (
                 name: "one TLS connection on loopback",
-                value: try await LinkSpeed(megabytes: megabytes).rate(), ratioMin: nil
+                value: try await ConnectionSpeed(megabytes: megabytes).rate(), ratioMin: nil
             )),
     ]
 }
@@ -87,7 +87,7 @@ private final class ChunkNodes: @unchecked Sendable {
     private struct Node {
         let client: StorageClient
         let upkeepClient: StorageClient
-        var upkeep: StorageUpkeep
+        var upkeep: StorageMaintenance
         let storage: StorageNode
         let address: Endpoint
         let loop: EventLoop
@@ -115,7 +115,7 @@ private final class ChunkNodes: @unchecked Sendable {
 
     private func start(_ number: UInt64) async throws {
         let loop = try EventLoop(name: "storage \(number)")
-        let network = LinkNetwork(over: SystemStreams(tls: try certificates.tls("\(number)")))
+        let network = FramedNetwork(over: SystemStreams(tls: try certificates.tls("\(number)")))
         let path = folder("\(number)")
         try SmallFile.makeFolder(path)
         try SmallFile.makeFolder(path + "/volumes")
@@ -139,7 +139,7 @@ private final class ChunkNodes: @unchecked Sendable {
             peerName: { peer("\($0)") })
         let upkeepClient = StorageClient(
             number, local: storage, on: try EventLoop(name: "upkeep \(number)"), over: network,
-            byteCountMax: 32 << 20, isForUpkeep: true, peerName: { peer("\($0)") })
+            byteCountMax: 32 << 20, isForMaintenance: true, peerName: { peer("\($0)") })
         nodes[number] = Node(
             client: client, upkeepClient: upkeepClient, upkeep: keepUp(storage, upkeepClient),
             storage: storage, address: address, loop: loop)
@@ -147,12 +147,12 @@ private final class ChunkNodes: @unchecked Sendable {
 
     private func keepUp(
         _ storage: StorageNode, _ client: StorageClient,
-        _ change: (inout StorageUpkeep.Settings) -> Void = { _ in }
-    ) -> StorageUpkeep {
-        var settings = StorageUpkeep.Settings()
+        _ change: (inout StorageMaintenance.Settings) -> Void = { _ in }
+    ) -> StorageMaintenance {
+        var settings = StorageMaintenance.Settings()
         settings.repairRate = .max
         change(&settings)
-        let groups = StorageUpkeep.Groups(
+        let groups = StorageMaintenance.Groups(
             confirm: { [self] _, partitions in
                 let count = partitions.reduce(0) { $0 + $1.nonzeroBitCount }
                 confirmedCount.withLock { $0 += count }
@@ -165,7 +165,7 @@ private final class ChunkNodes: @unchecked Sendable {
                 let now = UInt64(SystemClock.shared.wallTime().nanosecondsSince1970)
                 return now...now
             }, referencedChunks: { _ in [] }, areInFiles: { _ in nil })
-        let upkeep = StorageUpkeep(of: storage, client, groups, settings)
+        let upkeep = StorageMaintenance(of: storage, client, groups, settings)
         Task { await upkeep.run() }
         return upkeep
     }
@@ -187,7 +187,7 @@ private final class ChunkNodes: @unchecked Sendable {
         guard let node = nodes.removeValue(forKey: number) else { return }
         await node.upkeep.end()
         await node.storage.stopListening()
-        await node.storage.closeStrangers { _ in false }
+        await node.storage.closeRemovedPeers { _ in false }
     }
 
     private var first: Node { nodes[nodes.keys.min()!]! }
@@ -222,7 +222,7 @@ private final class ChunkNodes: @unchecked Sendable {
         var bytes = [UInt8](repeating: UInt8(truncatingIfNeeded: place), count: byteCount)
         for shift in 0..<4 { bytes[shift] = UInt8(truncatingIfNeeded: place >> (8 * shift)) }
         _ = unsafe chunk.append(bytes.span.bytes)
-        chunk.giveName()
+        chunk.computeHash()
         return chunk
     }
 
@@ -283,7 +283,7 @@ private final class ChunkNodes: @unchecked Sendable {
         for (number, node) in nodes {
             await node.upkeep.end()
             nodes[number]?.upkeep = keepUp(node.storage, node.upkeepClient) { settings in
-                settings.collectionInterval = .milliseconds(100)
+                settings.garbageCollectionInterval = .milliseconds(100)
                 settings.condemnedTime = .zero
             }
         }
@@ -337,12 +337,12 @@ private struct DiskSpeed {
 /// ends.
 ///
 /// `@unchecked Sendable`: each end uses only its own counter.
-private final class LinkSpeed: LinkHandler, @unchecked Sendable {
+private final class ConnectionSpeed: ConnectionHandler, @unchecked Sendable {
     private let message = AlignedBuffer(capacity: 256 << 10)
     private let megabytes: Double
     private var unsentCount: Int
     private let unreceivedCount: Atomic<Int>
-    private let sending = Mutex<(any MessageLink)?>(nil)
+    private let sending = Mutex<(any MessageConnection)?>(nil)
 
     init(megabytes: Double) {
         self.megabytes = megabytes
@@ -354,17 +354,17 @@ private final class LinkSpeed: LinkHandler, @unchecked Sendable {
     func rate() async throws -> Double {
         let certificates = try Cluster("link")
         let networks = try ["1", "2"].map {
-            LinkNetwork(over: SystemStreams(tls: try certificates.tls($0)))
+            FramedNetwork(over: SystemStreams(tls: try certificates.tls($0)))
         }
         let (sender, receiver) = (try EventLoop(name: "sender"), try EventLoop(name: "receiver"))
         let listener = try networks[1].listen(
-            at: Endpoint(host: "127.0.0.1", port: 0), settings: LinkSettings(), on: receiver,
+            at: Endpoint(host: "127.0.0.1", port: 0), settings: ConnectionSettings(), on: receiver,
             accept: { _ in self }, refused: { _, _ in })
         defer { listener.close() }
         let (start, peer) = (SystemClock.shared.now(), certificates.peer("2"))
         sender.run { [self] in
             let link = networks[0].connect(
-                to: listener.endpoint, expecting: peer, settings: LinkSettings(), on: sender,
+                to: listener.endpoint, expecting: peer, settings: ConnectionSettings(), on: sender,
                 handler: self)
             sending.withLock { $0 = link }
         }
@@ -376,9 +376,9 @@ private final class LinkSpeed: LinkHandler, @unchecked Sendable {
         return megabytes / ((SystemClock.shared.now() - start) / .seconds(1))
     }
 
-    func linkOpened(_ link: any MessageLink) { linkDrained(link) }
+    func connectionOpened(_ link: any MessageConnection) { connectionDrained(link) }
 
-    func linkDrained(_ link: any MessageLink) {
+    func connectionDrained(_ link: any MessageConnection) {
         guard sending.withLock({ $0 === link }) else { return }
         while unsentCount > 0 {
             unsentCount -= 1
@@ -387,11 +387,11 @@ private final class LinkSpeed: LinkHandler, @unchecked Sendable {
         }
     }
 
-    func link(_ link: any MessageLink, received message: RawSpan) {
+    func link(_ link: any MessageConnection, received message: RawSpan) {
         unreceivedCount.subtract(1, ordering: .relaxed)
     }
 
-    func linkClosed(_ link: any MessageLink, reason: NetworkError) {}
+    func connectionClosed(_ link: any MessageConnection, reason: NetworkError) {}
 }
 
 /// A Redis set as a baseline. The initializer returns nil if Redis isn't installed
@@ -444,11 +444,11 @@ private struct RedisSet {
 
 /// Measures the index's cost per chunk, for CHUNKS chunks (a million by default). The chunks' bytes
 /// are discarded.
-private func indexFigures() throws -> [Figure] {
+private func measureIndex() throws -> [BenchmarkResult] {
     let count = unsafe getenv("CHUNKS").flatMap { unsafe Int(String(cString: $0)) } ?? 1_000_000
     let folder = try ScratchFolder()
     let index = try RocksStore(in: folder("index"))
-    let files = LostFiles()
+    let files = NullFileSystem()
     let store = try ChunkStore(files: files, index: index)
     for start in stride(from: 0, to: count, by: 256) {
         let chunks = (start..<min(start + 256, count)).map { place in
@@ -472,20 +472,20 @@ private func indexFigures() throws -> [Figure] {
     precondition(restarted.digests.count == count)
     withExtendedLifetime(folder) {}
     return [
-        Figure(
+        BenchmarkResult(
             name: "bytes of the index for each of \(count) chunks", value: byteCount, unit: "bytes"),
-        Figure(name: "bytes of memory for each chunk", value: byteCountInMemory, unit: "bytes"),
-        Figure(name: "startup with that index", value: seconds, unit: "seconds"),
+        BenchmarkResult(name: "bytes of memory for each chunk", value: byteCountInMemory, unit: "bytes"),
+        BenchmarkResult(name: "startup with that index", value: seconds, unit: "seconds"),
     ]
 }
 
 /// A file system that keeps the lengths of files, and discards their bytes.
-private final class LostFiles: FileSystem {
-    private let files = Mutex<[String: LostFile]>([:])
+private final class NullFileSystem: FileSystem {
+    private let files = Mutex<[String: NullFile]>([:])
 
     func open(_ path: String, _ mode: OpenMode) throws(FileError) -> any File {
         files.withLock { files in
-            let file = files[path] ?? LostFile()
+            let file = files[path] ?? NullFile()
             files[path] = file
             return file
         }
@@ -499,7 +499,7 @@ private final class LostFiles: FileSystem {
     func byteCountFree() throws(FileError) -> Int { 1 << 50 }
 }
 
-private final class LostFile: File {
+private final class NullFile: File {
     private let length = Mutex(0)
 
     func preallocate(byteCount: Int) throws(FileError) {

@@ -27,7 +27,7 @@ let clusterBenchmark = Benchmark(name: "cluster") {
     let follower = cluster.hosts.first { $0 !== leader } ?? leader
     let roles = try await etcd?.roles(on: loop)
 
-    var figures: [Figure] = []
+    var figures: [BenchmarkResult] = []
     func compare(
         _ name: String, _ operation: Operation, callerCount: Int, at host: ReplicaHost,
         beside member: Int?, ratioMin: Double
@@ -51,7 +51,7 @@ let clusterBenchmark = Benchmark(name: "cluster") {
             func median(_ results: [ClosedLoop.Result]) -> Double {
                 results.map { $0[keyPath: part] / scale }.sorted()[results.count / 2]
             }
-            var figure = Figure(name: name, value: median(ours), unit: unit)
+            var figure = BenchmarkResult(name: name, value: median(ours), unit: unit)
             if !peers.isEmpty {
                 figure.peer = (name: "etcd", value: median(peers), ratioMin: ratioMin)
                 if let ratioMax { figure.limit = median(peers) * ratioMax }

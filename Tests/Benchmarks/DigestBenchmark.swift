@@ -5,7 +5,7 @@ import TestSupport
 /// Measures the two checksums, SHA-256 and CRC-32C. The baseline is `openssl speed`, which has only
 /// SHA-256.
 let digestBenchmark = Benchmark(name: "digest") {
-    var figures: [Figure] = []
+    var figures: [BenchmarkResult] = []
     for byteCount in [4 << 10, 16 << 10, 1 << 20] {
         let block = (0..<byteCount).map { UInt8(truncatingIfNeeded: $0 &* 31) }
         let count = (1 << 29) / byteCount
@@ -24,7 +24,7 @@ let digestBenchmark = Benchmark(name: "digest") {
         }
         for (name, blocksPerSecond) in [("SHA-256", sha256), ("CRC-32C", crc32c)] {
             figures.append(
-                Figure(
+                BenchmarkResult(
                     name: "\(name) of \(byteCount >> 10) KiB",
                     value: blocksPerSecond * Double(byteCount) / 1e9, unit: "GB/s",
                     peer: ("openssl speed sha256", peer / 1e9, 0.9)))

@@ -15,7 +15,7 @@ let driveBenchmark = Benchmark(name: "drive") {
     let kept = unsafe getenv("STORE").map { unsafe String(cString: $0) }
     let large = try DriveLoad(fileCount: fileCount, keptIn: kept)
     let small = try DriveLoad(fileCount: 10_000)
-    var figures: [Figure] = []
+    var figures: [BenchmarkResult] = []
     /// Alternate between the two drives and take the median of five parts, because the machine's
     /// speed varies.
     func compare(_ measure: DriveLoad.Measure, _ few: DriveLoad.Measure) throws {
@@ -26,11 +26,11 @@ let driveBenchmark = Benchmark(name: "drive") {
         }
         let fewRate = rates.few.sorted()[2]
         figures.append(
-            Figure(
+            BenchmarkResult(
                 name: "\(few.name), 10000 files", value: fewRate, unit: "a second",
                 peer: few.target.map { (name: "target", value: $0, ratioMin: 1) }))
         figures.append(
-            Figure(
+            BenchmarkResult(
                 name: "\(measure.name), \(large.fileCount) files", value: rates.many.sorted()[2],
                 unit: "a second", peer: (name: "the small drive", value: fewRate, ratioMin: 0.8)))
     }
@@ -38,21 +38,21 @@ let driveBenchmark = Benchmark(name: "drive") {
     let (whole, read) = try large.statAndRead()
     for (measure, few) in zip(try large.others(), try small.others()) { try compare(measure, few) }
     figures.append(
-        Figure(
+        BenchmarkResult(
             name: "time of a stat, \(large.fileCount) files", value: whole, unit: "µs",
             peer: (name: "the RocksDB read that it includes", value: read, ratioMin: nil)))
     for (name, milliseconds) in try large.searchTimes() {
         figures.append(
-            Figure(
+            BenchmarkResult(
                 name: "first hits of \(name), \(large.fileCount) files", value: milliseconds,
                 unit: "ms", limit: 100))
     }
     figures.append(
-        Figure(
+        BenchmarkResult(
             name: "bytes on disk for each of \(fileCount) files",
             value: try large.byteCountPerFile(), unit: "bytes", limit: 600))
     figures.append(
-        Figure(
+        BenchmarkResult(
             name: "permission check below 20 folders", value: try large.secondsPerCheck() * 1e6,
             unit: "µs", limit: 5))
     return figures
@@ -75,7 +75,7 @@ private final class DriveLoad {
     private let folder: ScratchFolder
     private let store: RocksStore
     private let machine = Drive()
-    private let ancestors: Ancestors
+    private let ancestors: AncestorCache
     private var rows: PendingWrites
     private var time: UInt64 = 1_700_000_000_000_000_000
     private var random: UInt64 = 0x9E37_79B9_7F4A_7C15
@@ -94,7 +94,7 @@ private final class DriveLoad {
         folder = try ScratchFolder()
         var settings = RocksStore.Settings()
         let cacheByteCount = (ProcessMemory().byteCountMax ?? 2 << 30) / 4
-        ancestors = Ancestors(byteCountMax: cacheByteCount / 2)
+        ancestors = AncestorCache(byteCountMax: cacheByteCount / 2)
         settings.byteCountCached = cacheByteCount / 2
         let place = folder.path + "/store"
         let first = max(0, fileCount - 2 * Self.measuredCount)
@@ -102,7 +102,7 @@ private final class DriveLoad {
             try RocksStore(in: kept).checkpoint(to: place)
             store = try RocksStore(in: place, settings)
             rows = PendingWrites(on: store)
-            try makeFolders { path, _, _ in try self.stat(path)?.entry.node ?? 0 }
+            try makeFolders { path, _, _ in try self.stat(path)?.entry.item ?? 0 }
         } else {
             if let kept, unsafe access(kept, F_OK) == 0 {
                 preconditionFailure("there is a folder at \(kept), and no store in it")
@@ -131,7 +131,7 @@ private final class DriveLoad {
     private func makeFolders(
         _ make: (_ path: String, _ name: String, _ parent: UInt64) throws -> UInt64
     ) throws {
-        top = try make("top", "top", WellKnown.root)
+        top = try make("top", "top", WellKnownItem.root)
         let start = try make("top/a/b", "b", make("top/a", "a", top))
         let leafCount = max(1, fileCount / Self.childCount)
         var fan = 1
@@ -160,8 +160,8 @@ private final class DriveLoad {
         chunk += [0, 0, 16, 0]
         try apply(
             .create(
-                CreateNode(
-                    parent: NodeReference(number: folders[place / Self.childCount % folders.count]),
+                CreateItem(
+                    parent: ItemReference(number: folders[place / Self.childCount % folders.count]),
                     name: "report-\(place % Self.childCount).txt", kind: .file, onClash: .rename,
                     content: Content(source: .inlineChunks(ShortContent(chunks: chunk))))))
     }
@@ -169,9 +169,9 @@ private final class DriveLoad {
     private func make(_ name: String, in parent: UInt64) throws -> UInt64 {
         try apply(
             .create(
-                CreateNode(
-                    parent: NodeReference(number: parent), name: name, kind: .folder,
-                    onClash: .refuse)))?.node ?? 0
+                CreateItem(
+                    parent: ItemReference(number: parent), name: name, kind: .folder,
+                    onClash: .refuse)))?.item ?? 0
     }
 
     // MARK: Measuring
@@ -197,10 +197,10 @@ private final class DriveLoad {
         }
         var files: [(number: UInt64, version: UInt64)] = []
         for _ in 0..<20_000 {
-            guard let item = try stat(path(in: below(paths.count))) else { continue }
-            files.append((item.entry.node, item.entry.version ?? 0))
+            guard let info = try stat(path(in: below(paths.count))) else { continue }
+            files.append((info.entry.item, info.entry.version ?? 0))
         }
-        let other = try make("other", in: WellKnown.root)
+        let other = try make("other", in: WellKnownItem.root)
         return [
             measureStats("stats by path, 8 deep", 100_000, target: 300_000) { [self] in
                 path(in: below(paths.count))
@@ -220,25 +220,25 @@ private final class DriveLoad {
             measure("renames", files.count) { [self] place in
                 try apply(
                     .move(
-                        MoveNode(
-                            node: NodeReference(number: files[place].number),
+                        MoveItem(
+                            item: ItemReference(number: files[place].number),
                             name: "renamed \(place)", onClash: .refuse)))
             },
             measure("saves", files.count) { [self] place in
                 try apply(
                     .save(
                         SaveFile(
-                            node: NodeReference(number: files[place].number),
+                            item: ItemReference(number: files[place].number),
                             baseVersion: files[place].version,
                             content: Content(source: .inlineChunks(ShortContent(chunks: []))))))
             },
             measure("moves of the folder with all of them", 20_000) { [self] place in
                 try apply(
                     .move(
-                        MoveNode(
-                            node: NodeReference(number: top),
-                            parent: NodeReference(
-                                number: place % 2 == 0 ? other : WellKnown.root),
+                        MoveItem(
+                            item: ItemReference(number: top),
+                            parent: ItemReference(
+                                number: place % 2 == 0 ? other : WellKnownItem.root),
                             onClash: .refuse)))
             },
         ]
@@ -290,11 +290,11 @@ private final class DriveLoad {
     /// Measures the time to the first fifty search results, when all file names have two words in
     /// common.
     func searchTimes() throws -> [(name: String, milliseconds: Double)] {
-        _ = try make("zebra report", in: WellKnown.root)
+        _ = try make("zebra report", in: WellKnownItem.root)
         try apply(
             .create(
-                CreateNode(
-                    parent: NodeReference(number: WellKnown.root), name: "photo", kind: .file,
+                CreateItem(
+                    parent: ItemReference(number: WellKnownItem.root), name: "photo", kind: .file,
                     onClash: .refuse, type: "image/jpeg")))
         let queries = [
             ("one letter", SearchQuery(text: "r", countMax: 50)),
@@ -327,8 +327,8 @@ private final class DriveLoad {
     private func warmUp(_ fileCount: Int) throws {
         for place in 0..<fileCount {
             let path = path(in: place / Self.childCount, place % Self.childCount)
-            guard let item = try stat(path) else { continue }
-            try ask(.stat(StatQuery(node: item.entry.node)))
+            guard let info = try stat(path) else { continue }
+            try ask(.stat(StatQuery(item: info.entry.item)))
         }
         // Read the files' versions too.
         let versions = DriveKeys(drive: Self.drive).table(.version)
@@ -347,18 +347,18 @@ private final class DriveLoad {
 
     /// Measures a permission check for a user who was granted access to the topmost folder.
     func secondsPerCheck() throws -> Double {
-        var node = try make("checked", in: WellKnown.root)
+        var item = try make("checked", in: WellKnownItem.root)
         try apply(
             .grantAccess(
                 GrantAccess(
-                    node: NodeReference(number: node),
+                    item: ItemReference(number: item),
                     principal: Principal(kind: .user, number: 20), role: .viewer)))
-        for depth in 0..<20 { node = try make("\(depth)", in: node) }
+        for depth in 0..<20 { item = try make("\(depth)", in: item) }
         try writeOut()
         try store.flush()
         let rate = try Self.perSecond(200_000) { _ in
             let role = try machine.role(
-                of: Actor(user: 20), on: node, in: Self.drive, time: time, from: rows,
+                of: Actor(user: 20), on: item, in: Self.drive, time: time, from: rows,
                 ancestors)
             precondition(role == .viewer)
         }
@@ -400,9 +400,9 @@ private final class DriveLoad {
 
     private func writeOut() throws { try rows.write(to: store) }
 
-    private func stat(_ path: String) throws -> Item? {
+    private func stat(_ path: String) throws -> ItemInfo? {
         guard case .stat(let answer) = try ask(.stat(StatQuery(path: path))) else { return nil }
-        return answer.item
+        return answer.info
     }
 
     @discardableResult

@@ -20,10 +20,10 @@ let failoverBenchmark = Benchmark(name: "failover") {
     }
     times.sort()
     return [
-        Figure(
+        BenchmarkResult(
             name: "leader killed → next write, median of 30", value: times[15], unit: "ms",
             limit: 350),
-        Figure(name: "the longest", value: times[29], unit: "ms", limit: 1000),
+        BenchmarkResult(name: "the longest", value: times[29], unit: "ms", limit: 1000),
     ]
 }
 

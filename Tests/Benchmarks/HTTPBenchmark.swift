@@ -11,7 +11,7 @@ let httpBenchmark = Benchmark(name: "http") {
     let loop = try EventLoop(name: "http")
     defer { loop.stop() }
     let server = try await Server.start(
-        at: Endpoint(host: "127.0.0.1", port: 0), handler: Answering(loop: loop), on: loop)
+        at: Endpoint(host: "127.0.0.1", port: 0), handler: FixedResponseHandler(loop: loop), on: loop)
     var port: UInt16 = 0
     let listener = unsafe bare_epoll_listen(&port)
     let bare = try EventLoop(name: "bare", mayBlock: true)
@@ -21,23 +21,23 @@ let httpBenchmark = Benchmark(name: "http") {
     for _ in 0..<5 {
         rates[0].append(bare_epoll_load(port, 64, 1000))
         rates[1].append(bare_epoll_load(server.endpoint.port, 64, 1000))
-        loop.run { Answering.isLate.store(true, ordering: .relaxed) }
+        loop.run { FixedResponseHandler.isLate.store(true, ordering: .relaxed) }
         rates[2].append(bare_epoll_load(server.endpoint.port, 64, 1000))
-        loop.run { Answering.isLate.store(false, ordering: .relaxed) }
+        loop.run { FixedResponseHandler.isLate.store(false, ordering: .relaxed) }
     }
     bare_epoll_stop()
     bare.stop()
     await server.stop(within: .seconds(1))
     let medians = rates.map { $0.sorted()[2] }
     return [
-        Figure(
+        BenchmarkResult(
             name: "requests answered at once", value: medians[1], unit: "a second",
             peer: (name: "a bare epoll loop", value: medians[0], ratioMin: 0.7)),
-        Figure(name: "requests answered by a task", value: medians[2], unit: "a second"),
+        BenchmarkResult(name: "requests answered by a task", value: medians[2], unit: "a second"),
     ]
 }
 
-private actor Answering: RequestHandler {
+private actor FixedResponseHandler: RequestHandler {
     static let isLate = Atomic(false)
     private let loop: EventLoop
     private let response = Response(

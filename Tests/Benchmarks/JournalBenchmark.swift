@@ -10,7 +10,7 @@ let journalBenchmark = Benchmark(name: "journal") {
     let folder = try ScratchFolder()
     let files = try SystemFiles(root: folder.path)
     let bare = try await median { try await rateOfBareSyncs(files, count: 2000) }
-    var figures: [Figure] = []
+    var figures: [BenchmarkResult] = []
     try files.makeFolder("log")
     var settings = Settings()
     settings.segmentCountMax = 64
@@ -22,7 +22,7 @@ let journalBenchmark = Benchmark(name: "journal") {
     // The first pass creates the files. Only the steady state is measured.
     try writer.write(entryCount: 64, byteCount: 32 << 10, batchCount: 200)
     figures.append(
-        Figure(
+        BenchmarkResult(
             name: "batches of one 256-byte entry",
             value: try await median {
                 try await rate(2000) {
@@ -31,7 +31,7 @@ let journalBenchmark = Benchmark(name: "journal") {
             }, unit: "a second",
             peer: (name: "bare 4 KiB overwrites with sync", value: bare, ratioMin: 0.8)))
     figures.append(
-        Figure(
+        BenchmarkResult(
             name: "256-byte entries, 256 in a batch",
             value: try await median {
                 try await rate(256 * 500) {
@@ -39,7 +39,7 @@ let journalBenchmark = Benchmark(name: "journal") {
                 }
             }, unit: "a second"))
     figures.append(
-        Figure(
+        BenchmarkResult(
             name: "64 KiB entries, 32 in a batch",
             value: try await median {
                 try await rate(256) {
@@ -50,7 +50,7 @@ let journalBenchmark = Benchmark(name: "journal") {
     return figures
 }
 
-private func openings(_ files: SystemFiles) async throws -> [Figure] {
+private func openings(_ files: SystemFiles) async throws -> [BenchmarkResult] {
     try files.makeFolder("large")
     let store = StoreID(high: 1, low: 2)
     var writer: Writer? = Writer(
@@ -67,7 +67,7 @@ private func openings(_ files: SystemFiles) async throws -> [Figure] {
             })
     }
     return [
-        Figure(name: "opening 1 GiB with a million entries", value: seconds, unit: "seconds")
+        BenchmarkResult(name: "opening 1 GiB with a million entries", value: seconds, unit: "seconds")
     ]
 }
 

@@ -10,30 +10,30 @@ let loopBenchmark = Benchmark(name: "loop") {
         first.stop()
         second.stop()
     }
-    let near = Pinned(loop: first)
-    let neighbour = Pinned(loop: first)
-    let far = Pinned(loop: second)
+    let near = PinnedCounter(loop: first)
+    let neighbour = PinnedCounter(loop: first)
+    let far = PinnedCounter(loop: second)
     return [
-        Figure(
+        BenchmarkResult(
             name: "callbacks entering an actor",
             value: await median { await near.rateOfEntries(into: neighbour, count: 5_000_000) },
             unit: "a second"),
-        Figure(
+        BenchmarkResult(
             name: "awaited calls within a loop",
             value: await median { await near.rateOfCalls(to: neighbour, count: 1_000_000) },
             unit: "a second"),
-        Figure(
+        BenchmarkResult(
             name: "awaited calls across loops, one at a time",
             value: await median { await near.rateOfCalls(to: far, count: 20_000) },
             unit: "a second"),
-        Figure(
+        BenchmarkResult(
             name: "work handed across loops, in a burst",
             value: await median { await near.rateOfBurst(to: far, count: 500_000) },
             unit: "a second"),
     ]
 }
 
-private actor Pinned {
+private actor PinnedCounter {
     let loop: EventLoop
     private var count = 0
     nonisolated var unownedExecutor: UnownedSerialExecutor {
@@ -52,15 +52,15 @@ private actor Pinned {
         assumeIsolated { $0.count += 1 }
     }
 
-    func rateOfEntries(into other: Pinned, count: Int) async -> Double {
+    func rateOfEntries(into other: PinnedCounter, count: Int) async -> Double {
         await rate(count) { for _ in 0..<count { other.enter() } }
     }
 
-    func rateOfCalls(to other: Pinned, count: Int) async -> Double {
+    func rateOfCalls(to other: PinnedCounter, count: Int) async -> Double {
         await rate(count) { for _ in 0..<count { await other.add() } }
     }
 
-    func rateOfBurst(to other: Pinned, count: Int) async -> Double {
+    func rateOfBurst(to other: PinnedCounter, count: Int) async -> Double {
         await rate(count) {
             for _ in 0..<count { other.loop.run { other.enter() } }
             await other.add()

@@ -20,11 +20,11 @@ let benchmarks: [Benchmark] = [
 /// A group of results that are measured together.
 struct Benchmark: Sendable {
     let name: String
-    let run: @Sendable () async throws -> [Figure]
+    let run: @Sendable () async throws -> [BenchmarkResult]
 }
 
 /// One line of the report.
-struct Figure {
+struct BenchmarkResult {
     let name: String
     let value: Double
     let unit: String

@@ -14,7 +14,7 @@ let putsBenchmark = Benchmark(name: "puts") {
     let loop = try EventLoop(name: "callers", mayBlock: true)
     defer { loop.stop() }
     let leader = try await cluster.leader()
-    var figures: [Figure] = []
+    var figures: [BenchmarkResult] = []
     for callerCount in [1, 64, 256, 1000] {
         var results: [ClosedLoop.Result] = []
         for _ in 0..<3 {
@@ -24,9 +24,9 @@ let putsBenchmark = Benchmark(name: "puts") {
         func figure(
             _ name: String, _ part: KeyPath<ClosedLoop.Result, Double>, _ unit: String,
             scale: Double
-        ) -> Figure {
+        ) -> BenchmarkResult {
             let sorted = results.map { $0[keyPath: part] / scale }.sorted()
-            return Figure(name: name, value: sorted[sorted.count / 2], unit: unit)
+            return BenchmarkResult(name: name, value: sorted[sorted.count / 2], unit: unit)
         }
         figures += [
             figure("puts, \(callerCount) callers", \.rate, "a second", scale: 1),

@@ -4,7 +4,7 @@ internal import Raft
 /// Measures three Raft cores on one thread, without disk or network. Writes are durable and entries
 /// are applied immediately, so only the cost of consensus remains.
 let raftBenchmark = Benchmark(name: "raft") {
-    var figures: [Figure] = []
+    var figures: [BenchmarkResult] = []
     for batchCount in [1, 8, 64, 256, 1_024] {
         let entryCount = batchCount == 1 ? 100_000 : 1_024_000
         var allocationsPerEntry = 0.0
@@ -20,12 +20,12 @@ let raftBenchmark = Benchmark(name: "raft") {
         }
         let isFull = batchCount == 1_024
         figures.append(
-            Figure(
+            BenchmarkResult(
                 name: "entries of 256 bytes, \(batchCount) a batch", value: entriesPerSecond,
                 unit: "entries/s",
                 peer: isFull ? (name: "1.5 million", value: 1_500_000, ratioMin: 1) : nil))
         figures.append(
-            Figure(
+            BenchmarkResult(
                 name: "  the same", value: allocationsPerEntry, unit: "allocations/entry",
                 limit: isFull ? 2 : nil))
     }
@@ -44,7 +44,7 @@ private struct ThreeCores {
         let voters = (1...3).map { Member(NodeID($0), incarnation: Incarnation($0)) }
         let membership = try Membership(voters: voters)
         for voter in voters {
-            var restart = Restart(
+            var restart = InitialState(
                 id: voter.id, incarnation: voter.incarnation ?? .void, seed: voter.id.rawValue,
                 membership: membership)
             restart.settings.keptByteCount = .max / 4  // nothing is compacted here

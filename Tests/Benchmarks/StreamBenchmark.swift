@@ -22,24 +22,24 @@ let streamBenchmark = Benchmark(name: "streams") {
         try await streamRate(near, far, tls: tls, byteCount: 1 << 30)
     }
     return [
-        Figure(
+        BenchmarkResult(
             name: "plain stream", value: plain / 1e9, unit: "GB/s",
             peer: (name: "bare sockets", value: bare / 1e9, ratioMin: 0.7)),
-        Figure(name: "TLS stream", value: encrypted / 1e9, unit: "GB/s"),
-        Figure(
+        BenchmarkResult(name: "TLS stream", value: encrypted / 1e9, unit: "GB/s"),
+        BenchmarkResult(
             name: "256-byte messages over a plain connection",
             value: try await median(of: 3) { try await linkRate(near, far, tls: nil) },
             unit: "a second"),
-        Figure(
+        BenchmarkResult(
             name: "256-byte messages over a TLS connection",
             value: try await median(of: 3) { try await linkRate(near, far, tls: tls) },
             unit: "a second"),
-        Figure(
+        BenchmarkResult(
             name: "plain connections opened and closed",
             value: try await median(of: 3) {
                 try await connectRate(near, far, tls: nil, count: 5000)
             }, unit: "a second"),
-        Figure(
+        BenchmarkResult(
             name: "mutual TLS connections opened and closed",
             value: try await median(of: 3) {
                 try await connectRate(near, far, tls: tls, count: 1000)
@@ -186,7 +186,7 @@ private func bareRate(byteCount: Int) -> Double {
 // MARK: Messages
 
 /// Sends as many messages as fit, until `count` are sent; then closes.
-private final class Chatter: LinkHandler {
+private final class MessageSource: ConnectionHandler {
     private let head = [UInt8](repeating: 1, count: 16)
     private let body = [UInt8](repeating: 2, count: 240)
     private let rest: Mutex<Int>
@@ -194,10 +194,10 @@ private final class Chatter: LinkHandler {
 
     init(count: Int) { rest = Mutex(count) }
 
-    func linkOpened(_ link: any MessageLink) { linkDrained(link) }
-    func link(_ link: any MessageLink, received message: RawSpan) {}
+    func connectionOpened(_ link: any MessageConnection) { connectionDrained(link) }
+    func link(_ link: any MessageConnection, received message: RawSpan) {}
 
-    func linkDrained(_ link: any MessageLink) {
+    func connectionDrained(_ link: any MessageConnection) {
         let (head, body) = (head, body)
         var left = rest.withLock { $0 }
         defer { rest.withLock { $0 = left } }
@@ -210,29 +210,29 @@ private final class Chatter: LinkHandler {
         link.close()
     }
 
-    func linkClosed(_ link: any MessageLink, reason: NetworkError) { ended.send() }
+    func connectionClosed(_ link: any MessageConnection, reason: NetworkError) { ended.send() }
 }
 
-private final class Listener: LinkHandler {
-    func linkOpened(_ link: any MessageLink) {}
-    func link(_ link: any MessageLink, received message: RawSpan) {}
-    func linkDrained(_ link: any MessageLink) {}
-    func linkClosed(_ link: any MessageLink, reason: NetworkError) {}
+private final class Listener: ConnectionHandler {
+    func connectionOpened(_ link: any MessageConnection) {}
+    func link(_ link: any MessageConnection, received message: RawSpan) {}
+    func connectionDrained(_ link: any MessageConnection) {}
+    func connectionClosed(_ link: any MessageConnection, reason: NetworkError) {}
 }
 
 private func linkRate(
     _ near: EventLoop, _ far: EventLoop, tls: TLS?, count: Int = 2_000_000
 ) async throws -> Double {
-    let network = LinkNetwork(over: SystemStreams(tls: tls))
+    let network = FramedNetwork(over: SystemStreams(tls: tls))
     let listener = try network.listen(
-        at: anyPort, settings: LinkSettings(), on: far, accept: { _ in Listener() },
+        at: anyPort, settings: ConnectionSettings(), on: far, accept: { _ in Listener() },
         refused: { _, reason in print("refused: \(reason)") })
     defer { listener.close() }
-    let chatter = Chatter(count: count)
+    let chatter = MessageSource(count: count)
     return await rate(count) {
         near.run {
             _ = network.connect(
-                to: listener.endpoint, expecting: nil, settings: LinkSettings(), on: near,
+                to: listener.endpoint, expecting: nil, settings: ConnectionSettings(), on: near,
                 handler: chatter)
         }
         await chatter.ended.wait()
@@ -242,7 +242,7 @@ private func linkRate(
 // MARK: Connections
 
 /// Closes its connection as soon as it is open, then starts the next connection.
-private final class Visitor: StreamHandler {
+private final class ClosingHandler: StreamHandler {
     private let next: @Sendable () -> Void
     init(next: @escaping @Sendable () -> Void) { self.next = next }
 
@@ -272,7 +272,7 @@ private func connectRate(
         open.add(1, ordering: .relaxed)
         _ = network.connect(
             to: endpoint, expecting: nil, settings: StreamSettings(), on: near,
-            handler: Visitor {
+            handler: ClosingHandler {
                 open.subtract(1, ordering: .relaxed)
                 visit()
             })

@@ -9,7 +9,7 @@ import World
     struct Story: CustomTestStringConvertible, Sendable {
         let testDescription: String
         let isFlawed: Bool
-        let happens: @Sendable (inout KeyRecord) -> Void
+        let happens: @Sendable (inout KeyHistory) -> Void
     }
 
     static let stories = [
@@ -57,7 +57,7 @@ import World
     ]
 
     @Test(arguments: stories) func `a history gets the expected verdict`(_ story: Story) {
-        var record = KeyRecord("register")
+        var record = KeyHistory("register")
         record.does(.write(0), .done)
         story.happens(&record)
         #expect((record.flaw() != nil) == story.isFlawed, "\(record.text)")
@@ -75,7 +75,7 @@ import World
 
     @Test func `a gap between writes counts only while a majority is healthy`() {
         let clock = ManualClock()
-        let progress = Progress(by: clock)
+        let progress = WriteProgress(by: clock)
         clock.advance(by: .seconds(60))
         progress.wrote()
         #expect(progress.longestGap == .zero)
@@ -102,26 +102,26 @@ import World
         async throws
     {
         let folder = "/tmp/cairn-chaos-tests-\(UInt64.random(in: 1...(.max)))"
-        _ = try await Tool.run(["mkdir", folder], saysTo: folder + "-notes")
+        _ = try await ExternalCommand.run(["mkdir", folder], outputFile: folder + "-notes")
         let script = "case $1 in init) echo cairn-admin-none ;; server) \(server) ;; esac"
-        _ = try await Tool.run(
+        _ = try await ExternalCommand.run(
             ["sh", "-c", "printf '#!/bin/sh\\n%s\\n' \"$0\" > \(folder)/cairn", script],
-            saysTo: folder + "-notes")
-        _ = try await Tool.run(["chmod", "+x", folder + "/cairn"], saysTo: folder + "-notes")
-        var order = Trial.Order()
+            outputFile: folder + "-notes")
+        _ = try await ExternalCommand.run(["chmod", "+x", folder + "/cairn"], outputFile: folder + "-notes")
+        var order = ChaosRun.Options()
         order.folder = folder + "/run"
         order.cairn = folder + "/cairn"
-        order.mendMax = .seconds(1)
+        order.recoveryTimeout = .seconds(1)
         let said = Mutex("")
-        let trial = try await Trial(order) { line in said.withLock { $0 += line } }
+        let trial = try await ChaosRun(order) { line in said.withLock { $0 += line } }
         let isPassed = try await trial.run(startingWith: 1) {}
         #expect(!isPassed)
         #expect(said.withLock { $0 }.contains(finding), "\(said.withLock { $0 })")
-        _ = try await Tool.run(["rm", "-r", folder], saysTo: folder + "-notes")
+        _ = try await ExternalCommand.run(["rm", "-r", folder], outputFile: folder + "-notes")
     }
 }
 
-extension KeyRecord {
+extension KeyHistory {
     fileprivate mutating func does(_ operation: Operation, _ answer: Answer, by process: Int = 1) {
         call(operation, by: process)
         self.answer(answer, to: operation, by: process)

@@ -59,8 +59,8 @@ import World
         _ disk: VirtualDisk, _ simulator: Simulator, _ model: Model, seed: UInt64
     ) throws {
         var settings = ChunkStore.Settings()
-        settings.byteCountSpared = 0
-        settings.byteCountAhead = 64 << 10
+        settings.reservedByteCount = 0
+        settings.preallocationByteCount = 64 << 10
         settings.volumeByteCountMax = 100_000
         settings.sliceByteCount = 4_096
         // The index is lost each time.

@@ -30,8 +30,8 @@ import World
             machine.boot { process in
                 process.makeLane("disk", mayBlock: true).run { [self] in
                     var settings = ChunkStore.Settings()
-                    settings.byteCountSpared = 0
-                    settings.byteCountAhead = 16 << 10
+                    settings.reservedByteCount = 0
+                    settings.preallocationByteCount = 16 << 10
                     #expect(throws: Never.self) {
                         try body(ChunkStore(files: files, index: MemoryStore(on: device), settings))
                     }

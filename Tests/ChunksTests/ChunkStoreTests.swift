@@ -23,8 +23,8 @@ import World
         _ change: (inout ChunkStore.Settings) -> Void = { _ in }
     ) throws -> ChunkStore {
         var settings = ChunkStore.Settings()
-        settings.byteCountSpared = 0
-        settings.byteCountAhead = 1 << 20
+        settings.reservedByteCount = 0
+        settings.preallocationByteCount = 1 << 20
         change(&settings)
         return try ChunkStore(files: files, index: index, settings)
     }
@@ -148,7 +148,7 @@ import World
         let contents = contents(2)
         let index = MemoryStore(on: MemoryDevice())
         try open(index).write([chunk(contents[0])], at: 0)
-        let store = try open(index) { $0.byteCountSpared = .max / 2 }
+        let store = try open(index) { $0.reservedByteCount = .max / 2 }
         #expect(throws: ChunkError.self) { try store.write([chunk(contents[1])], at: 0) }
         #expect(try store.reader().content(of: id(of: contents[0])) == contents[0])
         try store.remove([id(of: contents[0])])
@@ -171,11 +171,11 @@ import World
         let store = try open { $0.sliceByteCount = 4 << 10 }
         try store.write([chunk([7, 7, 7])], at: 0)
         let victim = RemovalRecord.Removal(
-            id: id(of: [7, 7, 7]), place: ChunkPlace(volume: 1, block: 0, byteCount: 3))
+            id: id(of: [7, 7, 7]), place: ChunkLocation(volume: 1, block: 0, byteCount: 3))
         // Valid if the chunk begins at block 1 or 2.
         var content = [UInt8](repeating: 0, count: 4_096 - RecordHeader.byteCount)
         for block: UInt32 in [2, 4] {
-            let place = ChunkPlace(volume: 1, block: block, byteCount: 0)
+            let place = ChunkLocation(volume: 1, block: block, byteCount: 0)
             content += RemovalRecord.make(of: [victim], at: place).withBytes { .init(copying: $0) }
         }
         #expect(try !store.beginSlices(of: chunk(content)))
@@ -284,7 +284,7 @@ extension ChunkStoreTests {
                 AlignedBuffer(capacity: 2 * $0)
             })
         #expect((0..<3).map { _ in reader.readSlice(of: reading) } == [true, true, false])
-        #expect(try reader.finish(reading)?.isGenuine == true)
+        #expect(try reader.finish(reading)?.matchesHash == true)
     }
 
     @Test func `the bytes of a deleted chunk are kept until they are purged`() throws {

@@ -32,14 +32,14 @@ import World
         var steps = effects.steps
         guard effects.ask != nil else { return steps }
         let nodes = [
-            ClusterNodeItem(node: 1, row: Self.row(state, incarnation: 11)),
-            ClusterNodeItem(node: 2, row: Self.row(.active, incarnation: 12)),
-            ClusterNodeItem(node: 3, row: Self.row(.active, incarnation: 13)),
-            ClusterNodeItem(node: 4, row: Self.row(.active, incarnation: 14)),
+            ClusterNodeInfo(node: 1, row: Self.row(state, incarnation: 11)),
+            ClusterNodeInfo(node: 2, row: Self.row(.active, incarnation: 12)),
+            ClusterNodeInfo(node: 3, row: Self.row(.active, incarnation: 13)),
+            ClusterNodeInfo(node: 4, row: Self.row(.active, incarnation: 14)),
         ]
         reconciler.step(.nodes(NodesAnswer(nodes: nodes, hasMore: false)), into: &effects)
         let items = shards.sorted { $0.key < $1.key }.map {
-            ShardItem(shard: $0.key, row: $0.value)
+            ShardInfo(shard: $0.key, row: $0.value)
         }
         reconciler.step(.shards(ShardsAnswer(shards: items, hasMore: false)), into: &effects)
         reconciler.step(.settings(SettingsAnswer(settings: [])), into: &effects)

@@ -6,7 +6,7 @@ import Testing
     private static func delivery(_ source: UInt64, _ target: UInt64, _ sequence: UInt64) -> Delivery
     {
         Delivery(
-            source: source, target: target, sequence: sequence, row: DeliveryRow(node: sequence))
+            source: source, target: target, sequence: sequence, row: DeliveryRow(item: sequence))
     }
 
     /// The effects of one step.

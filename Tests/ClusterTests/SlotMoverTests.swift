@@ -4,8 +4,8 @@ import Testing
 
 @Suite struct SlotMoverTests {
     /// Move 9 takes slot 5 from shard 1 to shard 2.
-    private static func item(_ state: MoveState) -> MoveItem {
-        MoveItem(
+    private static func item(_ state: MoveState) -> SlotMoveInfo {
+        SlotMoveInfo(
             move: 9, row: SlotMoveRow(slot: 5, from: 1, to: 2, state: state, revision: 1))
     }
 

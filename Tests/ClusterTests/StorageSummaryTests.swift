@@ -19,7 +19,7 @@ import Testing
             deletedByteCount: 0, awaitedCount: 0, epoch: epoch, isPlacementChanging: isChanging,
             replicaCount: 2, searched: 1)
         return StorageSummary.Node(
-            ClusterNodeItem(node: number, row: row), isReached: true, storage: report)
+            ClusterNodeInfo(node: number, row: row), isReached: true, storage: report)
     }
 
     @Test func `counts under different placements don't add up to health`() {

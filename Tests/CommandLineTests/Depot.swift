@@ -88,7 +88,7 @@ enum Depot {
         _ line: [String], variables: [String: String] = [:], file: String? = nil, width: Int = 80
     ) -> Invocation<Job> {
         program.interpret(
-            Surroundings(
+            Environment(
                 arguments: line, variables: variables, width: width,
                 readFile: { path, byteCountMax throws(Refusal) in
                     guard let file else { throw Refusal("No such file or directory") }

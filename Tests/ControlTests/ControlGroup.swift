@@ -141,7 +141,7 @@ struct ControlGroup {
     /// A command that begins a placement for the current nodes, following `epoch`.
     func placing(after epoch: UInt64) throws -> ControlCommandBody {
         var members: [PlacementMember] = []
-        for item in try all({ last -> ([ClusterNodeItem], Bool) in
+        for item in try all({ last -> ([ClusterNodeInfo], Bool) in
             let query = NodesQuery(after: last?.node ?? 0, countMax: 1_000)
             guard case .nodes(let page) = try ask(.nodes(query)) else { return ([], false) }
             return (page.nodes, page.hasMore)
@@ -174,7 +174,7 @@ struct ControlGroup {
         return answer.nodes.first?.node
     }
 
-    func tokens(countMax: UInt32 = 1_000) throws -> [TokenItem] {
+    func tokens(countMax: UInt32 = 1_000) throws -> [JoinTokenInfo] {
         try all { last in
             guard
                 case .tokens(let page) = try ask(
@@ -184,7 +184,7 @@ struct ControlGroup {
         }
     }
 
-    func zones(countMax: UInt32 = 1_000) throws -> [ZoneItem] {
+    func zones(countMax: UInt32 = 1_000) throws -> [ZoneInfo] {
         try all { last in
             guard
                 case .zones(let page) = try ask(
@@ -194,7 +194,7 @@ struct ControlGroup {
         }
     }
 
-    func shards(on node: UInt64? = nil, countMax: UInt32 = 1_000) throws -> [ShardItem] {
+    func shards(on node: UInt64? = nil, countMax: UInt32 = 1_000) throws -> [ShardInfo] {
         try all { last in
             guard
                 case .shards(let page) = try ask(
@@ -216,7 +216,7 @@ struct ControlGroup {
         try slots()?.runs.flatMap { Array(repeating: $0.shard, count: Int($0.slotCount)) } ?? []
     }
 
-    func moves(isActive: Bool = false, countMax: UInt32 = 1_000) throws -> [MoveItem] {
+    func moves(isActive: Bool = false, countMax: UInt32 = 1_000) throws -> [SlotMoveInfo] {
         try all { last in
             guard
                 case .moves(let page) = try ask(
@@ -235,7 +235,7 @@ struct ControlGroup {
         return answer
     }
 
-    func accounts(domain: String? = nil, countMax: UInt32 = 1_000) throws -> [AccountItem] {
+    func accounts(domain: String? = nil, countMax: UInt32 = 1_000) throws -> [AccountInfo] {
         try all { last in
             guard
                 case .accounts(let page) = try ask(
@@ -258,13 +258,13 @@ struct ControlGroup {
         return answer
     }
 
-    func tokens(of account: UInt64) throws -> [AccountTokenItem] {
+    func tokens(of account: UInt64) throws -> [AccountTokenInfo] {
         let query = AccountTokensQuery(account: account)
         guard case .accountTokens(let answer) = try ask(.accountTokens(query)) else { return [] }
         return answer.tokens
     }
 
-    func groups(countMax: UInt32 = 1_000) throws -> [GroupItem] {
+    func groups(countMax: UInt32 = 1_000) throws -> [AccountGroupInfo] {
         try all { last in
             guard
                 case .groups(let page) = try ask(
@@ -282,13 +282,13 @@ struct ControlGroup {
         }
     }
 
-    func settings() throws -> [SettingItem] {
+    func settings() throws -> [SettingInfo] {
         guard case .settings(let answer) = try ask(.settings(SettingsQuery())) else { return [] }
         return answer.settings
     }
 
     /// Returns the audit trail, oldest first.
-    func audit(countMax: UInt32 = 1_000) throws -> [AuditItem] {
+    func audit(countMax: UInt32 = 1_000) throws -> [AuditRowInfo] {
         try all { last in
             guard
                 case .audit(let page) = try ask(

@@ -73,12 +73,12 @@ struct Authorities {
         let validity = Validity(from: Authorities.day(10), to: Authorities.day(20))
         try world.trust.verify(certificate, for: .server, at: Authorities.day(10))
         try world.trust.verify(certificate, for: .server, at: Authorities.day(19))
-        #expect(throws: CertificateRefusal.expired(subject: "n1", validity)) {
+        #expect(throws: CertificateRejection.expired(subject: "n1", validity)) {
             try world.trust.verify(certificate, for: .server, at: Authorities.day(21))
         }
-        let text = CertificateRefusal.expired(subject: "n1", validity).description
+        let text = CertificateRejection.expired(subject: "n1", validity).description
         #expect(text.hasPrefix("the certificate of “n1” expired at 2023-12-04T22:13:20Z; renew it"))
-        #expect(throws: CertificateRefusal.notYetValid(subject: "n1", validity)) {
+        #expect(throws: CertificateRejection.notYetValid(subject: "n1", validity)) {
             try world.trust.verify(certificate, for: .server, at: Authorities.day(9))
         }
         #expect(ERR_peek_error() == 0)
@@ -88,7 +88,7 @@ struct Authorities {
         let world = try Authorities()
         let certificate = try world.certificate(to: 9000)
         #expect(
-            throws: CertificateRefusal.expired(
+            throws: CertificateRejection.expired(
                 subject: "Cairn ours", world.ours.certificate.validity)
         ) {
             try world.trust.verify(certificate, for: .client, at: Authorities.day(4000))
@@ -132,7 +132,7 @@ struct Authorities {
         for authority in [world.ours, world.theirs] {
             let certificate = try world.certificate(by: authority, cluster: "theirs")
             #expect(
-                throws: CertificateRefusal.otherCluster(
+                throws: CertificateRejection.otherCluster(
                     subject: "n1", found: "theirs", expected: "ours")
             ) {
                 try world.trust.verifyNode(
@@ -151,7 +151,7 @@ struct Authorities {
                 to: PrivateKey.generate(.p256).publicKey(), commonName: "visitor",
                 names: uris.map(SubjectName.uri),
                 validity: Validity(from: Authorities.day(0), to: Authorities.day(1)))
-            #expect(throws: CertificateRefusal.noNodeIdentity(subject: "visitor")) {
+            #expect(throws: CertificateRejection.noNodeIdentity(subject: "visitor")) {
                 try world.trust.verifyNode(
                     certificate, clusterID: "ours", for: .client, at: Authorities.day(0))
             }

@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct AccessTests {
     /// A fixture with three nested folders, a file, and actors.
-    struct Story {
+    struct AccessFixture {
         var shard: Shard
         let (top, middle, file): (UInt64, UInt64, UInt64)
 
@@ -18,41 +18,41 @@ import Testing
         }
 
         mutating func grant(
-            _ node: UInt64, _ principal: Principal, _ role: AccessRole, expires: UInt64? = nil,
+            _ item: UInt64, _ principal: Principal, _ role: AccessRole, expires: UInt64? = nil,
             by actor: Actor = Actor(user: Shard.owner)
         ) throws -> DriveErrorCode? {
             shard.actor = actor
             return try shard.apply([
                 .grantAccess(
                     GrantAccess(
-                        node: .node(node), principal: principal, role: role, expires: expires))
+                        item: .item(item), principal: principal, role: role, expires: expires))
             ]).refused?.code
         }
 
         mutating func revoke(
-            _ node: UInt64, _ principal: Principal, by actor: Actor = Actor(user: Shard.owner)
+            _ item: UInt64, _ principal: Principal, by actor: Actor = Actor(user: Shard.owner)
         ) throws -> DriveErrorCode? {
             shard.actor = actor
             return try shard.apply([
-                .revokeAccess(RevokeAccess(node: .node(node), principal: principal))
+                .revokeAccess(RevokeAccess(item: .item(item), principal: principal))
             ]).refused?.code
         }
 
-        mutating func role(_ node: UInt64, _ actor: Actor) throws -> AccessRole? {
+        mutating func role(_ item: UInt64, _ actor: Actor) throws -> AccessRole? {
             shard.actor = actor
-            return try shard.stat(node)?.role
+            return try shard.stat(item)?.role
         }
 
         /// The drive's shared items, read in pages of `countMax`.
-        func shares(countMax: UInt32 = 1_000) throws -> [SharedNode] {
+        func shares(countMax: UInt32 = 1_000) throws -> [ItemShares] {
             var query = SharesQuery(countMax: countMax)
-            var nodes: [SharedNode] = []
+            var items: [ItemShares] = []
             repeat {
-                guard case .shares(let page) = try shard.ask(.shares(query)) else { return nodes }
-                nodes += page.nodes
+                guard case .shares(let page) = try shard.ask(.shares(query)) else { return items }
+                items += page.items
                 query.before = page.before
             } while query.before != nil
-            return nodes
+            return items
         }
     }
 
@@ -68,7 +68,7 @@ import Testing
     func `a grant covers the item and its descendants, for its principal only`(
         _ principal: Principal
     ) throws {
-        var story = try Story()
+        var story = try AccessFixture()
         #expect(try story.role(story.file, Self.asAnn) == nil)
         #expect(try story.grant(story.middle, principal, .viewer) == nil)
         #expect(try story.role(story.file, Self.asAnn) == .viewer)
@@ -81,7 +81,7 @@ import Testing
     }
 
     @Test func `the nearest grant or denial counts`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.middle, Self.ann, .denied)
         #expect(try story.role(story.top, Self.asAnn) == .editor)
@@ -92,7 +92,7 @@ import Testing
     }
 
     @Test func `a grant to many users doesn't lower a higher role`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.file, Self.domain, .viewer)
         _ = try story.grant(story.file, Self.team, .commenter)
@@ -111,7 +111,7 @@ import Testing
     }
 
     @Test func `an editor's grant neither lowers a role nor overrides a denial`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         let carl = Actor(user: 22)
         _ = try story.grant(story.top, Principal(kind: .user, number: 22), .editor)
         _ = try story.grant(story.top, Self.team, .owner)
@@ -127,7 +127,7 @@ import Testing
     }
 
     @Test func `only owners can change an owner's grant`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.file, Self.ann, .viewer)
         #expect(try story.revoke(story.file, Self.ann, by: Self.asAnn) == .forbidden)
@@ -144,7 +144,7 @@ import Testing
     @Test func `on one item, the account's grant precedes group denials, then group grants`()
         throws
     {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.top, Self.team, .viewer)
         _ = try story.grant(story.top, Self.otherTeam, .editor)
         #expect(try story.role(story.file, Self.asAnn) == .editor)
@@ -155,7 +155,7 @@ import Testing
     }
 
     @Test func `a grant expires`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         let end = story.shard.time + 100 * Shard.second
         _ = try story.grant(story.top, Self.ann, .viewer, expires: end)
         #expect(try story.role(story.file, Self.asAnn) == .viewer)
@@ -164,7 +164,7 @@ import Testing
     }
 
     @Test func `each role allows exactly its operations`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         for role in [AccessRole.viewer, .commenter, .editor, .owner] {
             _ = try story.grant(story.top, Self.ann, role)
             story.shard.actor = Self.asAnn
@@ -177,7 +177,7 @@ import Testing
     }
 
     @Test func `an editor can grant and revoke no more than their own access`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         let bob = Principal(kind: .user, number: 21)
         _ = try story.grant(story.top, Self.ann, .editor)
         #expect(try story.grant(story.file, bob, .editor, by: Self.asAnn) == nil)
@@ -194,24 +194,24 @@ import Testing
     }
 
     @Test func `the access query reports who can see an item, and why`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.top, Self.team, .viewer)
         _ = try story.grant(story.file, Self.ann, .editor)
         story.shard.actor = Self.owner
-        guard case .access(let answer) = try story.shard.ask(.access(AccessQuery(node: story.file)))
+        guard case .access(let answer) = try story.shard.ask(.access(AccessQuery(item: story.file)))
         else {
             Issue.record("no answer")
             return
         }
         #expect(answer.owner == Shard.owner)
-        #expect(answer.grants.map(\.node) == [story.file, story.top])
+        #expect(answer.grants.map(\.item) == [story.file, story.top])
         #expect(answer.grants.map(\.grant.principal) == [Self.ann, Self.team])
         #expect(answer.grants.allSatisfy { $0.grant.grantedBy == Shard.owner })
         #expect(answer.grants.map(\.role) == [.editor, .viewer])
     }
 
     @Test func `the feed shows other users visible items, and reports the rest as gone`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.middle, Self.ann, .viewer)
         story.shard.actor = Self.owner
         _ = try story.shard.done(.rename(story.file, "renamed"))
@@ -220,11 +220,11 @@ import Testing
         story.shard.actor = Self.asAnn
         let changes = try story.shard.changes().map(\.change)
         #expect(!changes.contains { $0.name == "secret" || $0.name == "renamed" })
-        #expect(changes.last?.kind == .deleted && changes.last?.node == story.file)
+        #expect(changes.last?.kind == .deleted && changes.last?.item == story.file)
     }
 
     @Test func `the feed hides from other users what happened before they had access`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         let other = try story.shard.folder("other", in: story.top)
         _ = try story.shard.done(.rename(story.file, "dismissals"))
         _ = try story.grant(story.file, Principal(kind: .user, number: 21), .viewer)
@@ -252,14 +252,14 @@ import Testing
     }
 
     @Test func `only the owner and the user who trashed an item can restore it`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.top, Self.otherTeam, .editor)
         story.shard.actor = Self.asAnn
-        _ = try story.shard.done(.trash(TrashNode(node: .node(story.middle))))
-        let restore = DriveOperationAction.restore(RestoreNode(node: .node(story.middle)))
+        _ = try story.shard.done(.trash(TrashItem(item: .item(story.middle))))
+        let restore = DriveOperationAction.restore(RestoreItem(item: .item(story.middle)))
         story.shard.actor = Actor(user: 21, groups: [ActorGroup(group: 31)])
-        #expect(try story.shard.refused(restore) == .noNode)
+        #expect(try story.shard.refused(restore) == .noItem)
         story.shard.actor = Self.asAnn
         _ = try story.shard.done(restore)
         #expect(try story.role(story.file, Self.asAnn) == .editor)
@@ -268,24 +268,24 @@ import Testing
     @Test func `the trash gives no more access than the former folder, and none once revoked`()
         throws
     {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.file, Self.ann, .denied)
         story.shard.actor = Self.asAnn
-        _ = try story.shard.done(.trash(TrashNode(node: .node(story.middle))))
+        _ = try story.shard.done(.trash(TrashItem(item: .item(story.middle))))
         #expect(try story.role(story.middle, Self.asAnn) == .editor)
         #expect(try story.role(story.file, Self.asAnn) == nil)
         _ = try story.revoke(story.top, Self.ann)
         #expect(try story.role(story.middle, Self.asAnn) == nil)
         story.shard.actor = Self.asAnn
-        let restore = DriveOperationAction.restore(RestoreNode(node: .node(story.middle)))
-        #expect(try story.shard.refused(restore) == .noNode)
+        let restore = DriveOperationAction.restore(RestoreItem(item: .item(story.middle)))
+        #expect(try story.shard.refused(restore) == .noItem)
     }
 
     @Test func `a temporary editor can't grant access that outlasts their own`()
         throws
     {
-        var story = try Story()
+        var story = try AccessFixture()
         let end = story.shard.time + 100 * Shard.second
         let bob = Principal(kind: .user, number: 21)
         _ = try story.grant(story.top, Self.ann, .editor, expires: end)
@@ -294,11 +294,11 @@ import Testing
         #expect(try story.grant(story.file, bob, .viewer, expires: end, by: Self.asAnn) == nil)
         story.shard.actor = Self.asAnn
         #expect(try story.shard.refused(Self.link(story.file)) == .expiryTooLate)
-        #expect(try story.shard.done(Self.link(story.file, expires: end)).node == story.file)
+        #expect(try story.shard.done(Self.link(story.file, expires: end)).item == story.file)
     }
 
     @Test func `an editor can't grant access below a denial`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         let bob = Principal(kind: .user, number: 21)
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.middle, bob, .denied)
@@ -310,14 +310,14 @@ import Testing
     }
 
     @Test func `an editor can't move an item out from under an owner's denial`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         let other = try story.shard.folder("other", in: story.top)
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.middle, Principal(kind: .user, number: 21), .denied)
         story.shard.actor = Self.asAnn
         #expect(try story.shard.refused(.move(story.file, to: other)) == .accessKept)
-        _ = try story.shard.done(.trash(TrashNode(node: .node(story.file))))
-        let restore = RestoreNode(node: .node(story.file), parent: .node(other))
+        _ = try story.shard.done(.trash(TrashItem(item: .item(story.file))))
+        let restore = RestoreItem(item: .item(story.file), parent: .item(other))
         #expect(try story.shard.refused(.restore(restore)) == .accessKept)
         story.shard.actor = Self.owner
         _ = try story.shard.done(.restore(restore))
@@ -326,7 +326,7 @@ import Testing
     @Test func `an editor can't move an item to where a user has more access than owners gave`()
         throws
     {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.top, Self.team, .editor)
         _ = try story.grant(story.middle, Self.team, .viewer)
@@ -339,7 +339,7 @@ import Testing
     }
 
     @Test func `a move makes no user an owner, whatever their groups`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         let bob = Actor(user: 21, groups: [ActorGroup(group: 30)])
         _ = try story.grant(story.top, Self.team, .owner)
         _ = try story.grant(story.top, Principal(kind: .user, number: 22), .editor)
@@ -350,7 +350,7 @@ import Testing
     }
 
     @Test func `a user's access to part of a shared folder doesn't block moves by others`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.top, Self.team, .editor)
         _ = try story.grant(story.middle, Principal(kind: .user, number: 21), .viewer)
         story.shard.actor = Self.asAnn
@@ -359,12 +359,12 @@ import Testing
     }
 
     @Test func `a user who is denied an item is denied its copy`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.middle, Self.ann, .denied)
         _ = try story.grant(story.middle, Principal(kind: .user, number: 21), .viewer)
         let copy = try #require(
-            try story.shard.done(.copy(story.middle, to: story.top, "copy")).node)
+            try story.shard.done(.copy(story.middle, to: story.top, "copy")).item)
         #expect(try story.role(copy, Self.asAnn) == nil)
         #expect(try story.role(copy, Actor(user: 21)) == nil)
         // The user who makes the copy keeps access.
@@ -372,14 +372,14 @@ import Testing
         _ = try story.grant(story.middle, Self.ann, .viewer)
         story.shard.actor = Self.asAnn
         let own = try #require(
-            try story.shard.done(.copy(story.middle, to: story.top, "own")).node)
+            try story.shard.done(.copy(story.middle, to: story.top, "own")).item)
         #expect(try story.role(own, Self.asAnn) == .viewer)
         _ = try story.grant(story.middle, Self.ann, .denied)
-        _ = try story.shard.done(.trash(TrashNode(node: .node(own))))
+        _ = try story.shard.done(.trash(TrashItem(item: .item(own))))
         let whole = try #require(
-            try story.shard.done(.copy(story.top, to: WellKnown.root, "whole")).node)
+            try story.shard.done(.copy(story.top, to: WellKnownItem.root, "whole")).item)
         _ = try story.grant(whole, Self.ann, .viewer)
-        #expect(try story.shard.item("whole/copy/file") != nil)
+        #expect(try story.shard.info("whole/copy/file") != nil)
         story.shard.actor = Self.asAnn
         #expect(try story.shard.names(in: whole) == [])
         #expect(try story.shard.problems() == [])
@@ -388,7 +388,7 @@ import Testing
     @Test func `a transaction examines a limited number of grants`() throws {
         var limits = Limits()
         limits.comparedGrantCountMax = 5
-        var story = try Story(limits: limits)
+        var story = try AccessFixture(limits: limits)
         for user in 20..<23 as Range<UInt64> {
             _ = try story.grant(story.top, Principal(kind: .user, number: user), .editor)
         }
@@ -398,7 +398,7 @@ import Testing
     }
 
     @Test func `an editor can't admit a user whom an owner has denied`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         let other = try story.shard.folder("other", in: story.top)
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.top, Self.otherTeam, .denied)
@@ -408,23 +408,23 @@ import Testing
     }
 
     @Test func `an item trashed before its folder keeps the folder's denials`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         let other = try story.shard.folder("other", in: story.top)
         let bob = Principal(kind: .user, number: 21)
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.top, bob, .viewer)
         _ = try story.grant(story.middle, bob, .denied)
         story.shard.actor = Self.asAnn
-        for node in [story.file, story.middle] {
-            _ = try story.shard.done(.trash(TrashNode(node: .node(node))))
+        for item in [story.file, story.middle] {
+            _ = try story.shard.done(.trash(TrashItem(item: .item(item))))
         }
         #expect(try story.role(story.file, Self.asAnn) == .editor)
-        let restore = RestoreNode(node: .node(story.file), parent: .node(other))
+        let restore = RestoreItem(item: .item(story.file), parent: .item(other))
         #expect(try story.shard.refused(.restore(restore)) == .accessKept)
     }
 
     @Test func `an editor's grant counts where an owner has granted access again`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         let carl = Actor(user: 22)
         let bob = Actor(user: 21, groups: [ActorGroup(group: 30)])
         _ = try story.grant(story.top, Principal(kind: .user, number: 22), .editor)
@@ -438,13 +438,13 @@ import Testing
     }
 
     @Test func `an editor can't grant themselves access that outlasts their own`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.top, Self.ann, .editor)
         #expect(try story.grant(story.middle, Self.ann, .editor, by: Self.asAnn) == .roleTooHigh)
     }
 
     @Test func `a hidden path is refused like a missing path`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.shard.folder("shared")
         story.shard.actor = Self.asAnn
         for path in ["top/middle/file", "top/middle", "top/nothing", "nothing"] {
@@ -453,7 +453,7 @@ import Testing
                 Issue.record("\(path) is shown")
                 continue
             }
-            #expect(error == DriveError(code: .noNode, node: WellKnown.root))
+            #expect(error == DriveError(code: .noItem, item: WellKnownItem.root))
         }
     }
 
@@ -466,11 +466,11 @@ import Testing
     // MARK: Links
 
     @Test func `access from a link can't be passed on`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.shard.done(
             .putLink(
                 PutLink(
-                    node: .node(story.middle), token: Self.token, role: .editor, isDisabled: false))
+                    item: .item(story.middle), token: Self.token, role: .editor, isDisabled: false))
         )
         let linked = Actor(user: 20, link: ActorLink(token: Self.token))
         #expect(try story.role(story.file, linked) == .editor)
@@ -478,18 +478,18 @@ import Testing
     }
 
     @Test func `guests can't access each other's uploads`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         var actors: [Actor] = []
         for byte in [1, 2] as [UInt8] {
             let token = FixedBytes<32> { _ in byte }
             _ = try story.shard.done(
                 .putLink(
                     PutLink(
-                        node: .node(story.middle), token: token, role: .editor, isDisabled: false)))
+                        item: .item(story.middle), token: token, role: .editor, isDisabled: false)))
             actors.append(Actor(user: 0, link: ActorLink(token: token)))
         }
         story.shard.actor = actors[0]
-        let begin = BeginUpload(byteCount: 10, node: .node(story.middle))
+        let begin = BeginUpload(byteCount: 10, item: .item(story.middle))
         let upload = try #require(try story.shard.done(.beginUpload(begin)).upload)
         story.shard.actor = actors[1]
         let cancel = DriveOperationAction.cancelUpload(CancelUpload(upload: upload))
@@ -499,7 +499,7 @@ import Testing
     }
 
     @Test func `a disabled link counts no downloads, not even the owner's`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.shard.done(Self.link(story.middle, isDisabled: true))
         story.shard.actor = Actor(user: Shard.owner, link: ActorLink(token: Self.token))
         #expect(try story.shard.refused(.countDownload(CountDownload())) == .noLink)
@@ -509,17 +509,17 @@ import Testing
     static let byLink = Actor(user: 0, link: ActorLink(token: token))
 
     static func link(
-        _ node: UInt64, expires: UInt64? = nil, password: [UInt8]? = nil, max: UInt64? = nil,
+        _ item: UInt64, expires: UInt64? = nil, password: [UInt8]? = nil, max: UInt64? = nil,
         isDisabled: Bool = false
     ) -> DriveOperationAction {
         .putLink(
             PutLink(
-                node: .node(node), token: token, role: .viewer, expires: expires,
+                item: .item(item), token: token, role: .viewer, expires: expires,
                 password: password, downloadCountMax: max, isDisabled: isDisabled))
     }
 
     @Test func `a link opens its item and the descendants until it is disabled`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.shard.done(Self.link(story.middle))
         #expect(try story.role(story.file, Self.byLink) == .viewer)
         #expect(try story.role(story.top, Self.byLink) == nil)
@@ -542,7 +542,7 @@ import Testing
     }
 
     @Test func `an expiry in the past is refused, and access stays`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.top, Self.ann, .editor)
         let past = story.shard.time
         #expect(try story.grant(story.top, Self.ann, .viewer, expires: past) == .expiryInPast)
@@ -551,11 +551,11 @@ import Testing
     }
 
     @Test func `the access query reports the role that a link still gives`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.shard.done(Self.link(story.middle, password: [1]))
         _ = try story.grant(story.file, Principal(kind: .link), .denied)
-        for (node, role) in [(story.middle, AccessRole.viewer), (story.file, nil)] {
-            guard case .access(let answer) = try story.shard.ask(.access(AccessQuery(node: node)))
+        for (item, role) in [(story.middle, AccessRole.viewer), (story.file, nil)] {
+            guard case .access(let answer) = try story.shard.ask(.access(AccessQuery(item: item)))
             else { throw Unanswered() }
             #expect(answer.links.map(\.role) == [role])
         }
@@ -564,7 +564,7 @@ import Testing
     private struct Unanswered: Error {}
 
     @Test func `a link's password has to be the one that was checked`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.shard.done(Self.link(story.middle, password: [1, 2]))
         let asked = Actor(user: 0, link: ActorLink(token: Self.token, password: [1, 2]))
         #expect(try story.role(story.file, asked) == .viewer)
@@ -574,7 +574,7 @@ import Testing
     }
 
     @Test func `a link enforces its download limit`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.shard.done(Self.link(story.middle, max: 2))
         story.shard.actor = Self.byLink
         #expect(try story.shard.done(.countDownload(CountDownload())).count == 1)
@@ -583,7 +583,7 @@ import Testing
     }
 
     @Test func `an owner's link works below a folder where links are denied`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.top, Self.ann, .editor)
         story.shard.actor = Self.asAnn
         _ = try story.shard.done(Self.link(story.file))
@@ -596,7 +596,7 @@ import Testing
     }
 
     @Test func `only owners can change an owner's link`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.grant(story.top, Self.ann, .editor)
         story.shard.actor = Self.owner
         _ = try story.shard.done(Self.link(story.file, isDisabled: true))
@@ -607,7 +607,7 @@ import Testing
     }
 
     @Test func `an item where links are denied stays hidden from a link on its ancestor`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         _ = try story.shard.done(Self.link(story.top))
         _ = try story.grant(story.middle, Principal(kind: .link), .denied)
         #expect(try story.role(story.top, Self.byLink) == .viewer)
@@ -615,7 +615,7 @@ import Testing
     }
 
     @Test func `the owner can list all shared items with their principals`() throws {
-        var story = try Story()
+        var story = try AccessFixture()
         let end = story.shard.time + 100 * Shard.second
         _ = try story.grant(story.top, Self.ann, .editor)
         _ = try story.grant(story.top, Self.team, .viewer, expires: end)
@@ -624,15 +624,15 @@ import Testing
         _ = try story.shard.done(Self.link(story.file))
         for countMax in 1...4 as ClosedRange<UInt32> {
             let shares = try story.shares(countMax: countMax)
-            #expect(shares.map(\.item.name) == ["file", "top"])
+            #expect(shares.map(\.info.name) == ["file", "top"])
             #expect(shares.map(\.grants.count) == [0, 2] && shares.map(\.links.count) == [1, 0])
             #expect(shares.last?.grants.map(\.grant.principal) == [Self.ann, Self.team])
         }
         // Expired shares and trashed items aren't listed.
         story.shard.time = end
         #expect(try story.shares().last?.grants.count == 1)
-        _ = try story.shard.done(.trash(TrashNode(node: .node(story.file))))
-        #expect(try story.shares().map(\.item.name) == ["top"])
+        _ = try story.shard.done(.trash(TrashItem(item: .item(story.file))))
+        #expect(try story.shares().map(\.info.name) == ["top"])
         story.shard.actor = Self.asAnn
         #expect(try story.shard.ask(.shares(SharesQuery(countMax: 9))).isRefused)
     }
@@ -641,7 +641,7 @@ import Testing
         var limits = Limits()
         limits.grantCountMax = 1
         limits.linkCountMax = 1
-        var story = try Story(limits: limits)
+        var story = try AccessFixture(limits: limits)
         _ = try story.grant(story.middle, Self.ann, .viewer)
         #expect(try story.grant(story.middle, Self.team, .viewer) == .tooManyGrants)
         #expect(
@@ -651,10 +651,10 @@ import Testing
         story.shard.actor = Self.owner
         _ = try story.shard.done(Self.link(story.middle))
         let second = PutLink(
-            node: .node(story.middle), token: FixedBytes { _ in 9 }, role: .viewer,
+            item: .item(story.middle), token: FixedBytes { _ in 9 }, role: .viewer,
             isDisabled: false)
         #expect(try story.shard.refused(.putLink(second)) == .tooManyLinks)
-        _ = try story.shard.done(.trash(TrashNode(node: .node(story.middle))))
+        _ = try story.shard.done(.trash(TrashItem(item: .item(story.middle))))
         #expect(try story.role(story.file, Self.asAnn) == nil)
         #expect(try story.role(story.file, Self.byLink) == nil)
         story.shard.actor = Self.owner

@@ -1,13 +1,13 @@
 import Drive
 import Testing
 
-@Suite struct AncestorsTests {
+@Suite struct AncestorCacheTests {
     @Test func `shards share one cache budget, and get more when a shard is removed`() {
-        let budget = AncestorsBudget(byteCountMax: 1 << 20)
-        let first = Ancestors(budget)
+        let budget = AncestorCacheBudget(byteCountMax: 1 << 20)
+        let first = AncestorCache(budget)
         #expect(budget.countMaxOfShard == 64)
         do {
-            let second = Ancestors(budget)
+            let second = AncestorCache(budget)
             #expect(budget.countMaxOfShard == 32)
             withExtendedLifetime(second) {}
         }
@@ -16,8 +16,8 @@ import Testing
     }
 
     @Test func `the smallest budget keeps a row`() {
-        let budget = AncestorsBudget(byteCountMax: 0)
-        let ancestors = Ancestors(budget)
+        let budget = AncestorCacheBudget(byteCountMax: 0)
+        let ancestors = AncestorCache(budget)
         #expect(budget.countMaxOfShard == 1)
         withExtendedLifetime(ancestors) {}
     }

@@ -20,23 +20,23 @@ import Testing
 
     static func make(_ name: String, _ content: Content) -> DriveOperationAction {
         .create(
-            CreateNode(
-                parent: .node(WellKnown.root), name: name, kind: .file, onClash: .refuse,
+            CreateItem(
+                parent: .item(WellKnownItem.root), name: name, kind: .file, onClash: .refuse,
                 content: content))
     }
 
-    static func save(_ node: UInt64, base: UInt64, _ content: Content) -> DriveOperationAction {
-        .save(SaveFile(node: .node(node), baseVersion: base, content: content))
+    static func save(_ item: UInt64, base: UInt64, _ content: Content) -> DriveOperationAction {
+        .save(SaveFile(item: .item(item), baseVersion: base, content: content))
     }
 
     @Test func `a save on the current version creates the next version`() throws {
         var shard = try Shard()
         let file = try #require(
-            try shard.done(Self.make("a", Self.content(Self.chunk(1)))).node)
+            try shard.done(Self.make("a", Self.content(Self.chunk(1)))).item)
         let saved = try shard.done(
             Self.save(file, base: 1, Self.content(Self.chunk(2), Self.chunk(3))))
-        #expect(saved.node == file && saved.version == 2 && saved.isConflict == nil)
-        #expect(try shard.stat(file)?.item.entry.byteCount == 200)
+        #expect(saved.item == file && saved.version == 2 && saved.isConflict == nil)
+        #expect(try shard.stat(file)?.info.entry.byteCount == 200)
         #expect(try shard.versions(of: file).map(\.number) == [2, 1])
         #expect(try shard.row()?.byteCountUsed == 300)
         #expect(try shard.problems() == [])
@@ -46,14 +46,14 @@ import Testing
         var shard = try Shard()
         shard.time = 1_782_864_000 * Shard.second  // 2026-07-01
         let file = try #require(
-            try shard.done(Self.make("a.txt", Self.content(Self.chunk(1)))).node)
+            try shard.done(Self.make("a.txt", Self.content(Self.chunk(1)))).item)
         shard.actor.device = 1
         _ = try shard.done(Self.save(file, base: 1, Self.content(Self.chunk(2))))
         (shard.actor.device, shard.actor.deviceName) = (2, "Ann's laptop")
         let copy = try shard.done(Self.save(file, base: 1, Self.content(Self.chunk(3))))
-        #expect(copy.isConflict == true && copy.node != file)
+        #expect(copy.isConflict == true && copy.item != file)
         #expect(copy.name == "a (conflicted copy, Ann's laptop, 2026-07-01).txt")
-        #expect(try shard.stat(file)?.item.entry.version == 2)
+        #expect(try shard.stat(file)?.info.entry.version == 2)
         #expect(try shard.changes().map(\.change.kind) == [.created, .content, .created])
         #expect(try shard.areReferenced([1, 2, 3, 4].map(Self.id)) == [true, true, true, false])
         #expect(try shard.problems() == [])
@@ -62,33 +62,33 @@ import Testing
     @Test func `an overwritten version can be restored although the drive is full`() throws {
         var shard = try Shard(byteCountMax: 200)
         let file = try #require(
-            try shard.done(Self.make("a", Self.content(Self.chunk(1)))).node)
+            try shard.done(Self.make("a", Self.content(Self.chunk(1)))).item)
         _ = try shard.done(Self.save(file, base: 1, Self.content(Self.chunk(2))))
         #expect(
             try shard.refused(Self.save(file, base: 2, Self.content(Self.chunk(3))))
                 == .quotaExceeded)
-        _ = try shard.done(.restoreVersion(RestoreVersion(node: .node(file), version: 1)))
+        _ = try shard.done(.restoreVersion(RestoreVersion(item: .item(file), version: 1)))
         #expect(try shard.chunks(of: file) == Self.chunk(1))
         #expect(try shard.row()?.byteCountUsed == 300)
-        _ = try shard.done(.deleteVersion(DeleteVersion(node: .node(file), version: 2)))
+        _ = try shard.done(.deleteVersion(DeleteVersion(item: .item(file), version: 2)))
         #expect(try shard.problems() == [])
     }
 
     @Test func `only the owner restores past the quota, and never the current version`() throws {
         var shard = try Shard(byteCountMax: 200)
         let file = try #require(
-            try shard.done(Self.make("a", Self.content(Self.chunk(1)))).node)
+            try shard.done(Self.make("a", Self.content(Self.chunk(1)))).item)
         _ = try shard.done(Self.save(file, base: 1, Self.content(Self.chunk(2))))
         _ = try shard.done(
             .grantAccess(
-                GrantAccess(node: .node(file), principal: AccessTests.ann, role: .editor)))
+                GrantAccess(item: .item(file), principal: AccessTests.ann, role: .editor)))
         for actor in [AccessTests.asAnn, AccessTests.owner] {
             shard.actor = actor
-            let current = RestoreVersion(node: .node(file), version: 2)
+            let current = RestoreVersion(item: .item(file), version: 2)
             #expect(try shard.done(.restoreVersion(current)).version == 2)
         }
         shard.actor = AccessTests.asAnn
-        let older = RestoreVersion(node: .node(file), version: 1)
+        let older = RestoreVersion(item: .item(file), version: 1)
         #expect(try shard.refused(.restoreVersion(older)) == .quotaExceeded)
         shard.actor = AccessTests.owner
         #expect(try shard.done(.restoreVersion(older)).version == 3)
@@ -99,19 +99,19 @@ import Testing
     @Test func `an older version is restored as a new version, and can be read`() throws {
         var shard = try Shard()
         let file = try #require(
-            try shard.done(Self.make("a", Self.content(Self.chunk(1)))).node)
+            try shard.done(Self.make("a", Self.content(Self.chunk(1)))).item)
         _ = try shard.done(Self.save(file, base: 1, Self.content(Self.chunk(2))))
         let restored = try shard.done(
-            .restoreVersion(RestoreVersion(node: .node(file), version: 1)))
+            .restoreVersion(RestoreVersion(item: .item(file), version: 1)))
         #expect(restored.version == 3)
         #expect(try shard.chunks(of: file) == Self.chunk(1))
         #expect(
-            try shard.refused(.restoreVersion(RestoreVersion(node: .node(file), version: 9)))
+            try shard.refused(.restoreVersion(RestoreVersion(item: .item(file), version: 9)))
                 == .noVersion)
         #expect(
-            try shard.refused(.deleteVersion(DeleteVersion(node: .node(file), version: 3)))
+            try shard.refused(.deleteVersion(DeleteVersion(item: .item(file), version: 3)))
                 == .versionCurrent)
-        _ = try shard.done(.deleteVersion(DeleteVersion(node: .node(file), version: 2)))
+        _ = try shard.done(.deleteVersion(DeleteVersion(item: .item(file), version: 2)))
         #expect(try shard.areReferenced([Self.id(1), Self.id(2)]) == [true, false])
         #expect(try shard.problems() == [])
     }
@@ -122,12 +122,12 @@ import Testing
         limits.versionAge = 10 * Shard.second
         var shard = try Shard(limits: limits)
         let file = try #require(
-            try shard.done(Self.make("a", Self.content(Self.chunk(1)))).node)
+            try shard.done(Self.make("a", Self.content(Self.chunk(1)))).item)
         for base in 1..<6 as Range<UInt64> {
             _ = try shard.done(Self.save(file, base: base, Self.content(Self.chunk(2))))
         }
         _ = try shard.done(
-            .keepVersion(KeepVersion(node: .node(file), version: 2, isKept: true)))
+            .keepVersion(KeepVersion(item: .item(file), version: 2, isKept: true)))
         shard.time += 11 * Shard.second
         _ = try shard.done(Self.save(file, base: 6, Self.content(Self.chunk(3))))
         #expect(try shard.versions(of: file).map(\.number) == [7, 6, 2])
@@ -136,7 +136,7 @@ import Testing
     }
 
     @Test func `a viewer sees only the current version`() throws {
-        var story = try AccessTests.Story()
+        var story = try AccessTests.AccessFixture()
         for version in 0..<2 as Range<UInt64> {
             let content = Self.content(Self.chunk(UInt8(1 + version)))
             _ = try story.shard.done(Self.save(story.file, base: version, content))
@@ -158,10 +158,10 @@ import Testing
     @Test func `a user who lost edit access can't add to an upload, and the owner cancels it`()
         throws
     {
-        var story = try AccessTests.Story()
+        var story = try AccessTests.AccessFixture()
         _ = try story.grant(story.middle, AccessTests.ann, .editor)
         story.shard.actor = AccessTests.asAnn
-        let begin = BeginUpload(byteCount: 300, node: .node(story.middle))
+        let begin = BeginUpload(byteCount: 300, item: .item(story.middle))
         let upload = try #require(try story.shard.done(.beginUpload(begin)).upload)
         func add(_ page: UInt32) -> DriveOperationAction {
             .addChunks(AddChunks(upload: upload, page: page, chunks: Self.chunk(1)))
@@ -170,7 +170,7 @@ import Testing
         #expect(try story.shard.uploads() == [upload])
         _ = try story.revoke(story.middle, AccessTests.ann)
         story.shard.actor = AccessTests.asAnn
-        #expect(try story.shard.refused(add(1)) == .noNode)
+        #expect(try story.shard.refused(add(1)) == .noItem)
         story.shard.actor = Actor(user: 21)
         #expect(try story.shard.uploads() == [])
         story.shard.actor = AccessTests.owner
@@ -183,11 +183,11 @@ import Testing
     @Test func `exactly as many uploads begin as fit the quota, and each can finish`() throws {
         var shard = try Shard(byteCountMax: 1_000)
         let first = try #require(
-            try shard.done(.beginUpload(BeginUpload(byteCount: 600, node: .node(WellKnown.root))))
+            try shard.done(.beginUpload(BeginUpload(byteCount: 600, item: .item(WellKnownItem.root))))
                 .upload)
         #expect(
             try shard.refused(
-                .beginUpload(BeginUpload(byteCount: 500, node: .node(WellKnown.root))))
+                .beginUpload(BeginUpload(byteCount: 500, item: .item(WellKnownItem.root))))
                 == .quotaExceeded)
         #expect(
             try shard.refused(Self.make("x", Self.content(Self.chunk(1, byteCount: 401))))
@@ -209,7 +209,7 @@ import Testing
 
     @Test func `an upload of unknown size reserves space with each page`() throws {
         var shard = try Shard(byteCountMax: 250)
-        let begin = BeginUpload(node: .node(WellKnown.root), label: "film.mkv")
+        let begin = BeginUpload(item: .item(WellKnownItem.root), label: "film.mkv")
         let upload = try #require(try shard.done(.beginUpload(begin)).upload)
         func add(_ page: UInt32) -> DriveOperationAction {
             .addChunks(AddChunks(upload: upload, page: page, chunks: Self.chunk(1)))
@@ -242,7 +242,7 @@ import Testing
 
     @Test func `a byte of a file is found without reading the pages before it`() throws {
         var shard = try Shard()
-        let begin = BeginUpload(node: .node(WellKnown.root))
+        let begin = BeginUpload(item: .item(WellKnownItem.root))
         let upload = try #require(try shard.done(.beginUpload(begin)).upload)
         for page in 0..<5 as Range<UInt32> {
             let chunks = Self.chunk(UInt8(page), byteCount: 100 + Int(page))
@@ -250,9 +250,9 @@ import Testing
                 .addChunks(AddChunks(upload: upload, page: page, chunks: chunks)))
         }
         let content = Content(source: .upload(UploadReference(number: upload)))
-        let file = try #require(try shard.done(Self.make("a", content)).node)
+        let file = try #require(try shard.done(Self.make("a", content)).item)
         for (offset, page, start) in [(0, 0, 0), (99, 0, 0), (100, 1, 100), (510, 4, 406)] {
-            let query = ManifestQuery(node: file, page: 0, offset: UInt64(offset))
+            let query = ManifestQuery(item: file, page: 0, offset: UInt64(offset))
             guard case .manifest(let answer) = try shard.ask(.manifest(query)) else { continue }
             #expect(answer.page == page && answer.start == start, "byte \(offset)")
             #expect(answer.chunks.prefix(32) == Self.id(UInt8(page))[...])
@@ -263,18 +263,18 @@ import Testing
         var shard = try Shard()
         let data = Array("hello".utf8)
         let file = try #require(
-            try shard.done(Self.make("a", Content(source: .small(SmallContent(data: data))))).node)
-        let copy = try #require(try shard.done(.copy(file, to: WellKnown.root, "b")).node)
+            try shard.done(Self.make("a", Content(source: .small(SmallContent(data: data))))).item)
+        let copy = try #require(try shard.done(.copy(file, to: WellKnownItem.root, "b")).item)
         #expect(try shard.row()?.byteCountUsed == 10)
         let large = Content(
             source: .small(SmallContent(data: [UInt8](repeating: 0, count: (64 << 10) + 1))))
         #expect(try shard.refused(Self.make("c", large)) == .fileTooLarge)
-        for node in [file, copy] {
-            let query = ManifestQuery(node: node, page: 0)
+        for item in [file, copy] {
+            let query = ManifestQuery(item: item, page: 0)
             guard case .manifest(let answer) = try shard.ask(.manifest(query)) else { continue }
             #expect(answer.data == data && answer.chunks == [] && answer.byteCount == 5)
             _ = try shard.done(
-                .trash(TrashNode(node: .node(node))), .deleteNode(DeleteNode(node: .node(node))))
+                .trash(TrashItem(item: .item(item))), .deleteItem(DeleteItem(item: .item(item))))
             try shard.sweep()
             #expect(try shard.problems() == [])
         }
@@ -316,9 +316,9 @@ import Testing
         #expect(try make("a", 1) == first)
         #expect(try make("a", 2).refused?.code == .nameTaken)
         // A refused request may succeed later, and request ids are separate for each user.
-        _ = try shard.done(.trash(TrashNode(node: .node(try #require(first.results[0].node)))))
+        _ = try shard.done(.trash(TrashItem(item: .item(try #require(first.results[0].item)))))
         #expect(try make("a", 2).refused == nil)
-        #expect(try make("c", 1, by: 99).refused?.code == .noNode)
+        #expect(try make("c", 1, by: 99).refused?.code == .noItem)
         for id in 3..<6 as Range<UInt8> { _ = try make("more \(id)", id) }
         #expect(try shard.row()?.requestCount == 3)
         #expect(try make("a", 1).refused?.code == .nameTaken)
@@ -350,7 +350,7 @@ import Testing
     @Test func `only the owner learns which chunks saved files contain`() throws {
         var shard = try Shard()
         _ = try shard.done(Self.make("a", Self.content(Self.chunk(1))))
-        let begin = BeginUpload(byteCount: 100, node: .node(WellKnown.root))
+        let begin = BeginUpload(byteCount: 100, item: .item(WellKnownItem.root))
         let upload = try #require(try shard.done(.beginUpload(begin)).upload)
         _ = try shard.done(.addChunks(AddChunks(upload: upload, page: 0, chunks: Self.chunk(2))))
         func known() throws -> [UInt8]? {
@@ -371,7 +371,7 @@ import Testing
     @Test func `a chunk is pinned from when an upload names it until that is swept`() throws {
         var shard = try Shard()
         let upload = try #require(
-            try shard.done(.beginUpload(BeginUpload(byteCount: 100, node: .node(WellKnown.root))))
+            try shard.done(.beginUpload(BeginUpload(byteCount: 100, item: .item(WellKnownItem.root))))
                 .upload)
         let begun = shard.time
         let add = AddChunks(upload: upload, page: 0, chunks: Self.chunk(1))
@@ -397,7 +397,7 @@ import Testing
     {
         var shard = try Shard()
         let hour = 3_600 * Shard.second
-        let begin = BeginUpload(byteCount: 300, node: .node(WellKnown.root))
+        let begin = BeginUpload(byteCount: 300, item: .item(WellKnownItem.root))
         let upload = try #require(try shard.done(.beginUpload(begin)).upload)
         for page in 0..<3 as Range<UInt32> {
             shard.time += 20 * hour
@@ -419,20 +419,20 @@ import Testing
     @Test func `a copy shares its chunks, which live as long as either does`() throws {
         var shard = try Shard()
         let upload = try #require(
-            try shard.done(.beginUpload(BeginUpload(byteCount: 100, node: .node(WellKnown.root))))
+            try shard.done(.beginUpload(BeginUpload(byteCount: 100, item: .item(WellKnownItem.root))))
                 .upload)
         _ = try shard.done(
             .addChunks(AddChunks(upload: upload, page: 0, chunks: Self.chunk(1))))
         let file = try #require(
             try shard.done(
                 Self.make("a", Content(source: .upload(UploadReference(number: upload))))
-            ).node)
-        let copy = try #require(try shard.done(.copy(file, to: WellKnown.root, "b")).node)
+            ).item)
+        let copy = try #require(try shard.done(.copy(file, to: WellKnownItem.root, "b")).item)
         #expect(try shard.row()?.byteCountUsed == 200)
-        for node in [file, copy] {
+        for item in [file, copy] {
             #expect(try shard.areReferenced([Self.id(1)]) == [true])
             _ = try shard.done(
-                .trash(TrashNode(node: .node(node))), .deleteNode(DeleteNode(node: .node(node))))
+                .trash(TrashItem(item: .item(item))), .deleteItem(DeleteItem(item: .item(item))))
             try shard.sweep()
             #expect(try shard.problems() == [])
         }
@@ -458,19 +458,19 @@ import Testing
         let a = try shard.folder("a")
         let b = try shard.folder("b", in: a)
         let c = try shard.file("c", in: b)
-        _ = try shard.done(.trash(TrashNode(node: .node(b))))
-        #expect(try shard.item("a/b") == nil)
+        _ = try shard.done(.trash(TrashItem(item: .item(b))))
+        #expect(try shard.info("a/b") == nil)
         let trashed = try shard.items(
-            in: WellKnown.trash, by: .name, isDescending: false, countMax: 9)
+            in: WellKnownItem.trash, by: .name, isDescending: false, countMax: 9)
         let mark = TrashMark(time: shard.time, user: Shard.owner, parent: a)
         #expect(trashed.map(\.name) == ["b"] && trashed.map(\.trashed) == [mark])
         #expect(try shard.names(in: b) == ["c"])
-        #expect(try shard.refused(.rename(c, "d")) == .noNode)
-        #expect(try shard.refused(.restore(RestoreNode(node: .node(c)))) == .notInTrash)
+        #expect(try shard.refused(.rename(c, "d")) == .noItem)
+        #expect(try shard.refused(.restore(RestoreItem(item: .item(c)))) == .notInTrash)
         _ = try shard.folder("b", in: a)
-        let restored = try shard.done(.restore(RestoreNode(node: .node(b))))
+        let restored = try shard.done(.restore(RestoreItem(item: .item(b))))
         #expect(restored.name == "b (1)")
-        #expect(try shard.item("a/b (1)/c") != nil)
+        #expect(try shard.info("a/b (1)/c") != nil)
         #expect(try shard.problems() == [])
     }
 
@@ -478,13 +478,13 @@ import Testing
         var shard = try Shard()
         let a = try shard.folder("a")
         let b = try shard.file("b", in: a)
-        _ = try shard.done(.trash(TrashNode(node: .node(b))), .trash(TrashNode(node: .node(a))))
-        _ = try shard.done(.restore(RestoreNode(node: .node(b))))
-        #expect(try shard.item("b") != nil)
+        _ = try shard.done(.trash(TrashItem(item: .item(b))), .trash(TrashItem(item: .item(a))))
+        _ = try shard.done(.restore(RestoreItem(item: .item(b))))
+        #expect(try shard.info("b") != nil)
     }
 
     @Test func `a conflicted copy is visible to exactly the users who may see the file`() throws {
-        var story = try AccessTests.Story()
+        var story = try AccessTests.AccessFixture()
         let bob = Principal(kind: .user, number: 21)
         _ = try story.grant(story.top, bob, .viewer)
         _ = try story.grant(story.file, bob, .denied)
@@ -493,7 +493,7 @@ import Testing
         _ = try story.shard.done(Self.save(story.file, base: 0, Self.content(Self.chunk(1))))
         let saved = try story.shard.done(
             Self.save(story.file, base: 0, Self.content(Self.chunk(2))))
-        let copy = try #require(saved.node)
+        let copy = try #require(saved.item)
         #expect(saved.isConflict == true)
         #expect(try story.role(copy, AccessTests.asAnn) == .editor)
         #expect(try story.role(copy, Actor(user: 21)) == nil)
@@ -503,7 +503,7 @@ import Testing
     @Test func `a user who is denied a file sees no copy of it, even after it is deleted`()
         throws
     {
-        var story = try AccessTests.Story()
+        var story = try AccessTests.AccessFixture()
         let (bob, asBob) = (Principal(kind: .user, number: 21), Actor(user: 21))
         _ = try story.grant(story.top, bob, .editor)
         _ = try story.grant(story.top, AccessTests.ann, .editor)
@@ -516,7 +516,7 @@ import Testing
         story.shard.actor = AccessTests.owner
         _ = try story.shard.done(AccessTests.link(story.top))
         // The same holds for a copy of the copy.
-        let second = try story.shard.done(.copy(copy, to: story.top)).node ?? 0
+        let second = try story.shard.done(.copy(copy, to: story.top)).item ?? 0
         func check() throws {
             for copy in [copy, second] {
                 #expect(try story.role(copy, asBob) == nil)
@@ -528,7 +528,7 @@ import Testing
         }
         try check()
         _ = try story.shard.done(
-            .trash(TrashNode(node: .node(story.file))), .emptyTrash(EmptyTrash()))
+            .trash(TrashItem(item: .item(story.file))), .emptyTrash(EmptyTrash()))
         try story.shard.sweep()
         try check()
         // Grants on the file alone ended with the file.
@@ -538,7 +538,7 @@ import Testing
         #expect(try story.role(copy, asBob) == .viewer)
         story.shard.actor = AccessTests.owner
         _ = try story.shard.done(
-            .trash(TrashNode(node: .node(copy))), .trash(TrashNode(node: .node(second))),
+            .trash(TrashItem(item: .item(copy))), .trash(TrashItem(item: .item(second))),
             .emptyTrash(EmptyTrash()))
         try story.shard.sweep()
         #expect(try story.shard.row()?.grantCount == 2)
@@ -547,26 +547,26 @@ import Testing
 
     @Test func `a deleted folder is removed in batches, with all its contents`() throws {
         var limits = Limits()
-        limits.sweptNodeCount = 4
+        limits.sweptItemCount = 4
         var shard = try Shard(limits: limits)
         let empty = try shard.rows.pairs().count
         let folder = try shard.folder("a")
         for number in 0..<20 {
-            let create = CreateNode(
-                parent: .node(folder), name: "\(number)", kind: .file, onClash: .refuse,
+            let create = CreateItem(
+                parent: .item(folder), name: "\(number)", kind: .file, onClash: .refuse,
                 content: Self.content(Self.chunk(UInt8(number))))
-            let file = try #require(try shard.done(.create(create)).node)
+            let file = try #require(try shard.done(.create(create)).item)
             _ = try shard.done(
-                .setDetails(SetDetails(node: .node(file), description: "d", tags: ["t"])),
-                .setStar(SetStar(node: .node(file), isStarred: true)))
+                .setDetails(SetDetails(item: .item(file), description: "d", tags: ["t"])),
+                .setStar(SetStar(item: .item(file), isStarred: true)))
         }
-        _ = try shard.done(.trash(TrashNode(node: .node(folder))))
+        _ = try shard.done(.trash(TrashItem(item: .item(folder))))
         #expect(try shard.due() == shard.time + limits.trashTime + 1)
         _ = try shard.done(.emptyTrash(EmptyTrash()))
         #expect(try shard.due() == shard.time)
         #expect(try shard.stat(folder) == nil)
         try shard.sweep()
-        #expect(try shard.row()?.nodeCount == 0)
+        #expect(try shard.row()?.itemCount == 0)
         #expect(try shard.row()?.byteCountUsed == 0)
         let changeCount = try shard.changes().count
         // The record of the deletion remains too.
@@ -585,27 +585,27 @@ import Testing
                 _ = try shard.done(Self.save(file, base: version, Self.content(Self.chunk(1))))
             }
         }
-        _ = try shard.done(.trash(TrashNode(node: .node(folder))))
+        _ = try shard.done(.trash(TrashItem(item: .item(folder))))
         _ = try shard.done(.emptyTrash(EmptyTrash()))
         try shard.sweep()
-        #expect(try shard.row()?.nodeCount == 0)
+        #expect(try shard.row()?.itemCount == 0)
         #expect(try shard.areReferenced([Self.id(1)]) == [false])
         #expect(try shard.problems() == [])
     }
 
     @Test func `a version that an editor overwrites can always be restored`() throws {
-        var story = try AccessTests.Story()
+        var story = try AccessTests.AccessFixture()
         let link = PutLink(
-            node: .node(story.file), token: AccessTests.token, role: .editor, isDisabled: false)
+            item: .item(story.file), token: AccessTests.token, role: .editor, isDisabled: false)
         _ = try story.shard.done(
             Self.save(story.file, base: 0, Self.content(Self.chunk(1))),
-            .keepVersion(KeepVersion(node: .node(story.file), version: 1, isKept: true)),
+            .keepVersion(KeepVersion(item: .item(story.file), version: 1, isKept: true)),
             .putLink(link))
         story.shard.actor = AccessTests.byLink
         _ = try story.shard.done(Self.save(story.file, base: 1, Self.content(Self.chunk(2))))
-        let delete = DeleteVersion(node: .node(story.file), version: 1)
+        let delete = DeleteVersion(item: .item(story.file), version: 1)
         #expect(try story.shard.refused(.deleteVersion(delete)) == .forbidden)
-        let letGo = KeepVersion(node: .node(story.file), version: 1, isKept: false)
+        let letGo = KeepVersion(item: .item(story.file), version: 1, isKept: false)
         #expect(try story.shard.refused(.keepVersion(letGo)) == .forbidden)
         story.shard.actor = AccessTests.owner
         _ = try story.shard.done(.keepVersion(letGo), .deleteVersion(delete))
@@ -616,7 +616,7 @@ import Testing
         limits.versionAgeMax = 100 * Shard.second
         var shard = try Shard(limits: limits)
         let file = try #require(
-            try shard.done(Self.make("a", Self.content(Self.chunk(1)))).node)
+            try shard.done(Self.make("a", Self.content(Self.chunk(1)))).item)
         #expect(try shard.due() == nil)
         _ = try shard.done(Self.save(file, base: 1, Self.content(Self.chunk(2))))
         let replaced = shard.time
@@ -639,7 +639,7 @@ import Testing
         limits.versionAgeMax = 100 * Shard.second
         var shard = try Shard(limits: limits)
         let file = try #require(
-            try shard.done(Self.make("a", Self.content(Self.chunk(1)))).node)
+            try shard.done(Self.make("a", Self.content(Self.chunk(1)))).item)
         shard.time += 1_000 * Shard.second
         _ = try shard.done(Self.save(file, base: 1, Self.content(Self.chunk(2))))
         try shard.sweep()
@@ -653,13 +653,13 @@ import Testing
     @Test func `items are deleted after thirty days in the trash`() throws {
         var shard = try Shard()
         let a = try shard.file("a")
-        _ = try shard.done(.trash(TrashNode(node: .node(a))))
+        _ = try shard.done(.trash(TrashItem(item: .item(a))))
         shard.time += 30 * 24 * 3_600 * Shard.second
         try shard.sweep()
-        #expect(try shard.names(in: WellKnown.trash) == ["a"])
+        #expect(try shard.names(in: WellKnownItem.trash) == ["a"])
         shard.time += Shard.second
         try shard.sweep()
-        #expect(try shard.names(in: WellKnown.trash) == [])
+        #expect(try shard.names(in: WellKnownItem.trash) == [])
         #expect(try shard.changes().last?.change.kind == .deleted)
     }
 }
@@ -667,7 +667,7 @@ import Testing
 extension Shard {
     /// Nil if the actor may not see the chunks.
     fileprivate func chunks(of file: UInt64, version: UInt64? = nil) throws -> [UInt8]? {
-        let query = ManifestQuery(node: file, version: version, page: 0)
+        let query = ManifestQuery(item: file, version: version, page: 0)
         guard case .manifest(let answer) = try ask(.manifest(query)) else { return nil }
         return answer.chunks
     }
@@ -684,7 +684,7 @@ extension Shard {
     }
 }
 
-extension AccessTests.Story {
+extension AccessTests.AccessFixture {
     /// Creates a conflicted copy of the file with two concurrent saves.
     mutating func conflictedCopy() throws -> UInt64 {
         shard.actor = AccessTests.owner
@@ -692,10 +692,10 @@ extension AccessTests.Story {
             try shard.done(
                 .save(
                     SaveFile(
-                        node: .node(file), baseVersion: 0,
+                        item: .item(file), baseVersion: 0,
                         content: Content(source: .small(SmallContent(data: [number]))))))
         }
         #expect(saves[1].isConflict == true)
-        return try #require(saves[1].node)
+        return try #require(saves[1].item)
     }
 }

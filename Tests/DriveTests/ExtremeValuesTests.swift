@@ -14,15 +14,15 @@ import Testing
     func `a free name is found although every power of two is taken`(_ clash: Clash) throws {
         var shard = try Shard()
         let trashed = try shard.file("a")
-        _ = try shard.done(.trash(TrashNode(node: .node(trashed))))
+        _ = try shard.done(.trash(TrashItem(item: .item(trashed))))
         let (original, other) = (try shard.file("a"), try shard.file("b"))
         for power in 0..<64 { _ = try shard.file("a (\((1 as UInt64) << power))") }
         let action: DriveOperationAction =
             switch clash {
-            case .create: .make("a", in: WellKnown.root, .file, .rename)
-            case .copy: .copy(original, to: WellKnown.root, nil, .rename)
+            case .create: .make("a", in: WellKnownItem.root, .file, .rename)
+            case .copy: .copy(original, to: WellKnownItem.root, nil, .rename)
             case .rename: .rename(other, "a", .rename)
-            case .restore: .restore(RestoreNode(node: .node(trashed)))
+            case .restore: .restore(RestoreItem(item: .item(trashed)))
             }
         #expect(try shard.done(action).name == "a (4194305)")
         #expect(try shard.problems() == [])
@@ -33,7 +33,7 @@ import Testing
         _ = try shard.file("a")
         for power in 0...22 { _ = try shard.file("a (\(1 << power))") }
         _ = try shard.file("a (\(1 << 22 + 1 + shard.time + 2 * Shard.second))")
-        let create = DriveOperationAction.make("a", in: WellKnown.root, .file, .rename)
+        let create = DriveOperationAction.make("a", in: WellKnownItem.root, .file, .rename)
         #expect(try shard.refused(create) == .nameTaken)
         #expect(try shard.done(create).name == "a (4194305)")
     }
@@ -42,20 +42,20 @@ import Testing
         var shard = try Shard()
         let file = try shard.file("a")
         shard.time = .max - 10 * Shard.second
-        _ = try shard.done(.beginUpload(BeginUpload(byteCount: 1, node: .node(file))))
-        _ = try shard.done(.trash(TrashNode(node: .node(file))))
+        _ = try shard.done(.beginUpload(BeginUpload(byteCount: 1, item: .item(file))))
+        _ = try shard.done(.trash(TrashItem(item: .item(file))))
     }
 
     @Test(arguments: [Limits.fileByteCountMax + 1, 1 << 63, .max])
     func `an upload that is too large is refused under any quota`(_ size: UInt64) throws {
         var shard = try Shard(byteCountMax: .max)
-        let begin = BeginUpload(byteCount: size, node: .node(WellKnown.root))
+        let begin = BeginUpload(byteCount: size, item: .item(WellKnownItem.root))
         #expect(try shard.refused(.beginUpload(begin)) == .fileTooLarge)
     }
 
     @Test func `an upload of unknown size ends at the size limit of a file`() throws {
         var shard = try Shard(byteCountMax: .max)
-        let begun = try shard.done(.beginUpload(BeginUpload(node: .node(WellKnown.root))))
+        let begun = try shard.done(.beginUpload(BeginUpload(item: .item(WellKnownItem.root))))
         let upload = try #require(begun.upload)
         // Naming a million chunks would take too long, so the row is changed instead.
         let table = KeyRange(prefix: DriveKeys(drive: Shard.drive).table(.manifest))
@@ -75,7 +75,7 @@ import Testing
         let folder = try shard.folder("shared")
         let guest = Principal(kind: .group, number: 1)
         _ = try shard.done(
-            .grantAccess(GrantAccess(node: .node(folder), principal: guest, role: .editor)))
+            .grantAccess(GrantAccess(item: .item(folder), principal: guest, role: .editor)))
         shard.actor = Actor(user: 20, groups: (1...256).map { ActorGroup(group: $0) })
         let creates = (0..<10).map { DriveOperationAction.make("\($0)", in: folder) }
         #expect(try shard.apply(creates).refused?.code == .transactionTooLarge)
@@ -88,12 +88,12 @@ import Testing
         var shard = try Shard(limits: limits)
         let file = try shard.file("a")
         for _ in 0..<40 {
-            _ = try shard.done(.putComment(PutComment(node: .node(file), text: "t")))
+            _ = try shard.done(.putComment(PutComment(item: .item(file), text: "t")))
         }
-        _ = try shard.done(.trash(TrashNode(node: .node(file))))
+        _ = try shard.done(.trash(TrashItem(item: .item(file))))
         _ = try shard.done(.emptyTrash(EmptyTrash()))
         try shard.sweep()
-        #expect(try shard.row()?.nodeCount == 0)
+        #expect(try shard.row()?.itemCount == 0)
     }
 
     @Test func `the auditor accepts a deleted drive after each of its sweeps`() throws {
@@ -114,13 +114,13 @@ import Testing
         let chunk = Workload.chunkIDs[0]
         var upload: UInt64 = 0
         for _ in 0..<4 {
-            let begun = try shard.done(.beginUpload(BeginUpload(node: .node(WellKnown.root))))
+            let begun = try shard.done(.beginUpload(BeginUpload(item: .item(WellKnownItem.root))))
             upload = try #require(begun.upload)
             let add = AddChunks(upload: upload, page: 0, chunks: chunk + [1, 0, 0, 0])
             _ = try shard.done(.addChunks(add))
         }
-        var create = CreateNode(
-            parent: .node(WellKnown.root), name: "a", kind: .file, onClash: .refuse)
+        var create = CreateItem(
+            parent: .item(WellKnownItem.root), name: "a", kind: .file, onClash: .refuse)
         create.content = Content(source: .upload(UploadReference(number: upload)))
         _ = try shard.done(.create(create))
         let answer = try shard.ask(.knownChunks(KnownChunksQuery(chunks: chunk)))

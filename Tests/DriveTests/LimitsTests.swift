@@ -12,7 +12,7 @@ import Testing
         ("bytes of a name", UInt64(Limits.nameByteCountMax), code(.nameTooLong)),
         ("folders above a file, itself included", UInt64(limits.depthMax), code(.tooDeep)),
         ("children of a folder", UInt64(limits.childCountMax), code(.folderFull)),
-        ("files and folders of a drive", limits.nodeCountMax, code(.driveFull)),
+        ("files and folders of a drive", limits.itemCountMax, code(.driveFull)),
         (
             "files and folders that one copy makes", UInt64(limits.copiedCountMax),
             code(.copyTooLarge)

@@ -21,7 +21,7 @@ extension ModelTests {
             asking.actor = actor
             let countMax = UInt32(1 + draws.below(4))
             let found = try [countMax, 1_000].map { countMax in
-                try asking.found(SearchQuery(text: "a", countMax: countMax)).map(\.entry.node)
+                try asking.found(SearchQuery(text: "a", countMax: countMax)).map(\.entry.item)
             }
             try #require(found[0] == found[1], "\(place): pages of what is found")
             let first =
@@ -36,8 +36,8 @@ extension ModelTests {
 
 extension Shard {
     /// The results from all pages.
-    func found(_ query: SearchQuery) throws -> [Item] {
-        var (query, items) = (query, [] as [Item])
+    func found(_ query: SearchQuery) throws -> [ItemInfo] {
+        var (query, items) = (query, [] as [ItemInfo])
         repeat {
             guard case .found(let page) = try ask(.search(query)) else { return items }
             items += page.items

@@ -16,7 +16,7 @@ import Testing
         var limits = Limits()
         limits.depthMax = 5
         limits.childCountMax = 9
-        limits.nodeCountMax = 60
+        limits.itemCountMax = 60
         limits.copiedCountMax = 12
         limits.unorderedCountMax = 4
         limits.propertyCountMax = 3
@@ -30,7 +30,7 @@ import Testing
         limits.versionAge = 20 * Shard.second
         limits.versionAgeMax = 60 * Shard.second
         limits.keptVersionCountMax = 2
-        limits.sweptNodeCount = 3
+        limits.sweptItemCount = 3
         limits.sweptPageCount = 1
         limits.sweptFileCount = 1
         limits.grantCountMax = 3
@@ -94,15 +94,15 @@ import Testing
         }
         let (made, _) = try answers(
             DriveOperation(action: .make("x.txt")),
-            DriveOperation(action: .make("x.txt", in: WellKnown.root, .file, .rename)))
-        let second = try #require(made.results.last?.node)
+            DriveOperation(action: .make("x.txt", in: WellKnownItem.root, .file, .rename)))
+        let second = try #require(made.results.last?.item)
         let expectation = Expectation(
-            node: .node(second), revision: try #require(made.results.last?.revision))
+            item: .item(second), revision: try #require(made.results.last?.revision))
         let (answer, expected) = try answers(
             DriveOperation(action: .rename(second, "x.txt", .rename)),
             DriveOperation(
                 expectations: [expectation],
-                action: .setStar(SetStar(node: .node(second), isStarred: true))),
+                action: .setStar(SetStar(item: .item(second), isStarred: true))),
             DriveOperation(action: .make("x.txt")))
         #expect(answer.refused?.code == .nameTaken)
         #expect(answer == expected)
@@ -114,25 +114,25 @@ import Testing
     ) throws {
         var shard = shard
         shard.actor = Actor(user: Shard.owner)
-        for (number, node) in model.nodes.sorted(by: { $0.key < $1.key }) {
+        for (number, item) in model.items.sorted(by: { $0.key < $1.key }) {
             let stat = try #require(try shard.stat(number), "\(place): \(number)")
-            try #require(stat.details == node.details, "\(place): \(number)")
-            try #require(stat.isStarred == node.stars.contains(Shard.owner), "\(place): \(number)")
+            try #require(stat.details == item.details, "\(place): \(number)")
+            try #require(stat.isStarred == item.stars.contains(Shard.owner), "\(place): \(number)")
             try #require(
-                stat.item.entry.revision == node.revision
-                    && stat.item.entry.modified == node.modified && stat.item.name == node.name
-                    && stat.item.parent == node.parent && stat.item.entry.type == node.type,
+                stat.info.entry.revision == item.revision
+                    && stat.info.entry.modified == item.modified && stat.info.name == item.name
+                    && stat.info.parent == item.parent && stat.info.entry.type == item.type,
                 "\(place): \(number)")
             try #require(
-                stat.item.entry.checksum == node.versions.last?.checksum, "\(place): \(number)")
-            try compareVersions(number, node, shard, draws.below(3), place)
-            guard node.kind == .folder, number != WellKnown.trash else { continue }
+                stat.info.entry.checksum == item.versions.last?.checksum, "\(place): \(number)")
+            try compareVersions(number, item, shard, draws.below(3), place)
+            guard item.kind == .folder, number != WellKnownItem.trash else { continue }
             for order in [ListOrder.name, .size, .time, .type] {
                 let isDescending = draws.chance(50)
                 let listed = try shard.items(
                     in: number, by: order, isDescending: isDescending,
                     countMax: UInt32(1 + draws.below(5))
-                ).map(\.entry.node)
+                ).map(\.entry.item)
                 let sorted = model.sorted(model.children(of: number), by: order).map(\.number)
                 try #require(
                     listed == (isDescending ? sorted.reversed() : sorted),
@@ -152,18 +152,18 @@ import Testing
     }
 
     private func compareVersions(
-        _ number: UInt64, _ node: Model.Node, _ shard: Shard, _ draw: Int, _ place: String
+        _ number: UInt64, _ item: Model.Item, _ shard: Shard, _ draw: Int, _ place: String
     ) throws {
         let versions = try shard.versions(of: number, countMax: UInt32(1 + draw))
         try #require(
-            versions.map(\.number) == node.versions.map(\.number).reversed(), "\(place): \(number)")
+            versions.map(\.number) == item.versions.map(\.number).reversed(), "\(place): \(number)")
         try #require(
-            versions.map(\.version.checksum) == node.versions.map(\.checksum).reversed(),
+            versions.map(\.version.checksum) == item.versions.map(\.checksum).reversed(),
             "\(place): \(number)")
         try #require(
-            versions.map(\.isKept) == node.versions.map(\.isKept).reversed(), "\(place): \(number)")
+            versions.map(\.isKept) == item.versions.map(\.isKept).reversed(), "\(place): \(number)")
         try #require(
-            versions.map(\.version.byteCount) == node.versions.map(\.byteCount).reversed(),
+            versions.map(\.version.byteCount) == item.versions.map(\.byteCount).reversed(),
             "\(place): \(number)")
     }
 

@@ -30,7 +30,7 @@ import Testing
     }
 
     @Test func `the old shard reports where a drive has moved`() throws {
-        var pair = try Pair()
+        var pair = try ShardPair()
         try pair.moveAll(1)
         let create = DriveTransaction(
             drive: Shard.drive, actor: Actor(user: Shard.owner),
@@ -38,7 +38,7 @@ import Testing
         let refused = try pair.shards[0].apply(create).refused
         #expect(refused?.code == .slotMoved && refused?.value == 2)
         #expect(try pair.shards[1].apply(create).refused == nil)
-        guard case .refused(let error) = try pair.shards[0].ask(.stat(StatQuery(node: 1))) else {
+        guard case .refused(let error) = try pair.shards[0].ask(.stat(StatQuery(item: 1))) else {
             Issue.record("an answer of a shard that has nothing to say")
             return
         }
@@ -47,7 +47,7 @@ import Testing
     }
 
     @Test func `no request is served while the last changes are copied`() throws {
-        var pair = try Pair()
+        var pair = try ShardPair()
         _ = try pair.shards[0].step(.leave, 1, on: Self.slot, other: 2)
         _ = try pair.shards[0].done(.make("a"))
         _ = try pair.shards[0].step(.freeze, 1, on: Self.slot)
@@ -60,7 +60,7 @@ import Testing
     @Test func `writes wait for the copy when too many changes are pending`() throws {
         var limits = Self.limits
         limits.noteCountMax = 12
-        var pair = try Pair(limits)
+        var pair = try ShardPair(limits)
         _ = try pair.shards[0].step(.leave, 1, on: Self.slot, other: 2)
         let answers = try (0..<10).map { try pair.shards[0].apply([.make("\($0)")]) }
         #expect(answers[0].refused == nil)
@@ -71,7 +71,7 @@ import Testing
     }
 
     @Test func `a late or out-of-order step changes nothing`() throws {
-        var pair = try Pair()
+        var pair = try ShardPair()
         for step in [.freeze, .handOver, .serve, .clear] as [SlotStep] {
             #expect(try pair.isIdle(step, 1, at: 0), "\(step)")
         }
@@ -96,7 +96,7 @@ import Testing
     }
 
     @Test func `aborting a move before it begins keeps it from beginning`() throws {
-        var pair = try Pair()
+        var pair = try ShardPair()
         try pair.giveUp(1)
         #expect(try pair.isIdle(.leave, 1, at: 0))
         #expect(try pair.isIdle(.takeIn, 1, at: 1))
@@ -106,7 +106,7 @@ import Testing
     @Test func `a repeated, late or out-of-order batch is not imported`() throws {
         var limits = Self.limits
         limits.exportedRowCount = 3
-        var pair = try Pair(limits)
+        var pair = try ShardPair(limits)
         _ = try pair.shards[0].step(.leave, 1, on: Self.slot, other: 2)
         let start = try pair.begin(1)
         let first = try pair.piece(1, from: start)
@@ -121,7 +121,7 @@ import Testing
     }
 
     @Test func `a batch can't contain a row of another slot`() throws {
-        var pair = try Pair()
+        var pair = try ShardPair()
         let position = try pair.begin(1)
         let other = DriveKeys(drive: Slots.firstDrive(of: 7)).drive
         let piece = ImportRows(
@@ -132,7 +132,7 @@ import Testing
 
     @Test func `chunk references are cleared in batches too`() throws {
         var shard = try Shard(limits: Self.limits)
-        let begin = BeginUpload(byteCount: 60_000, node: .node(WellKnown.root))
+        let begin = BeginUpload(byteCount: 60_000, item: .item(WellKnownItem.root))
         let upload = try #require(try shard.done(.beginUpload(begin)).upload)
         for page in 0..<15 as Range<UInt32> {
             let chunks = (0..<30 as Range<UInt8>).flatMap { ContentTests.chunk($0) }
@@ -160,7 +160,7 @@ import Testing
         _ = try shard.file("file")
         for _ in 0..<40 {
             let before = try shard.rows.pairs()
-            let answer = try shard.apply(draws.oddCommand())
+            let answer = try shard.apply(draws.extremeCommand())
             let isUnchanged = try shard.rows.pairs() == before
             #expect(answer.refused == nil || isUnchanged)
             let position = SlotPosition(hasAllKeys: draws.chance(80), note: draws.edge())
@@ -172,19 +172,19 @@ import Testing
     }
 
     @Test func `a drive's last accepted delivery moves with it`() throws {
-        var pair = try Pair()
+        var pair = try ShardPair()
         func deliver(_ sequence: UInt64) throws -> DriveError? {
             try pair.shards[1].apply(
                 .deliver(
                     DeliverToDrive(
                         source: 1, drive: Shard.drive, sequence: sequence,
-                        delivery: DeliveryRow(node: 16), series: 5))
+                        delivery: DeliveryRow(item: 16), series: 5))
             ).refused
         }
         _ = try pair.shards[0].apply(
             .deliver(
                 DeliverToDrive(
-                    source: 1, drive: Shard.drive, sequence: 7, delivery: DeliveryRow(node: 16),
+                    source: 1, drive: Shard.drive, sequence: 7, delivery: DeliveryRow(item: 16),
                     series: 5, after: DeliveryPlace(series: 0, sequence: 0))))
         try pair.moveAll(1)
         let refused = try deliver(9)
@@ -195,9 +195,9 @@ import Testing
     }
 
     @Test func `a drive is swept in the shard that serves it`() throws {
-        var pair = try Pair()
+        var pair = try ShardPair()
         let file = try pair.shards[0].file("old")
-        _ = try pair.shards[0].done(.trash(TrashNode(node: .node(file))))
+        _ = try pair.shards[0].done(.trash(TrashItem(item: .item(file))))
         _ = try pair.shards[0].done(.emptyTrash(EmptyTrash()))
         _ = try pair.shards[0].step(.leave, 1, on: Self.slot, other: 2)
         _ = try pair.shards[0].step(.freeze, 1, on: Self.slot)
@@ -206,12 +206,12 @@ import Testing
         pair.shards[1].time = pair.shards[0].time
         #expect(try pair.shards[1].due() == pair.shards[0].time)
         try pair.shards[1].sweep()
-        #expect(try pair.shards[1].row()?.nodeCount == 0)
+        #expect(try pair.shards[1].row()?.itemCount == 0)
         #expect(try pair.problems() == [])
     }
 
     @Test func `deliveries wait where their drive is served, and move with it`() throws {
-        var pair = try Pair()
+        var pair = try ShardPair()
         _ = try pair.shards[0].create(
             CreateDrive(drive: OutboxTests.other, owner: 20, byteCountMax: 1))
         let file = try pair.shards[0].file("file")
@@ -223,7 +223,7 @@ import Testing
         try pair.moveAll(1)
         #expect(try pair.shards[1].deliveries().count == 1)
         try pair.shards[1].carryAll()
-        #expect(try pair.shards[1].shared(with: OutboxTests.other).map(\.node) == [file])
+        #expect(try pair.shards[1].shared(with: OutboxTests.other).map(\.item) == [file])
         #expect(try pair.problems() == [])
     }
 
@@ -233,13 +233,13 @@ import Testing
     @Test(arguments: 0..<12 as Range<UInt64>)
     func `no row is lost or duplicated during moves`(_ seed: UInt64) throws {
         try withFolder { folder in
-            var pair = try Pair(folder: folder, Self.limits)
+            var pair = try ShardPair(folder: folder, Self.limits)
             var model = Model(
                 limits: Self.limits, owner: Shard.owner, time: pair.shards[0].time,
                 normalised: ModelTests.normalised)
             var workload = Workload(seed: seed)
             var draws = Draws(seed: seed + 1)
-            var driver = Driver()
+            var driver = MoveDriver()
             var (doneCount, movedCount) = (0, 0)
             for step in 0..<600 {
                 let place = "seed \(seed), step \(step)"
@@ -268,7 +268,7 @@ extension Draws {
     fileprivate mutating func edge() -> UInt64 { pick([0, 1, 2, .max - 1, .max]) }
 
     /// A command of any kind, with minimum and maximum numbers.
-    fileprivate mutating func oddCommand() -> DriveCommandBody {
+    fileprivate mutating func extremeCommand() -> DriveCommandBody {
         let drive = Shard.drive
         switch below(8) {
         case 0: return .createDrive(CreateDrive(drive: drive, owner: 7, byteCountMax: edge()))
@@ -280,7 +280,7 @@ extension Draws {
                     first: UInt32(truncatingIfNeeded: edge()),
                     slotCount: UInt32(truncatingIfNeeded: edge())))
         case 4:
-            let begin = BeginUpload(byteCount: edge(), node: .node(edge()))
+            let begin = BeginUpload(byteCount: edge(), item: .item(edge()))
             return .transaction(
                 DriveTransaction(
                     drive: drive, actor: Actor(user: Shard.owner),
@@ -289,7 +289,7 @@ extension Draws {
             let place = DeliveryPlace(series: 0, sequence: 0)
             return .deliver(
                 DeliverToDrive(
-                    source: 1, drive: drive, sequence: edge(), delivery: DeliveryRow(node: edge()),
+                    source: 1, drive: drive, sequence: edge(), delivery: DeliveryRow(item: edge()),
                     series: edge(), after: chance(30) ? place : nil))
         default:
             let step = pick([.leave, .keep, .freeze, .clear, .clear] as [SlotStep])
@@ -301,7 +301,7 @@ extension Draws {
 }
 
 /// Two shards, numbers 1 and 2, of which the first has all slots to begin with.
-private struct Pair {
+private struct ShardPair {
     var shards: [Shard]
     private var stores: [any Store]
     private let folder: String?
@@ -412,7 +412,7 @@ private struct Pair {
 
     /// Runs a whole move from shard 1 to shard 2.
     mutating func moveAll(_ move: UInt64) throws {
-        var driver = Driver(move: move)
+        var driver = MoveDriver(move: move)
         try driver.finish(&self)
     }
 
@@ -428,7 +428,7 @@ private struct Pair {
 }
 
 /// Drives one move after another as the control group's leader does, a step at a time.
-private struct Driver {
+private struct MoveDriver {
     private var move: UInt64
     private var from = 0
     private var isGivenUp = false
@@ -439,7 +439,7 @@ private struct Driver {
 
     /// Returns true when a move has finished at the destination.
     mutating func goOn(
-        _ pair: inout Pair, _ draws: inout Draws, isSteady: Bool = false
+        _ pair: inout ShardPair, _ draws: inout Draws, isSteady: Bool = false
     ) throws -> Bool {
         let to = 1 - from
         if isOver {
@@ -469,7 +469,7 @@ private struct Driver {
         return false
     }
 
-    private mutating func copy(_ pair: inout Pair, twice: Bool) throws {
+    private mutating func copy(_ pair: inout ShardPair, twice: Bool) throws {
         let to = 1 - from
         let row = try step(.leave, at: from, &pair)
         guard row?.state == .leaving || row?.state == .frozen, row?.move == move,
@@ -491,14 +491,14 @@ private struct Driver {
     }
 
     private func step(
-        _ step: SlotStep, at shard: Int, _ pair: inout Pair, note: UInt64? = nil
+        _ step: SlotStep, at shard: Int, _ pair: inout ShardPair, note: UInt64? = nil
     ) throws -> SlotRow? {
         try pair.shards[shard].step(
             step, move, on: MovingTests.slot, other: shard == 0 ? 2 : 1, note: note
         ).slot
     }
 
-    mutating func finish(_ pair: inout Pair) throws {
+    mutating func finish(_ pair: inout ShardPair) throws {
         var draws = Draws(seed: 1)
         for _ in 0..<10_000 where !isOver { _ = try goOn(&pair, &draws, isSteady: true) }
         #expect(isOver)

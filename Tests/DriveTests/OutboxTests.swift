@@ -18,15 +18,15 @@ import Testing
     }
 
     static func grant(
-        _ node: UInt64, _ role: AccessRole = .viewer, expires: UInt64? = nil
+        _ item: UInt64, _ role: AccessRole = .viewer, expires: UInt64? = nil
     ) -> DriveOperationAction {
         .grantAccess(
             GrantAccess(
-                node: .node(node), principal: ann, role: role, expires: expires, tell: other))
+                item: .item(item), principal: ann, role: role, expires: expires, tell: other))
     }
 
-    static func revoke(_ node: UInt64) -> DriveOperationAction {
-        .revokeAccess(RevokeAccess(node: .node(node), principal: ann))
+    static func revoke(_ item: UInt64) -> DriveOperationAction {
+        .revokeAccess(RevokeAccess(item: .item(item), principal: ann))
     }
 
     @Test func `a shared item is listed for its recipient until the grant is revoked`() throws {
@@ -36,7 +36,7 @@ import Testing
         #expect(try shard.shared(with: Self.other) == [])
         try shard.carryAll()
         let items = try shard.shared(with: Self.other)
-        #expect(items.map(\.node) == [folder] && items.map(\.drive) == [Shard.drive])
+        #expect(items.map(\.item) == [folder] && items.map(\.drive) == [Shard.drive])
         #expect(items.map(\.shared.role) == [.editor] && items.map(\.shared.name) == ["folder"])
         _ = try shard.done(Self.revoke(folder))
         try shard.carryAll()
@@ -74,7 +74,7 @@ import Testing
         let file = try shard.file("file")
         _ = try shard.done(Self.grant(file))
         try shard.carryAll()
-        _ = try shard.done(.trash(TrashNode(node: .node(file))))
+        _ = try shard.done(.trash(TrashItem(item: .item(file))))
         _ = try shard.done(.emptyTrash(EmptyTrash()))
         try shard.sweep()
         try shard.carryAll()
@@ -89,14 +89,14 @@ import Testing
         let folder = try shard.folder("folder")
         let inner = try shard.folder("inner", in: folder)
         for name in 1...30 as ClosedRange<UInt8> {
-            let create = CreateNode(
-                parent: .node(inner), name: "\(name)", kind: .file, onClash: .refuse,
+            let create = CreateItem(
+                parent: .item(inner), name: "\(name)", kind: .file, onClash: .refuse,
                 content: ContentTests.content(ContentTests.chunk(name)))
             _ = try shard.done(.create(create))
         }
-        _ = try shard.done(Self.grant(folder), Self.grant(WellKnown.root))
-        _ = try shard.done(.trash(TrashNode(node: .node(try shard.file("trashed")))))
-        let begin = BeginUpload(byteCount: 100, node: .node(WellKnown.root))
+        _ = try shard.done(Self.grant(folder), Self.grant(WellKnownItem.root))
+        _ = try shard.done(.trash(TrashItem(item: .item(try shard.file("trashed")))))
+        let begin = BeginUpload(byteCount: 100, item: .item(WellKnownItem.root))
         let upload = try #require(try shard.done(.beginUpload(begin)).upload)
         let pages = AddChunks(upload: upload, page: 0, chunks: ContentTests.chunk(99))
         _ = try shard.done(.addChunks(pages))
@@ -154,15 +154,15 @@ import Testing
         try shard.carryAll()
         // This delivery is a late duplicate.
         #expect(try shard.deliver(waiting[1]) == nil)
-        #expect(try shard.shared(with: Self.other).map(\.node) == [files[0], files[2]])
+        #expect(try shard.shared(with: Self.other).map(\.item) == [files[0], files[2]])
         #expect(try shard.problems() == [])
 
         _ = try shard.create(CreateDrive(drive: Self.other, owner: 20, byteCountMax: 1))
-        #expect(try shard.shared(with: Self.other).map(\.node) == [files[0], files[2]])
+        #expect(try shard.shared(with: Self.other).map(\.item) == [files[0], files[2]])
         _ = try shard.done(Self.revoke(files[0]))
         _ = try shard.done(Self.grant(files[1]))
         try shard.carryAll()
-        #expect(try shard.shared(with: Self.other).map(\.node) == [files[1], files[2]])
+        #expect(try shard.shared(with: Self.other).map(\.item) == [files[1], files[2]])
         #expect(try shard.problems() == [])
     }
 
@@ -170,13 +170,13 @@ import Testing
         var shard = try Shard()
         let file = try shard.file("file")
         let grant = GrantAccess(
-            node: .node(file), principal: AccessTests.team, role: .viewer, tell: Self.other)
+            item: .item(file), principal: AccessTests.team, role: .viewer, tell: Self.other)
         _ = try shard.done(.grantAccess(grant))
         try shard.carryAll()
-        #expect(try shard.shared(with: Self.other, as: AccessTests.asAnn).map(\.node) == [file])
+        #expect(try shard.shared(with: Self.other, as: AccessTests.asAnn).map(\.item) == [file])
         #expect(try shard.shared(with: Self.other, as: Actor(user: 21)) == [])
         _ = try shard.done(
-            .revokeAccess(RevokeAccess(node: .node(file), principal: AccessTests.team)))
+            .revokeAccess(RevokeAccess(item: .item(file), principal: AccessTests.team)))
         try shard.carryAll()
         #expect(try shard.shared(with: Self.other, as: AccessTests.asAnn) == [])
         #expect(try shard.problems() == [])
@@ -189,7 +189,7 @@ import Testing
         for (name, seconds) in [("brief", 10), ("late", 10), ("later", 1_000)] as [(String, UInt64)]
         {
             let grant = GrantAccess(
-                node: .node(try shard.file(name)), principal: AccessTests.team, role: .viewer,
+                item: .item(try shard.file(name)), principal: AccessTests.team, role: .viewer,
                 expires: shard.time + seconds * Shard.second, tell: Self.other)
             _ = try shard.done(.grantAccess(grant))
             try shard.carryAll()
@@ -208,7 +208,7 @@ import Testing
         let end = shard.time + 100 * Shard.second
         _ = try shard.done(Self.grant(file, expires: end))
         let next = DriveOperationAction.grantAccess(
-            GrantAccess(node: .node(file), principal: AccessTests.team, role: .viewer))
+            GrantAccess(item: .item(file), principal: AccessTests.team, role: .viewer))
         #expect(try shard.refused(next) == .tooManyGrants)
         shard.time = end
         _ = try shard.done(next)
@@ -241,7 +241,7 @@ import Testing
         try shard.carryAll()
         _ = try shard.create(CreateDrive(drive: Self.other, owner: 20, byteCountMax: 1))
         let items = try shard.shared(with: Self.other)
-        #expect(items.map(\.node) == [files[1]] && items.map(\.shared.role) == [.editor])
+        #expect(items.map(\.item) == [files[1]] && items.map(\.shared.role) == [.editor])
         #expect(try shard.problems() == [])
     }
 
@@ -272,11 +272,11 @@ import Testing
         _ = try source.done(Self.grant(files[3]))
         try source.carryAll(to: &target, in: 2)
         // The list includes the share that the source lost, until it is granted and revoked again.
-        #expect(try target.shared(with: Self.other).map(\.node) == files)
+        #expect(try target.shared(with: Self.other).map(\.item) == files)
         _ = try source.done(Self.grant(files[1]))
         _ = try source.done(Self.revoke(files[1]))
         try source.carryAll(to: &target, in: 2)
-        #expect(try target.shared(with: Self.other).map(\.node) == [files[0], files[2], files[3]])
+        #expect(try target.shared(with: Self.other).map(\.item) == [files[0], files[2], files[3]])
         #expect(try source.problems() == [])
         #expect(try target.problems() == [])
     }
@@ -294,11 +294,11 @@ import Testing
         try target.goBack(to: before)
         _ = try source.done(Self.grant(files[3]))
         try source.carryAll(to: &target, in: 1)
-        #expect(try target.shared(with: Self.other).map(\.node) == [files[0], files[3]])
+        #expect(try target.shared(with: Self.other).map(\.item) == [files[0], files[3]])
         _ = try source.done(Self.grant(files[1]))
         try source.carryAll(to: &target, in: 1)
         #expect(
-            try target.shared(with: Self.other).map(\.node) == [files[0], files[1], files[3]])
+            try target.shared(with: Self.other).map(\.item) == [files[0], files[1], files[3]])
         #expect(try source.problems() == [])
         #expect(try target.problems() == [])
     }
@@ -328,18 +328,18 @@ import Testing
     func `the other drive eventually lists the items shared with it`(_ seed: UInt64) throws {
         var draws = Draws(seed: seed)
         var shard = try Self.shard()
-        let nodes = try (0..<5).map { try shard.file("file \($0)") }
+        let items = try (0..<5).map { try shard.file("file \($0)") }
         var shared: Set<UInt64> = []
         var seen: [Delivery] = []
         for _ in 0..<100 {
-            let node = draws.pick(nodes)
+            let item = draws.pick(items)
             switch draws.below(6) {
             case 0..<2:
-                _ = try shard.done(Self.grant(node, draws.pick([.viewer, .editor])))
-                shared.insert(node)
-            case 2 where shared.contains(node):
-                _ = try shard.done(Self.revoke(node))
-                shared.remove(node)
+                _ = try shard.done(Self.grant(item, draws.pick([.viewer, .editor])))
+                shared.insert(item)
+            case 2 where shared.contains(item):
+                _ = try shard.done(Self.revoke(item))
+                shared.remove(item)
             case 3:
                 seen += try shard.deliveries().prefix(3)
             case 4 where !seen.isEmpty:
@@ -351,7 +351,7 @@ import Testing
             }
         }
         try shard.carryAll()
-        let listed = Set(try shard.shared(with: Self.other).map(\.node))
+        let listed = Set(try shard.shared(with: Self.other).map(\.item))
         #expect(listed == shared, "seed \(seed)")
         #expect(try shard.problems() == [], "seed \(seed)")
     }

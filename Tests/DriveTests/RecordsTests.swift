@@ -12,8 +12,8 @@ import Testing
         let file = try shard.file("file")
         _ = try shard.done(OutboxTests.grantWithout(file))
         _ = try shard.done(OutboxTests.revoke(file))
-        _ = try shard.done(.trash(TrashNode(node: .node(file))))
-        _ = try shard.done(.deleteNode(DeleteNode(node: .node(file))))
+        _ = try shard.done(.trash(TrashItem(item: .item(file))))
+        _ = try shard.done(.deleteItem(DeleteItem(item: .item(file))))
         let rows = try shard.audits()
         #expect(rows.map(\.kind) == [.deleted, .revoked, .granted])
         #expect(rows.allSatisfy { $0.name == "file" && $0.user == Shard.owner })
@@ -63,16 +63,16 @@ import Testing
     @Test func `access requests reach the owner once, and reveal nothing to the sender`() throws {
         var shard = try Shard()
         let files = try (0..<12).map { try shard.file("file \($0)") }
-        func request(_ nodes: [UInt64], as user: UInt64) throws -> [UInt64?] {
+        func request(_ items: [UInt64], as user: UInt64) throws -> [UInt64?] {
             shard.actor = Actor(user: user)
-            for node in nodes {
-                #expect(try shard.done(.requestAccess(RequestAccess(node: node))) == DriveResult())
+            for item in items {
+                #expect(try shard.done(.requestAccess(RequestAccess(item: item))) == DriveResult())
             }
             shard.actor = Actor(user: Shard.owner)
-            return try shard.notices().notices.map(\.row.node)
+            return try shard.notices().notices.map(\.row.item)
         }
         #expect(try request([files[0]], as: 0) == [])
-        #expect(try request([0, WellKnown.root, 9_999, files[0], files[0]], as: 20) == [files[0]])
+        #expect(try request([0, WellKnownItem.root, 9_999, files[0], files[0]], as: 20) == [files[0]])
         #expect(try request(files, as: 20) == Array(files[..<10]))
         #expect(try request([files[0]], as: 21).count == 11)
         _ = try shard.done(.seeNotices(SeeNotices(last: 11)))
@@ -87,13 +87,13 @@ import Testing
         let file = try shard.file("file.txt")
         _ = try shard.done(
             .grantAccess(
-                GrantAccess(node: .node(file), principal: OutboxTests.ann, role: .editor)))
+                GrantAccess(item: .item(file), principal: OutboxTests.ann, role: .editor)))
         shard.actor = Actor(user: 20)
-        let comment = PutComment(node: .node(file), text: "ah")
+        let comment = PutComment(item: .item(file), text: "ah")
         _ = try shard.done(.putComment(comment))
         let chunk = [UInt8](repeating: 1, count: 32) + [95, 0, 0, 0]
         let save = SaveFile(
-            node: .node(file), baseVersion: 7,
+            item: .item(file), baseVersion: 7,
             content: Content(source: .inlineChunks(ShortContent(chunks: chunk))))
         _ = try shard.done(.save(save))
         #expect(try shard.ask(.notices(NoticesQuery(after: 0, countMax: 9))).isRefused)
@@ -122,7 +122,7 @@ import Testing
         _ = try shard.done(
             .grantAccess(
                 GrantAccess(
-                    node: .node(file), principal: bob, role: .viewer, tell: OutboxTests.other)))
+                    item: .item(file), principal: bob, role: .viewer, tell: OutboxTests.other)))
         try shard.carryAll()
         #expect(try shard.shared(with: OutboxTests.other) == [])
         #expect(try shard.notices(of: OutboxTests.other, as: 20).last == 0)
@@ -142,9 +142,9 @@ import Testing
         let folder = try shard.folder("folder")
         let files = try (0..<5).map { try shard.file("file \($0)", in: folder) }
         for file in files { _ = try shard.done(.rename(file, "new \(file)")) }
-        #expect(try shard.activity(ActivityQuery(node: files[1], countMax: 9)) == [8, 3])
+        #expect(try shard.activity(ActivityQuery(item: files[1], countMax: 9)) == [8, 3])
         #expect(
-            try shard.activity(ActivityQuery(node: folder, countMax: 2))
+            try shard.activity(ActivityQuery(item: folder, countMax: 2))
                 == [11, 10, 9, 8, 7, 6, 5, 4, 3, 2, 1])
         #expect(try shard.activity(ActivityQuery(user: 20, countMax: 9)) == [])
         shard.actor = Actor(user: 20)
@@ -159,11 +159,11 @@ import Testing
         var shard = try Shard(limits: limits)
         let file = try shard.file("file")
         let comment = DriveOperationAction.putComment(
-            PutComment(node: .node(file), text: "ah"))
+            PutComment(item: .item(file), text: "ah"))
         let first = try shard.done(comment).comment ?? 0
         _ = try shard.done(comment)
         #expect(try shard.refused(comment) == .tooManyComments)
-        _ = try shard.done(.removeComment(RemoveComment(node: .node(file), comment: first)))
+        _ = try shard.done(.removeComment(RemoveComment(item: .item(file), comment: first)))
         _ = try shard.done(comment)
         #expect(try shard.problems() == [])
     }
@@ -179,9 +179,9 @@ import Testing
         let folder = try shard.folder("folder")
         let files = try (0..<10).map { try shard.file("file \($0)", in: folder) }
         let query = SearchQuery(kind: .file, countMax: 2)
-        #expect(try shard.found(query).map(\.entry.node) == files.reversed())
+        #expect(try shard.found(query).map(\.entry.item) == files.reversed())
         #expect(
-            try shard.found(SearchQuery(kind: .folder, countMax: 2)).map(\.entry.node) == [folder])
+            try shard.found(SearchQuery(kind: .folder, countMax: 2)).map(\.entry.item) == [folder])
         guard case .found(let page) = try shard.ask(.search(SearchQuery(user: 9, countMax: 9)))
         else { throw StoreError(.failed, "no page") }
         #expect(page.items == [] && page.cursor != nil)
@@ -196,7 +196,7 @@ import Testing
         let folder = try shard.folder("folder")
         _ = try shard.done(
             .grantAccess(
-                GrantAccess(node: .node(folder), principal: OutboxTests.ann, role: .viewer)))
+                GrantAccess(item: .item(folder), principal: OutboxTests.ann, role: .viewer)))
         var shown: [UInt64] = []
         for place in 0..<12 {
             let file = try shard.file("secret plan \(place)", in: folder)
@@ -206,7 +206,7 @@ import Testing
             }
             _ = try shard.done(
                 .grantAccess(
-                    GrantAccess(node: .node(file), principal: OutboxTests.ann, role: .denied)))
+                    GrantAccess(item: .item(file), principal: OutboxTests.ann, role: .denied)))
         }
         shard.actor = Actor(user: 20)
         var listed: [UInt64] = []
@@ -220,7 +220,7 @@ import Testing
             cursor = page.cursor
             let holdsName = String(decoding: cursor ?? [], as: UTF8.self).contains("secret")
             #expect(!holdsName || !page.items.isEmpty)
-            listed += page.items.map(\.entry.node)
+            listed += page.items.map(\.entry.item)
         } while cursor != nil
         #expect(listed.sorted() == shown)
         var found: [UInt64] = []
@@ -230,7 +230,7 @@ import Testing
                 throw StoreError(.failed, "no page")
             }
             cursor = page.cursor
-            found += page.items.map(\.entry.node)
+            found += page.items.map(\.entry.item)
         } while cursor != nil
         #expect(found == shown)
     }
@@ -262,8 +262,8 @@ extension DriveQueryAnswerAnswer {
 }
 
 extension OutboxTests {
-    static func grantWithout(_ node: UInt64) -> DriveOperationAction {
-        .grantAccess(GrantAccess(node: .node(node), principal: ann, role: .viewer))
+    static func grantWithout(_ item: UInt64) -> DriveOperationAction {
+        .grantAccess(GrantAccess(item: .item(item), principal: ann, role: .viewer))
     }
 }
 

@@ -16,10 +16,10 @@ import Testing
     @Test func `a retry gets the first outcome and memo, and another request is refused`() throws {
         var shard = try Shard()
         let first = try shard.apply(Self.transaction([.make("a")]))
-        let node = try #require(first.results.first?.node)
+        let item = try #require(first.results.first?.item)
         let outcome = try DriveQueryAnswer(decoding: first.results[0].outcome ?? [])
-        #expect(try outcome.answer == shard.ask(.stat(StatQuery(node: node))))
-        _ = try shard.done(.rename(node, "b"))
+        #expect(try outcome.answer == shard.ask(.stat(StatQuery(item: item))))
+        _ = try shard.done(.rename(item, "b"))
         #expect(try shard.apply(Self.transaction([.make("a")], memo: 2)) == first)
         let query = RequestQuery(request: FixedBytes { _ in 1 }, digest: FixedBytes { _ in 1 })
         #expect(try shard.ask(.request(query)) == .request(RequestAnswer(answer: first)))
@@ -30,11 +30,11 @@ import Testing
 
     @Test func `a request whose answer can't be kept is refused`() throws {
         var shard = try Shard()
-        let node = try #require(try shard.done(.make("a")).node)
+        let item = try #require(try shard.done(.make("a")).item)
         let text = String(repeating: "x", count: 4_000)
-        let set = DriveOperationAction.setDetails(SetDetails(node: .node(node), description: text))
+        let set = DriveOperationAction.setDetails(SetDetails(item: .item(item), description: text))
         let answer = try shard.apply(Self.transaction(Array(repeating: set, count: 40)))
         #expect(answer.refused?.code == .answerTooLarge)
-        #expect(try shard.stat(node)?.details.description == nil)
+        #expect(try shard.stat(item)?.details.description == nil)
     }
 }

@@ -68,7 +68,7 @@ import Testing
         let discarded = SeeNotices(last: 1, time: history.shard.time)
         let file = try history.shard.file("c")
         history.shard.actor = Actor(user: 8)
-        _ = try history.shard.done(.requestAccess(RequestAccess(node: file)))
+        _ = try history.shard.done(.requestAccess(RequestAccess(item: file)))
         let current = SeeNotices(last: 1, time: history.shard.time)
         history.shard.actor = Actor(user: Shard.owner)
         #expect(try history.shard.refused(.seeNotices(discarded)) == .rewound)

@@ -44,7 +44,7 @@ import Testing
         limits.searchedRowCountMax = 3
         var shard = try Shard(limits: limits)
         for _ in 0..<4 {
-            _ = try shard.done(.make("reporter reports", in: WellKnown.root, .file, .rename))
+            _ = try shard.done(.make("reporter reports", in: WellKnownItem.root, .file, .rename))
         }
         #expect(try Self.names(shard, "rep").count == 4)
     }
@@ -68,10 +68,10 @@ import Testing
         limits.searchedRowCountMax = 3
         var shard = try Shard(limits: limits)
         func make(_ name: String, _ type: String) throws -> UInt64 {
-            var create = CreateNode(
-                parent: .node(WellKnown.root), name: name, kind: .file, onClash: .refuse)
+            var create = CreateItem(
+                parent: .item(WellKnownItem.root), name: name, kind: .file, onClash: .refuse)
             create.type = type
-            return try #require(try shard.done(.create(create)).node)
+            return try #require(try shard.done(.create(create)).item)
         }
         let photo = try make("photo", "image/png")
         _ = try make("film", "video/mp4")
@@ -79,7 +79,7 @@ import Testing
         let query = SearchQuery(type: "image/", countMax: 10)
         guard case .found(let page) = try shard.ask(.search(query)) else { return }
         #expect(page.items.map(\.name) == ["photo"] && page.cursor == nil)
-        _ = try shard.done(.setDetails(SetDetails(node: .node(photo), type: "text/plain")))
+        _ = try shard.done(.setDetails(SetDetails(item: .item(photo), type: "text/plain")))
         #expect(try Self.names(shard, query) == [])
         #expect(try shard.problems() == [])
     }
@@ -106,12 +106,12 @@ import Testing
         _ = try shard.done(.rename(folder, "new"))
         #expect(try Self.names(shard, "old") == [])
         #expect(try Self.names(shard, "new") == ["new"])
-        _ = try shard.done(.trash(TrashNode(node: .node(folder))))
+        _ = try shard.done(.trash(TrashItem(item: .item(folder))))
         #expect(try Self.names(shard, "inside") == [])
-        _ = try shard.done(.restore(RestoreNode(node: .node(folder))))
+        _ = try shard.done(.restore(RestoreItem(item: .item(folder))))
         #expect(try Self.names(shard, "inside") == ["inside"])
         _ = try shard.done(
-            .trash(TrashNode(node: .node(file))), .emptyTrash(EmptyTrash()))
+            .trash(TrashItem(item: .item(file))), .emptyTrash(EmptyTrash()))
         try shard.sweep()
         #expect(try Self.names(shard, "inside") == [])
         #expect(try shard.problems() == [])
@@ -119,13 +119,13 @@ import Testing
 
     @Test func `filters narrow the results`() throws {
         var shard = try Shard()
-        let create = CreateNode(
-            parent: .node(WellKnown.root), name: "a song", kind: .file, onClash: .refuse,
+        let create = CreateItem(
+            parent: .item(WellKnownItem.root), name: "a song", kind: .file, onClash: .refuse,
             modified: 50, type: "audio/ogg",
             content: ContentTests.content(ContentTests.chunk(1)))
-        let song = try #require(try shard.done(.create(create)).node)
+        let song = try #require(try shard.done(.create(create)).item)
         _ = try shard.folder("a folder")
-        _ = try shard.done(.setDetails(SetDetails(node: .node(song), tags: ["Loud"])))
+        _ = try shard.done(.setDetails(SetDetails(item: .item(song), tags: ["Loud"])))
         func isFound(_ change: (inout SearchQuery) -> Void) throws -> Bool {
             var query = SearchQuery(text: "a", countMax: 10)
             change(&query)
@@ -173,7 +173,7 @@ import Testing
         _ = try shard.file("plan b")
         _ = try shard.done(
             .grantAccess(
-                GrantAccess(node: .node(open), principal: AccessTests.ann, role: .viewer)))
+                GrantAccess(item: .item(open), principal: AccessTests.ann, role: .viewer)))
         #expect(try Self.names(shard, "plan").count == 2)
         shard.actor = AccessTests.asAnn
         #expect(try Self.names(shard, "plan") == ["plan a"])
@@ -186,18 +186,18 @@ import Testing
         let file = try shard.file("a")
         _ = try shard.done(
             .grantAccess(
-                GrantAccess(node: .node(file), principal: AccessTests.ann, role: .commenter)))
+                GrantAccess(item: .item(file), principal: AccessTests.ann, role: .commenter)))
         shard.actor = AccessTests.asAnn
-        let first = try shard.done(.putComment(PutComment(node: .node(file), text: "one"))).comment
+        let first = try shard.done(.putComment(PutComment(item: .item(file), text: "one"))).comment
         shard.actor = AccessTests.owner
         let change = DriveOperationAction.putComment(
-            PutComment(node: .node(file), comment: first, text: "two"))
+            PutComment(item: .item(file), comment: first, text: "two"))
         #expect(try shard.refused(change) == .noComment)
         _ = try shard.done(
-            .putComment(PutComment(node: .node(file), replyTo: first, text: "answer")))
+            .putComment(PutComment(item: .item(file), replyTo: first, text: "answer")))
         guard
             case .comments(let answer) = try shard.ask(
-                .comments(CommentsQuery(node: file, countMax: 1)))
+                .comments(CommentsQuery(item: file, countMax: 1)))
         else {
             Issue.record("no comments")
             return
@@ -205,9 +205,9 @@ import Testing
         #expect(answer.comments.map(\.comment.text) == ["one"] && answer.hasMore)
         shard.actor = Actor(user: 21)
         #expect(
-            try shard.refused(.putComment(PutComment(node: .node(file), text: "x"))) == .noNode)
+            try shard.refused(.putComment(PutComment(item: .item(file), text: "x"))) == .noItem)
         shard.actor = AccessTests.owner
-        _ = try shard.done(.trash(TrashNode(node: .node(file))), .emptyTrash(EmptyTrash()))
+        _ = try shard.done(.trash(TrashItem(item: .item(file))), .emptyTrash(EmptyTrash()))
         try shard.sweep()
         #expect(try shard.problems() == [])
     }
@@ -229,7 +229,7 @@ import Testing
         var shard = try Shard()
         for name in ["a", "b", "c"] {
             let file = try shard.file(name)
-            _ = try shard.done(.setStar(SetStar(node: .node(file), isStarred: name != "b")))
+            _ = try shard.done(.setStar(SetStar(item: .item(file), isStarred: name != "b")))
         }
         guard case .found(let page) = try shard.ask(.stars(StarsQuery(countMax: 10))) else {
             Issue.record("no stars")

@@ -14,7 +14,7 @@ struct Shard {
 
     let machine: Drive
     var rows: PendingWrites
-    private var ancestors = Ancestors(byteCountMax: 320 << 10)
+    private var ancestors = AncestorCache(byteCountMax: 320 << 10)
     var time: UInt64 = 1_000 * second
     var actor = Actor(user: owner)
 
@@ -61,7 +61,7 @@ struct Shard {
     mutating func move(to store: any Store) throws {
         try rows.copy(to: store)
         rows = PendingWrites(on: store)
-        ancestors = Ancestors()
+        ancestors = AncestorCache()
     }
 
     mutating func apply(bytes: [UInt8]) throws -> [UInt8] {
@@ -85,12 +85,12 @@ struct Shard {
         return answer.refused?.code
     }
 
-    mutating func folder(_ name: String, in parent: UInt64 = WellKnown.root) throws -> UInt64 {
-        try #require(try done(.make(name, in: parent, .folder)).node)
+    mutating func folder(_ name: String, in parent: UInt64 = WellKnownItem.root) throws -> UInt64 {
+        try #require(try done(.make(name, in: parent, .folder)).item)
     }
 
-    mutating func file(_ name: String, in parent: UInt64 = WellKnown.root) throws -> UInt64 {
-        try #require(try done(.make(name, in: parent)).node)
+    mutating func file(_ name: String, in parent: UInt64 = WellKnownItem.root) throws -> UInt64 {
+        try #require(try done(.make(name, in: parent)).item)
     }
 
     func ask(_ question: DriveQueryQuestion) throws -> DriveQueryAnswerAnswer {
@@ -151,11 +151,11 @@ struct Shard {
         return answer.drive
     }
 
-    func versions(of node: UInt64, countMax: UInt32 = 1_000) throws -> [Version] {
+    func versions(of item: UInt64, countMax: UInt32 = 1_000) throws -> [Version] {
         var versions: [Version] = []
         var before: UInt64?
         while true {
-            let query = VersionsQuery(node: node, before: before, countMax: countMax)
+            let query = VersionsQuery(item: item, before: before, countMax: countMax)
             guard case .versions(let page) = try ask(.versions(query)) else { return versions }
             versions += page.versions
             guard page.hasMore, let last = page.versions.last else { return versions }
@@ -163,18 +163,18 @@ struct Shard {
         }
     }
 
-    func item(_ path: String) throws -> Item? {
+    func info(_ path: String) throws -> ItemInfo? {
         guard case .stat(let answer) = try ask(.stat(StatQuery(path: path))) else { return nil }
-        return answer.item
+        return answer.info
     }
 
-    func stat(_ node: UInt64) throws -> StatAnswer? {
-        guard case .stat(let answer) = try ask(.stat(StatQuery(node: node))) else { return nil }
+    func stat(_ item: UInt64) throws -> StatAnswer? {
+        guard case .stat(let answer) = try ask(.stat(StatQuery(item: item))) else { return nil }
         return answer
     }
 
     func names(
-        in folder: UInt64 = WellKnown.root, by order: ListOrder = .name,
+        in folder: UInt64 = WellKnownItem.root, by order: ListOrder = .name,
         isDescending: Bool = false, countMax: UInt32 = 1_000
     ) throws -> [String] {
         try items(in: folder, by: order, isDescending: isDescending, countMax: countMax)
@@ -184,8 +184,8 @@ struct Shard {
     /// The items from all pages of a folder.
     func items(
         in folder: UInt64, by order: ListOrder, isDescending: Bool, countMax: UInt32
-    ) throws -> [Item] {
-        var items: [Item] = []
+    ) throws -> [ItemInfo] {
+        var items: [ItemInfo] = []
         var cursor: [UInt8]?
         repeat {
             let query = ListQuery(
@@ -213,28 +213,28 @@ struct Shard {
 
 extension DriveOperationAction {
     static func make(
-        _ name: String, in parent: UInt64 = WellKnown.root, _ kind: NodeKind = .file,
+        _ name: String, in parent: UInt64 = WellKnownItem.root, _ kind: ItemKind = .file,
         _ onClash: OnClash = .refuse
     ) -> DriveOperationAction {
-        .create(CreateNode(parent: .node(parent), name: name, kind: kind, onClash: onClash))
+        .create(CreateItem(parent: .item(parent), name: name, kind: kind, onClash: onClash))
     }
 
     static func rename(
-        _ node: UInt64, _ name: String, _ onClash: OnClash = .refuse
+        _ item: UInt64, _ name: String, _ onClash: OnClash = .refuse
     ) -> DriveOperationAction {
-        .move(MoveNode(node: .node(node), name: name, onClash: onClash))
+        .move(MoveItem(item: .item(item), name: name, onClash: onClash))
     }
 
     static func move(
-        _ node: UInt64, to parent: UInt64, _ onClash: OnClash = .refuse
+        _ item: UInt64, to parent: UInt64, _ onClash: OnClash = .refuse
     ) -> DriveOperationAction {
-        .move(MoveNode(node: .node(node), parent: .node(parent), onClash: onClash))
+        .move(MoveItem(item: .item(item), parent: .item(parent), onClash: onClash))
     }
 
     static func copy(
-        _ node: UInt64, to parent: UInt64, _ name: String? = nil, _ onClash: OnClash = .refuse
+        _ item: UInt64, to parent: UInt64, _ name: String? = nil, _ onClash: OnClash = .refuse
     ) -> DriveOperationAction {
         .copy(
-            CopyNode(node: .node(node), parent: .node(parent), name: name, onClash: onClash))
+            CopyItem(item: .item(item), parent: .item(parent), name: name, onClash: onClash))
     }
 }

@@ -9,9 +9,9 @@ import Testing
         var shard = try Shard()
         let photos = try shard.folder("Photos")
         let file = try shard.file("a.jpg", in: photos)
-        #expect(try shard.item("Photos/a.jpg")?.entry.node == file)
-        #expect(try shard.item("/Photos//a.jpg/")?.entry.node == file)
-        #expect(try shard.item("photos/a.jpg") == nil)
+        #expect(try shard.info("Photos/a.jpg")?.entry.item == file)
+        #expect(try shard.info("/Photos//a.jpg/")?.entry.item == file)
+        #expect(try shard.info("photos/a.jpg") == nil)
         #expect(try shard.names() == ["Photos"])
         #expect(try shard.names(in: photos) == ["a.jpg"])
         #expect(try shard.problems() == [])
@@ -20,7 +20,7 @@ import Testing
     @Test func `composed and decomposed accents give the same name`() throws {
         var shard = try Shard()
         let file = try shard.file("e\u{301}te\u{301}.txt")
-        let name = try #require(try shard.item("\u{e9}t\u{e9}.txt")?.name)
+        let name = try #require(try shard.info("\u{e9}t\u{e9}.txt")?.name)
         #expect(Array(name.utf8) == Array("\u{e9}t\u{e9}.txt".utf8))
         #expect(try shard.refused(.make("\u{e9}t\u{e9}.txt")) == .nameTaken)
         #expect(try shard.done(.rename(file, "Été.txt")).name == "Été.txt")
@@ -48,7 +48,7 @@ import Testing
         var shard = try Shard()
         for name in [String(repeating: "x", count: 255), "...", " ", "a\nb", "~", "-rf *", "👩‍👩‍👧"] {
             let file = try shard.file(name)
-            #expect(try shard.item(name)?.entry.node == file)
+            #expect(try shard.info(name)?.entry.item == file)
         }
         #expect(try shard.problems() == [])
     }
@@ -76,8 +76,8 @@ import Testing
         _ = try shard.done(.move(from, to: to))
         let after = try shard.rows.pairs()
         #expect(Set(after.map(\.key)).symmetricDifference(before.map(\.key)).count <= 3)
-        #expect(try shard.item("to/from/99") != nil)
-        #expect(try shard.item("from") == nil)
+        #expect(try shard.info("to/from/99") != nil)
+        #expect(try shard.info("from") == nil)
         #expect(try shard.problems() == [])
     }
 
@@ -89,8 +89,8 @@ import Testing
         #expect(try shard.refused(.move(a, to: c)) == .cycle)
         #expect(try shard.refused(.move(a, to: a)) == .cycle)
         #expect(try shard.refused(.copy(a, to: c)) == .cycle)
-        #expect(try shard.refused(.move(WellKnown.root, to: a)) == .root)
-        #expect(try shard.refused(.rename(WellKnown.trash, "x")) == .root)
+        #expect(try shard.refused(.move(WellKnownItem.root, to: a)) == .root)
+        #expect(try shard.refused(.rename(WellKnownItem.trash, "x")) == .root)
     }
 
     @Test func `an emptied folder has the height of a new one`() throws {
@@ -99,8 +99,8 @@ import Testing
         var shard = try Shard(limits: limits)
         let (a, b) = (try shard.folder("a"), try shard.folder("b"))
         for _ in 0..<limits.depthMax {
-            _ = try shard.done(.move(a, to: b), .move(a, to: WellKnown.root))
-            _ = try shard.done(.move(b, to: a), .move(b, to: WellKnown.root))
+            _ = try shard.done(.move(a, to: b), .move(a, to: WellKnownItem.root))
+            _ = try shard.done(.move(b, to: a), .move(b, to: WellKnownItem.root))
         }
         #expect(try shard.problems() == [])
     }
@@ -110,7 +110,7 @@ import Testing
         let file = try shard.file("a")
         let before = try shard.rows.pairs()
         _ = try shard.done(.rename(file, "a"))
-        _ = try shard.done(.move(file, to: WellKnown.root))
+        _ = try shard.done(.move(file, to: WellKnownItem.root))
         #expect(try shard.rows.pairs() == before)
     }
 
@@ -119,9 +119,9 @@ import Testing
         let a = try shard.folder("a")
         let b = try shard.folder("b", in: a)
         _ = try shard.file("c", in: b)
-        let copied = try shard.done(.copy(a, to: WellKnown.root, "copy"))
+        let copied = try shard.done(.copy(a, to: WellKnownItem.root, "copy"))
         _ = try shard.done(.rename(b, "renamed"))
-        #expect(try shard.item("copy/b/c") != nil)
+        #expect(try shard.info("copy/b/c") != nil)
         #expect(copied.name == "copy")
         #expect(try shard.problems() == [])
     }
@@ -130,9 +130,9 @@ import Testing
         var shard = try Shard()
         _ = try shard.done(
             .make("a", .folder),
-            .create(CreateNode(parent: .made(0), name: "b", kind: .folder, onClash: .refuse)),
-            .create(CreateNode(parent: .made(1), name: "c", kind: .file, onClash: .refuse)))
-        #expect(try shard.item("a/b/c") != nil)
+            .create(CreateItem(parent: .made(0), name: "b", kind: .folder, onClash: .refuse)),
+            .create(CreateItem(parent: .made(1), name: "c", kind: .file, onClash: .refuse)))
+        #expect(try shard.info("a/b/c") != nil)
     }
 
     @Test func `one refusal undoes the whole transaction, and says which operation`() throws {
@@ -149,14 +149,14 @@ import Testing
     @Test func `a transaction based on an outdated revision is refused`() throws {
         var shard = try Shard()
         let made = try shard.done(.make("a"))
-        let number = try #require(made.node)
+        let number = try #require(made.item)
         _ = try shard.done(.rename(number, "b"))
         var rename = DriveOperation(action: .rename(number, "c"))
-        rename.expectations = [Expectation(node: .node(number), revision: made.revision)]
+        rename.expectations = [Expectation(item: .item(number), revision: made.revision)]
         let transaction = DriveTransaction(
             drive: Shard.drive, actor: shard.actor, operations: [rename])
         #expect(try shard.apply(transaction).refused?.code == .changed)
-        rename.expectations[0].revision = try shard.stat(number)?.item.entry.revision
+        rename.expectations[0].revision = try shard.stat(number)?.info.entry.revision
         let again = DriveTransaction(drive: Shard.drive, actor: shard.actor, operations: [rename])
         #expect(try shard.apply(again).refused == nil)
     }
@@ -165,9 +165,9 @@ import Testing
         var shard = try Shard()
         let file = try shard.file("a")
         shard.actor = Actor(user: 8)
-        #expect(try shard.item("a") == nil)
-        #expect(try shard.refused(.rename(file, "b")) == .noNode)
-        #expect(try shard.refused(.make("b")) == .noNode)
+        #expect(try shard.info("a") == nil)
+        #expect(try shard.refused(.rename(file, "b")) == .noItem)
+        #expect(try shard.refused(.make("b")) == .noItem)
     }
 
     // MARK: Details
@@ -178,13 +178,13 @@ import Testing
         _ = try shard.done(
             .setDetails(
                 SetDetails(
-                    node: .node(file), description: "about",
+                    item: .item(file), description: "about",
                     properties: [Property(name: "k", value: "1"), Property(name: "j", value: "2")],
                     tags: ["Blue", "red"], type: "text/plain")))
         _ = try shard.done(
             .setDetails(
                 SetDetails(
-                    node: .node(file), properties: [Property(name: "k", value: "3")],
+                    item: .item(file), properties: [Property(name: "k", value: "3")],
                     propertiesRemoved: ["j"], tags: ["blue"], tagsRemoved: ["RED"])))
         let answer = try #require(try shard.stat(file))
         #expect(
@@ -192,16 +192,16 @@ import Testing
                 == DetailsRow(
                     description: "about", properties: [Property(name: "k", value: "3")],
                     tags: ["blue"]))
-        #expect(answer.item.entry.type == "text/plain")
+        #expect(answer.info.entry.type == "text/plain")
         #expect(try shard.problems() == [])
     }
 
     @Test func `stars are private to each user`() throws {
         var shard = try Shard()
         let file = try shard.file("a")
-        _ = try shard.done(.setStar(SetStar(node: .node(file), isStarred: true)))
+        _ = try shard.done(.setStar(SetStar(item: .item(file), isStarred: true)))
         #expect(try shard.stat(file)?.isStarred == true)
-        _ = try shard.done(.setStar(SetStar(node: .node(file), isStarred: false)))
+        _ = try shard.done(.setStar(SetStar(item: .item(file), isStarred: false)))
         #expect(try shard.stat(file)?.isStarred == false)
         #expect(try shard.problems() == [])
     }
@@ -212,7 +212,7 @@ import Testing
         var limits = Limits()
         limits.depthMax = 3
         limits.childCountMax = 4
-        limits.nodeCountMax = 8
+        limits.itemCountMax = 8
         limits.copiedCountMax = 2
         limits.propertyCountMax = 1
         limits.changedRowCountMax = 20
@@ -223,10 +223,10 @@ import Testing
         #expect(try shard.refused(.make("d", in: c)) == .tooDeep)
         let e = try shard.folder("e")
         #expect(try shard.refused(.move(a, to: e)) == .tooDeep)
-        #expect(try shard.refused(.copy(a, to: WellKnown.root, "f")) == .copyTooLarge)
+        #expect(try shard.refused(.copy(a, to: WellKnownItem.root, "f")) == .copyTooLarge)
         let pair = [Property(name: "a", value: ""), Property(name: "b", value: "")]
         #expect(
-            try shard.refused(.setDetails(SetDetails(node: .node(a), properties: pair)))
+            try shard.refused(.setDetails(SetDetails(item: .item(a), properties: pair)))
                 == .detailsTooLarge)
         _ = try shard.done(.make("g"), .make("h"))
         #expect(try shard.refused(.make("i")) == .folderFull)
@@ -245,10 +245,10 @@ import Testing
         var shard = try Shard(limits: limits)
         for number in 0..<10 {
             let file = try shard.file("\(number)")
-            _ = try shard.done(.trash(TrashNode(node: .node(file))))
+            _ = try shard.done(.trash(TrashItem(item: .item(file))))
         }
         for order in [ListOrder.name, .size, .time, .type] {
-            let names = try shard.names(in: WellKnown.trash, by: order, countMax: 4)
+            let names = try shard.names(in: WellKnownItem.trash, by: order, countMax: 4)
             #expect(Set(names).count == 10 && names.count == 10)
         }
         #expect(try shard.problems() == [])
@@ -265,8 +265,8 @@ import Testing
         limits.unorderedCountMax = isOrdered ? 3 : 1_000
         var shard = try Shard(limits: limits)
         for number in 0..<25 {
-            let create = CreateNode(
-                parent: .node(WellKnown.root), name: "n\(number * 7 % 25)", kind: .file,
+            let create = CreateItem(
+                parent: .item(WellKnownItem.root), name: "n\(number * 7 % 25)", kind: .file,
                 onClash: .refuse, modified: UInt64(number * 11 % 25),
                 type: number % 3 == 0 ? nil : "t/\(number % 3)")
             _ = try shard.done(.create(create))
@@ -280,7 +280,7 @@ import Testing
                     == Array(all.reversed()))
         }
         let times = try shard.items(
-            in: WellKnown.root, by: .time, isDescending: false, countMax: 6)
+            in: WellKnownItem.root, by: .time, isDescending: false, countMax: 6)
         #expect(times.map(\.entry.modified) == (0..<25).map { UInt64($0) })
         #expect(try shard.problems() == [])
     }
@@ -290,10 +290,10 @@ import Testing
         var shard = try Shard()
         for name in ["a", "b", "c", "d", "e"] { _ = try shard.file(name) }
         let all = try shard.items(
-            in: WellKnown.root, by: order, isDescending: isDescending, countMax: 5)
+            in: WellKnownItem.root, by: order, isDescending: isDescending, countMax: 5)
         for count in [0, 1, 3, 4, 5, UInt32.max] {
             let query = ListQuery(
-                folder: WellKnown.root, order: order, isDescending: isDescending, countMax: 2,
+                folder: WellKnownItem.root, order: order, isDescending: isDescending, countMax: 2,
                 skippedCount: count)
             guard case .list(let page) = try shard.ask(.list(query)) else {
                 Issue.record("no list")
@@ -308,12 +308,12 @@ import Testing
         var shard = try Shard()
         for name in ["a", "b", "d", "e"] { _ = try shard.file(name) }
         let query = ListQuery(
-            folder: WellKnown.root, order: .name, isDescending: false, countMax: 2)
+            folder: WellKnownItem.root, order: .name, isDescending: false, countMax: 2)
         guard case .list(let page) = try shard.ask(.list(query)) else {
             Issue.record("no list")
             return
         }
-        let b = try #require(try shard.item("b")).entry.node
+        let b = try #require(try shard.info("b")).entry.item
         _ = try shard.done(.rename(b, "z"), .make("c"), .make("aa"))
         var next = query
         next.cursor = page.cursor
@@ -335,7 +335,7 @@ import Testing
         let changes = try shard.changes()
         #expect(changes.map(\.sequence) == [1, 2, 3])
         #expect(changes.map(\.change.kind) == [.created, .created, .moved])
-        #expect(changes[2].change.parentBefore == WellKnown.root)
+        #expect(changes[2].change.parentBefore == WellKnownItem.root)
         #expect(changes[2].change.parent == folder)
         #expect(changes.allSatisfy { $0.change.device == 5 && $0.change.user == Shard.owner })
     }
@@ -361,10 +361,10 @@ import Testing
 
 extension DriveOperationAction {
     fileprivate static func make(_ name: String, _ onClash: OnClash) -> DriveOperationAction {
-        make(name, in: WellKnown.root, .file, onClash)
+        make(name, in: WellKnownItem.root, .file, onClash)
     }
 
-    fileprivate static func make(_ name: String, _ kind: NodeKind) -> DriveOperationAction {
-        make(name, in: WellKnown.root, kind)
+    fileprivate static func make(_ name: String, _ kind: ItemKind) -> DriveOperationAction {
+        make(name, in: WellKnownItem.root, kind)
     }
 }

@@ -11,32 +11,32 @@ import Testing
 
     private static func unchanged(_ result: DriveResult) -> FileCondition {
         let tag = FileTag(
-            node: result.node ?? 0, version: result.version ?? 0, saved: result.written?.saved ?? 0)
+            item: result.item ?? 0, version: result.version ?? 0, saved: result.written?.saved ?? 0)
         return FileCondition(isNegated: false, isAny: false, tags: [tag])
     }
 
     private static func write(
-        _ name: String, in folder: UInt64 = WellKnown.root, _ conditions: FileCondition...,
+        _ name: String, in folder: UInt64 = WellKnownItem.root, _ conditions: FileCondition...,
         chunk: UInt8 = 1
     ) -> DriveOperationAction {
         var content = ContentTests.content(ContentTests.chunk(chunk))
         content.checksum = FixedBytes { _ in chunk }
         return .write(
-            WriteFile(node: .node(folder), name: name, content: content, conditions: conditions))
+            WriteFile(item: .item(folder), name: name, content: content, conditions: conditions))
     }
 
     @Test func `permission bits survive saves and copies, and never include setuid`() throws {
         var shard = try Shard()
         let content = ContentTests.content(ContentTests.chunk(1))
         let write = WriteFile(
-            node: .node(WellKnown.root), name: "a", content: content, mode: 0o6755)
-        let file = NodeReference.node(try shard.done(.write(write)).node ?? 0)
+            item: .item(WellKnownItem.root), name: "a", content: content, mode: 0o6755)
+        let file = ItemReference.item(try shard.done(.write(write)).item ?? 0)
         #expect(try shard.done(Self.write("a", chunk: 2)).written?.mode == 0o755)
         _ = try shard.done(
-            .copy(CopyNode(node: file, parent: .node(WellKnown.root), name: "b", onClash: .refuse)))
-        _ = try shard.done(.setDetails(SetDetails(node: file, mode: 0o600)))
-        #expect(try shard.item("a")?.entry.mode == 0o600)
-        #expect(try shard.item("b")?.entry.mode == 0o755)
+            .copy(CopyItem(item: file, parent: .item(WellKnownItem.root), name: "b", onClash: .refuse)))
+        _ = try shard.done(.setDetails(SetDetails(item: file, mode: 0o600)))
+        #expect(try shard.info("a")?.entry.mode == 0o600)
+        #expect(try shard.info("b")?.entry.mode == 0o755)
     }
 
     @Test func `a write by name replaces only the version that it expects`() throws {
@@ -45,9 +45,9 @@ import Testing
         let first = try shard.done(Self.write("a", Self.absent))
         #expect(try shard.refused(Self.write("a", Self.absent)) == .changed)
         let second = try shard.done(Self.write("a", Self.unchanged(first), chunk: 2))
-        #expect(second.node == first.node && second.written?.checksum?[0] == 2)
+        #expect(second.item == first.item && second.written?.checksum?[0] == 2)
         #expect(try shard.refused(Self.write("a", Self.unchanged(first))) == .changed)
-        _ = try shard.done(.trash(TrashNode(node: .node(second.node ?? 0))))
+        _ = try shard.done(.trash(TrashItem(item: .item(second.item ?? 0))))
         #expect(try shard.refused(Self.write("a", Self.unchanged(second))) == .changed)
         for _ in 0..<2 { _ = try shard.done(Self.write("a")) }
         #expect(try shard.refused(Self.write("a", Self.unchanged(second))) == .changed)
@@ -80,7 +80,7 @@ import Testing
         var foreign = transaction
         foreign.actor = Actor(user: 99)
         let before = try shard.rows.pairs()
-        #expect(try shard.apply(foreign).results.allSatisfy { $0.refused?.code == .noNode })
+        #expect(try shard.apply(foreign).results.allSatisfy { $0.refused?.code == .noItem })
         let isUnchanged = try shard.rows.pairs() == before
         #expect(isUnchanged)
     }

@@ -7,7 +7,7 @@ class Client {
     let descriptor: Int32
     private var unread: [UInt8] = []
 
-    struct Gone: Error {
+    struct ConnectionClosed: Error {
         let reason: String
     }
 
@@ -43,7 +43,7 @@ class Client {
                 unsafe connect(descriptor, address, socklen_t(MemoryLayout<sockaddr_in>.size))
             }
         }
-        guard code == 0 else { throw Gone(reason: "connect: \(errno)") }
+        guard code == 0 else { throw ConnectionClosed(reason: "connect: \(errno)") }
     }
 
     deinit { close(descriptor) }
@@ -62,7 +62,7 @@ class Client {
             let count = unsafe bytes.withUnsafeBytes {
                 unsafe transmit(.init(rebasing: $0[sent...]))
             }
-            guard count > 0 else { throw Gone(reason: "send: \(errno)") }
+            guard count > 0 else { throw ConnectionClosed(reason: "send: \(errno)") }
             sent += count
         }
     }
@@ -90,14 +90,14 @@ class Client {
         }
         var buffer = [UInt8](repeating: 0, count: 64 << 10)
         let count = unsafe buffer.withUnsafeMutableBytes { unsafe take($0) }
-        if count < 0 { throw Gone(reason: "receive: \(errno)") }
+        if count < 0 { throw ConnectionClosed(reason: "receive: \(errno)") }
         return Array(buffer[..<count])
     }
 
     func receive(count: Int) throws -> [UInt8] {
         while unread.count < count {
             let more = try receiveMore()
-            guard !more.isEmpty else { throw Gone(reason: "end after \(unread.count) bytes") }
+            guard !more.isEmpty else { throw ConnectionClosed(reason: "end after \(unread.count) bytes") }
         }
         defer { unread.removeFirst(count) }
         return Array(unread[..<count])
@@ -125,14 +125,14 @@ class Client {
                 unread.removeSubrange(...end)
                 return String(decoding: line, as: UTF8.self)
             }
-            guard try !receiveMore().isEmpty else { throw Gone(reason: "end within a header") }
+            guard try !receiveMore().isEmpty else { throw ConnectionClosed(reason: "end within a header") }
         }
     }
 
     func head() throws -> Answer {
         let words = try line().split(separator: " ")
         guard words.count >= 2, let status = Int(words[1]) else {
-            throw Gone(reason: "not an answer: \(words)")
+            throw ConnectionClosed(reason: "not an answer: \(words)")
         }
         var fields: [(name: String, value: String)] = []
         while true {
@@ -157,7 +157,7 @@ class Client {
                 }
                 _ = try line()
             }
-        } catch is Gone {
+        } catch is ConnectionClosed {
             answer.isComplete = false
         }
         return answer

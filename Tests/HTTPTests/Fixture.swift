@@ -68,7 +68,7 @@ final class Events: Sendable {
 
 /// Runs blocking code, such as the client, on a dedicated thread. The shared pool has one thread
 /// per core, so two blocked tests would stall all others.
-enum OwnThread {
+enum DedicatedThread {
     static func run(_ body: @concurrent () async throws -> Void) async throws {
         let thread = try EventLoop(name: "client", mayBlock: true, isPreferred: true)
         defer { thread.stop() }
@@ -91,7 +91,7 @@ func withServer(
         at: Endpoint(host: "127.0.0.1", port: 0), settings: settings, handler: handler, on: loop
     ) { events.add($0) }
     do {
-        try await OwnThread.run { try await body(server, events) }
+        try await DedicatedThread.run { try await body(server, events) }
     } catch {
         await server.stop(within: .zero)
         throw error

@@ -83,7 +83,7 @@ import World
     }
 
     /// These timeouts expire quickly, but are long enough for a client that other tests delay.
-    private static let hasty = ServerSettings.changed {
+    private static let shortTimeouts = ServerSettings.changed {
         $0.rateGrace = .milliseconds(300)
         $0.byteRateMin = 10_000
     }
@@ -131,7 +131,7 @@ import World
         async throws
     {
         try await withServer(
-            Self.hasty,
+            Self.shortTimeouts,
             respond: { request in
                 do {
                     return .text("\(try await request.readAll(byteCountMax: 1 << 20).count)")
@@ -170,7 +170,7 @@ import World
     {
         let ended = AsyncStream<ConnectionError?>.makeStream()
         try await withServer(
-            Self.hasty,
+            Self.shortTimeouts,
             respond: { _ in
                 .stream { writer in
                     do {
@@ -194,7 +194,7 @@ import World
 
     @Test func `a slow handler is not mistaken for a slow client`() async throws {
         try await withServer(
-            Self.hasty,
+            Self.shortTimeouts,
             respond: { request in
                 try await Task.sleep(for: .milliseconds(400))
                 _ = try await request.readAll(byteCountMax: 10)
@@ -270,7 +270,7 @@ import World
             for await _ in started.stream { break }
             let stopping = Task.detached { await server.stop(within: .seconds(60)) }
             #expect(idle.receiveUntilEnd().isEmpty)
-            #expect(throws: Client.Gone.self) { try Client(to: server.endpoint) }
+            #expect(throws: Client.ConnectionClosed.self) { try Client(to: server.endpoint) }
             gate.continuation.yield()
             let answer = try busy.answer()
             #expect(answer.text == "done")

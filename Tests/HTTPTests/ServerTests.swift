@@ -161,7 +161,7 @@ import World
         let response: Response
     }
 
-    struct Oops: Error {}
+    struct HandlerError: Error {}
 
     @Test(arguments: [false, true])
     func `a thrown error becomes a 500 and is reported, and the connection stays open`(
@@ -171,11 +171,11 @@ import World
             answer: { request in
                 if isLate { return nil }
                 if request.target.path == "/ok" { return .text("ok") }
-                throw Oops()
+                throw HandlerError()
             },
             respond: { request in
                 if request.target.path == "/ok" { return .text("ok") }
-                throw Oops()
+                throw HandlerError()
             }
         ) { server, events in
             let client = try Client(to: server.endpoint)
@@ -254,7 +254,7 @@ import World
                 at: Endpoint(host: "127.0.0.1", port: 0), handler: handler, on: loop)
             freedServer = server
             freedHandler = handler
-            try await OwnThread.run {
+            try await DedicatedThread.run {
                 let client = try Client(to: server.endpoint)
                 #expect(try client.ask("PUT", "/", body: "abc").body == [1, 2, 3])
                 let half = try Client(to: server.endpoint)

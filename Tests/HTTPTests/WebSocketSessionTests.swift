@@ -36,11 +36,11 @@ import Testing
 
     @Test func `text and binary messages arrive, and nothing is kept between them`() {
         let peer = Peer()
-        #expect(peer.session.isAtRest)
+        #expect(peer.session.isIdle)
         #expect(peer.feed(frame(1, "häl".utf8)) == [])
         #expect(peer.feed(frame(2, [1, 2, 3])) == [])
         #expect(peer.received == ["häl", "[1, 2, 3]"])
-        #expect(peer.session.isAtRest)
+        #expect(peer.session.isIdle)
     }
 
     @Test(arguments: [0, 1, 125, 126, 65535, 65536, 200_000])
@@ -51,7 +51,7 @@ import Testing
             for start in stride(from: 0, to: bytes.count, by: step) {
                 let end = min(start + step, bytes.count)
                 #expect(peer.feed(Array(bytes[start..<end])) == [])
-                #expect(peer.session.isAtRest == (end == bytes.count))
+                #expect(peer.session.isIdle == (end == bytes.count))
             }
             #expect(peer.received == ["\(pattern(count))"])
         }
@@ -60,12 +60,12 @@ import Testing
     @Test func `fragments make one message, with a ping between them answered at once`() {
         let peer = Peer()
         #expect(peer.feed(frame(1, "a".utf8, isFinal: false)) == [])
-        #expect(!peer.session.isAtRest)
+        #expect(!peer.session.isIdle)
         #expect(peer.feed(frame(9, "!".utf8)) == [0x8A, 1, UInt8(ascii: "!")])
         #expect(peer.feed(frame(0, "b".utf8, isFinal: false)) == [])
         #expect(peer.feed(frame(0, [])) == [])
         #expect(peer.received == ["ab"])
-        #expect(peer.session.isAtRest)
+        #expect(peer.session.isIdle)
     }
 
     @Test func `messages are sent unmasked, and pings too`() {
@@ -74,7 +74,7 @@ import Testing
         #expect(peer.session.ping())
         // Control frames go first.
         #expect(peer.output() == [0x89, 0, 0x81, 2] + Array("hi".utf8))
-        #expect(peer.session.isAtRest)
+        #expect(peer.session.isIdle)
         let long = pattern(200_000)
         #expect(unsafe peer.session.send(long.span.bytes))
         #expect(peer.session.byteCountUnsent > 200_000)
@@ -82,7 +82,7 @@ import Testing
         #expect(peer.session.output.count <= WebSocketSession.byteCountOutputMax)
         #expect(peer.output() == [0x82, 127, 0, 0, 0, 0, 0, 3, 0x0D, 0x40] + long)
         #expect(peer.session.byteCountUnsent == 0)
-        #expect(peer.session.isAtRest)
+        #expect(peer.session.isIdle)
     }
 
     /// The expected close code is 1002, unless the case says otherwise.

@@ -67,7 +67,7 @@ import Testing
         ("INFO  jepsen.util - 0\t:invoke\t:jump\t4", "line 1: no operation jump is known"),
         ("{:process 0, :type :invoke}", "line 1: a field is missing"),
     ]) func `says which line it can't read`(_ text: String, _ flaw: String) {
-        let error = #expect(throws: HistoryFile.Flaw.self) { try HistoryFile(text) }
+        let error = #expect(throws: HistoryFile.ParseError.self) { try HistoryFile(text) }
         #expect(error?.description == flaw)
     }
 

@@ -54,7 +54,7 @@ import World
                 continue
             }
             try readAll(journal, group, fixture, note)
-            guard group.isVouched else {
+            guard group.isTrusted else {
                 outcome = .notVouched
                 continue
             }
@@ -73,7 +73,7 @@ import World
             }
         }
         for group in recovery.groups where fixture.model.groups[group.hardState.group] == nil {
-            #expect(!group.isVouched, "\(note): a removed group is back")
+            #expect(!group.isTrusted, "\(note): a removed group is back")
         }
         return outcome
     }
@@ -205,7 +205,7 @@ import World
         disk.change(name) { $0[6 * 4096 + 40] ^= 1 }
         let (reopened, recovery) = try open(disk)
         let group = try #require(recovery.groups.first)
-        #expect(group.isVouched)
+        #expect(group.isTrusted)
         let lost = try #require(group.lost.first)
         #expect(group.lost.count == 1 && lost.count == 1)
         let entry = history.model[1].entries[Int(lost.index) - 1]
@@ -261,7 +261,7 @@ import World
         #expect(read.lost == TermRun(index: 2, term: 1))
         let lost = try #require(journal.state(of: 1)?.lost.first)
         #expect(lost.index == 2 && lost.count == 1 && lost.term == 1)
-        #expect(journal.statistics.rottenCount == 1)
+        #expect(journal.statistics.corruptEntryCount == 1)
     }
 
     @Test func `scrubbing finds exactly the corrupt entries`() throws {
@@ -273,7 +273,7 @@ import World
             try journal.write([history.append(1, at: index)])
             index += 1
         }
-        func wholePass() throws -> [RottenEntry] {
+        func wholePass() throws -> [CorruptEntry] {
             // Scrub each older segment in small steps, and the first segment twice.
             try (0..<64).flatMap { _ in try journal.scrub(byteCountMax: 1000) }
         }
@@ -281,7 +281,7 @@ import World
         // Damage the second batch's payload, after the header, checkpoint, seal and first batch.
         let name = try #require(disk.segmentNames.first)
         disk.change(name) { $0[4 * 4096 + 40] ^= 1 }
-        #expect(try wholePass() == [RottenEntry(group: 1, index: 2)])
+        #expect(try wholePass() == [CorruptEntry(group: 1, index: 2)])
         #expect(journal.state(of: 1)?.lost.map(\.index) == [2])
         // The newest segment isn't scrubbed.
         disk.change(try #require(disk.segmentNames.last)) { $0[3 * 4096 + 40] ^= 1 }
@@ -296,9 +296,9 @@ import World
         let last = journal.sequenceLast
         try journal.disown(through: last + 100)
         #expect(journal.sequenceLast > last + 100)
-        #expect(journal.state(of: 1)?.isVouched == false)
+        #expect(journal.state(of: 1)?.isTrusted == false)
         let (again, recovery) = try open(disk.crashed { false })
-        #expect(recovery.groups.map(\.isVouched) == [false])
+        #expect(recovery.groups.map(\.isTrusted) == [false])
         #expect(recovery.sequenceLast == journal.sequenceLast)
         #expect(again.state(of: 1)?.lastIndex == 3)
     }
@@ -337,22 +337,22 @@ import World
         }
         let (journal, recovery) = try open(disk)
         let group = try #require(recovery.groups.first)
-        #expect(!recovery.groups.contains { $0.isVouched })
+        #expect(!recovery.groups.contains { $0.isTrusted })
         var state = group.hardState
         state.term += 1
         let batch = Batch()
         try batch.set(state)
         try journal.write(batch)
-        #expect(journal.state(of: state.group)?.isVouched == false)
+        #expect(journal.state(of: state.group)?.isTrusted == false)
         state.incarnation += 1
         try batch.reset(group: state.group, index: 100, term: state.term)
         try batch.set(state)
         try journal.write(batch)
         let (_, after) = try open(disk.crashed { false })
         let again = try #require(after.groups.first { $0.hardState.group == state.group })
-        #expect(again.isVouched && again.hardState == state && again.baseIndex == 100)
+        #expect(again.isTrusted && again.hardState == state && again.baseIndex == 100)
         #expect(
-            after.groups.filter { $0.hardState.group != state.group }.allSatisfy { !$0.isVouched })
+            after.groups.filter { $0.hardState.group != state.group }.allSatisfy { !$0.isTrusted })
     }
 
     @Test func `a crash during recovery does not hide the damage`() throws {
@@ -374,7 +374,7 @@ import World
                 for isKept in [false, true] {
                     let (_, recovery) = try open(disk.crashed { isKept })
                     #expect(
-                        recovery.groups.allSatisfy { !$0.isVouched },
+                        recovery.groups.allSatisfy { !$0.isTrusted },
                         "block \(block), operation \(operation)")
                 }
                 operation += 1
@@ -414,7 +414,7 @@ import World
             let disk = fixture.disk.copy()
             disk.remove(file: name)
             let (_, recovery) = try open(disk.copy())
-            #expect(recovery.groups.allSatisfy { $0.isVouched })
+            #expect(recovery.groups.allSatisfy { $0.isTrusted })
             if name != names.first {
                 #expect(
                     recovery.findings.contains {

@@ -237,7 +237,7 @@ extension Journal {
                         Model.Entry(term: entry.term, kind: entry.kind, payload: entry.payload))
                 }
             }
-            guard group.isVouched, group.lost.isEmpty else { return nil }
+            guard group.isTrusted, group.lost.isEmpty else { return nil }
             model.groups[group.hardState.group] = found
         }
         return model

@@ -269,7 +269,7 @@ import World
             }
         }
         guard case .checkpointFull(_, let max) = error, max > 8192 else { throw error }
-        #expect(error.isOfRoom)
+        #expect(error.isOutOfSpace)
         try journal.write(groups.map { state($0, term: term, byteCount: 60) })
         try journal.write(groups.map { .release(group: $0, below: term - 1) })
         try journal.write(groups.map { entry($0, term, byteCount: 1, term: term) })

@@ -35,9 +35,9 @@ import Testing
     @Test func `a flush that completes after the power cut has no effect`() throws {
         final class Box: Sendable { let time = Atomic<UInt64>(0) }
         let box = Box()
-        var conditions = MemoryDevice.Conditions()
+        var conditions = MemoryDevice.SimulationHooks()
         conditions.time = { box.time.load(ordering: .relaxed) }
-        conditions.pastTime = { 0 }
+        conditions.earliestPowerCutTime = { 0 }
         conditions.flush = { () throws(StoreError) in
             _ = box.time.add(100, ordering: .relaxed)
         }
@@ -56,7 +56,7 @@ import Testing
     }
 
     @Test func `a refused write changes nothing`() throws {
-        var conditions = MemoryDevice.Conditions()
+        var conditions = MemoryDevice.SimulationHooks()
         conditions.write = { () throws(StoreError) in throw StoreError(.full, "no space") }
         let store = MemoryStore(on: MemoryDevice(conditions))
         #expect(throws: StoreError(.full, "no space")) { try Self.put(1, in: store) }

@@ -21,12 +21,12 @@ import World
         ) throws {
             var credentials = try cluster.credentials("\(number)")
             credentials.chain += credentials.authority
-            let network = LinkNetwork(
+            let network = FramedNetwork(
                 over: SystemStreams(tls: try TLS(forClients: credentials)))
             let counter = Counter()
             listener = try network.listen(
-                at: Endpoint(host: "127.0.0.1", port: 0), settings: LinkSettings(), on: loop,
-                accept: { _ in Door(number, refusal, counter) }, refused: { _, _ in })
+                at: Endpoint(host: "127.0.0.1", port: 0), settings: ConnectionSettings(), on: loop,
+                accept: { _ in FakeNodeHandler(number, refusal, counter) }, refused: { _, _ in })
             endpoint = listener.endpoint
             self.counter = counter
         }
@@ -45,7 +45,7 @@ import World
         let last = Mutex<Instant?>(nil)
     }
 
-    final class Door: LinkHandler {
+    final class FakeNodeHandler: ConnectionHandler {
         private let number: UInt64
         private let refusal: Failure?
         private let counter: Counter
@@ -57,9 +57,9 @@ import World
             self.counter = counter
         }
 
-        func linkOpened(_ link: any MessageLink) {}
+        func connectionOpened(_ link: any MessageConnection) {}
 
-        func link(_ link: any MessageLink, received message: RawSpan) {
+        func link(_ link: any MessageConnection, received message: RawSpan) {
             var coder = Coder()
             let wasGreeted = isGreeted.withLock { isGreeted in
                 defer { isGreeted = true }
@@ -70,11 +70,11 @@ import World
                     counter.count.withLock { $0 += 1 }
                     counter.last.withLock { $0 = SystemClock.shared.now() }
                     if let refusal {
-                        return try send(ClientWelcome(answer: .refused(refusal)), link)
+                        return try send(ClientHelloReply(answer: .refused(refusal)), link)
                     }
                     let accepted = ClientAccepted(
                         version: 1, cluster: FixedBytes { _ in 0 }, node: number)
-                    return try send(ClientWelcome(answer: .accepted(accepted)), link)
+                    return try send(ClientHelloReply(answer: .accepted(accepted)), link)
                 }
                 let requests = try coder.decode(ClientRequests.self, from: message).requests
                 for case .read(let read) in requests.map(\.body) {
@@ -90,18 +90,18 @@ import World
             }
         }
 
-        private func send(_ message: some Schema.Message, _ link: any MessageLink) throws {
+        private func send(_ message: some Schema.Message, _ link: any MessageConnection) throws {
             let bytes = try message.encoded()
             _ = unsafe link.send(bytes.span.bytes, RawSpan())
         }
 
-        func linkDrained(_ link: any MessageLink) {}
-        func linkClosed(_ link: any MessageLink, reason: NetworkError) {}
+        func connectionDrained(_ link: any MessageConnection) {}
+        func connectionClosed(_ link: any MessageConnection, reason: NetworkError) {}
     }
 
     /// Neither accepts nor refuses connections, like a machine without power: its listen queue is
     /// full.
-    final class Silence {
+    final class UnresponsiveHost {
         let endpoint: Endpoint
         private var descriptors: [Int32]
 
@@ -153,7 +153,7 @@ import World
         defer { loop.stop() }
         let cluster = try Cluster("a")
         let node = try Node(3, cluster, on: loop)
-        let dead = [try Silence(), try Silence()]
+        let dead = [try UnresponsiveHost(), try UnresponsiveHost()]
         let (answer, began) = try await answer(
             dead.map(\.endpoint) + [node.endpoint], of: cluster, on: loop)
         #expect(answer == [3])

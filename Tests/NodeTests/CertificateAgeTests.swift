@@ -9,8 +9,8 @@ import World
     @Test func `a certificate is due for renewal after two thirds of its lifetime`() throws {
         let cluster = ClusterID(high: 1, low: 2)
         let now = WallTime(nanosecondsSince1970: 1_800_000_000_000_000_000)
-        let (authority, _) = try Authority.make(for: cluster, at: now)
-        let (request, _) = try KeyRequest.make()
+        let (authority, _) = try ClusterAuthority.make(for: cluster, at: now)
+        let (request, _) = try SigningRequest.make()
         let issued = try authority.issue(for: request, to: 3, at: now, life: .seconds(300))
         let age = try CertificateAge(certificate: issued.pem)
         let seconds = { (time: WallTime) in
@@ -29,8 +29,8 @@ import World
         let day: Int64 = 86_400_000_000_000
         let now = WallTime(nanosecondsSince1970: 1_800_000_000_000_000_000)
         let ahead = WallTime(nanosecondsSince1970: now.nanosecondsSince1970 + 30 * day)
-        let (authority, _) = try Authority.make(for: cluster, at: now)
-        let (request, _) = try KeyRequest.make()
+        let (authority, _) = try ClusterAuthority.make(for: cluster, at: now)
+        let (request, _) = try SigningRequest.make()
         let age = try CertificateAge(
             certificate: authority.issue(for: request, to: 3, at: ahead).pem)
         #expect(age.isDue(at: now) && !age.isGood(at: now))
@@ -38,7 +38,7 @@ import World
     }
 
     @Test func `a certificate request for an existing key contains that key`() throws {
-        let (request, key) = try KeyRequest.make()
-        #expect(try KeyRequest(key: key).keyHash == request.keyHash)
+        let (request, key) = try SigningRequest.make()
+        #expect(try SigningRequest(key: key).keyHash == request.keyHash)
     }
 }

@@ -18,8 +18,8 @@ import World
         try await withFolder { path in
             let cluster = ClusterID(high: 1, low: 1)
             let now = SystemClock.shared.wallTime()
-            let (authority, authorityKey) = try Authority.make(for: cluster, at: now)
-            let (request, key) = try KeyRequest.make()
+            let (authority, authorityKey) = try ClusterAuthority.make(for: cluster, at: now)
+            let (request, key) = try SigningRequest.make()
             let certificates = DataFolder.Certificates(
                 certificate: try authority.issue(for: request, to: 1, at: now).pem, key: key,
                 authority: try authority.certificate, authorityKey: authorityKey)
@@ -37,12 +37,12 @@ import World
             let log = Log(
                 clock: SystemClock.shared, metrics: registry, to: DescriptorSink.standardError,
                 delivery: .immediate)
-            let slow = SlowCommands(
+            let slow = SlowCommandLog(
                 log.logger(for: "commands"), threshold: .seconds(60), registry)
             let service = NativeService(
                 record, replicas, NodeMetrics(registry, slow: slow), software: "test",
-                admission: try Admission(certificates, of: cluster, replicas, life: .seconds(60)),
-                registry: registry, isReady: { true }, look: { NodeLook(node: 1) })
+                admission: try NodeAdmission(certificates, of: cluster, replicas, life: .seconds(60)),
+                registry: registry, isReady: { true }, look: { NodeSnapshot(node: 1) })
             let loop = try EventLoop(name: "native", mayBlock: true)
             let endpoint = try service.listen(
                 at: anyPort, tls: TLS(forClients: certificates.credentialsForClients), on: loop,
@@ -57,14 +57,14 @@ import World
                 return String(decoding: metrics, as: UTF8.self).contains(text)
             }
             // Fill the limit for pending requests, until one more request has been refused.
-            for _ in 0..<NativeService.strangerRequestCountMax {
-                #expect(service.beginsStrangerRequest())
+            for _ in 0..<NativeService.unauthenticatedRequestCountMax {
+                #expect(service.beginUnauthenticatedRequest())
             }
             let client = try ClusterClient(
                 [endpoint], token: token, timeout: .seconds(60), on: loop)
-            async let answer = client.ask(.standing(ClientStanding(node: 1)))
+            async let answer = client.ask(.standing(ClientNodeStateQuery(node: 1)))
             while !isSeen("=\"overloaded\"") { try await Task.sleep(for: .milliseconds(5)) }
-            service.strangerRequestEnded()
+            service.endUnauthenticatedRequest()
             // The request now reaches the control group, which is still empty.
             do { _ = try await answer } catch {
                 #expect("\(error)".contains("there is no cluster here yet"))

@@ -28,9 +28,9 @@ import World
             store: StoreID(high: 5, low: 6), isFounder: false,
             peers: [1: Endpoint(host: "a", port: 1), 2: Endpoint(host: "b", port: 1)])
         let place = Endpoint(host: "c", port: 2)
-        try record.placePeers(at: ["1": place, "3": place, "7": place])
+        try record.updatePeers(at: ["1": place, "3": place, "7": place])
         #expect(record.peers == [1: place, 2: Endpoint(host: "b", port: 1)])
-        #expect(throws: NodeRecord.NoNumber.self) { try record.placePeers(at: ["b": place]) }
+        #expect(throws: NodeRecord.InvalidNodeNumber.self) { try record.updatePeers(at: ["b": place]) }
     }
 
     @Test func `an older record without former stores can be read`() throws {

@@ -9,7 +9,7 @@ import World
         let readiness = Readiness(by: clock)
         #expect(readiness.obstacle?.contains("is starting") == true)
         #expect(readiness.set(nil))
-        clock.advance(by: Readiness.lookTimeMax)
+        clock.advance(by: Readiness.checkAgeMax)
         #expect(readiness.obstacle == nil)
         clock.advance(by: .milliseconds(1))
         #expect(readiness.obstacle?.contains("was paused") == true)

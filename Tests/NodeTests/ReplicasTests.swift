@@ -53,7 +53,7 @@ import World
                 }
                 #expect(error?.message == reason)
             }
-            await #expect(throws: NotDone.refused(reason: reason)) { try await replicas.stop() }
+            await #expect(throws: RequestRefusal.refused(reason: reason)) { try await replicas.stop() }
         }
     }
 }

@@ -5,9 +5,9 @@ import TestCertificates
 import Testing
 import World
 
-@Suite(.timeLimit(.minutes(5))) final class LinkTests: Sendable {
+@Suite(.timeLimit(.minutes(5))) final class MessageConnectionTests: Sendable {
     /// Records the callbacks of a message connection.
-    final class Recorder: LinkHandler {
+    final class Recorder: ConnectionHandler {
         struct Notes: Sendable {
             var openCount = 0
             var messages: [[UInt8]] = []
@@ -16,29 +16,29 @@ import World
         }
 
         let notes = Mutex(Notes())
-        let react: @Sendable (any MessageLink, [UInt8]?) -> Void
+        let react: @Sendable (any MessageConnection, [UInt8]?) -> Void
 
         /// `react` gets each message, and nil once when the connection opens.
-        init(react: @escaping @Sendable (any MessageLink, [UInt8]?) -> Void = { _, _ in }) {
+        init(react: @escaping @Sendable (any MessageConnection, [UInt8]?) -> Void = { _, _ in }) {
             self.react = react
         }
 
-        func opened(_ link: any MessageLink) {
+        func opened(_ link: any MessageConnection) {
             notes.withLock { $0.openCount += 1 }
             react(link, nil)
         }
 
-        func linkOpened(_ link: any MessageLink) { opened(link) }
+        func connectionOpened(_ link: any MessageConnection) { opened(link) }
 
-        func link(_ link: any MessageLink, received message: RawSpan) {
+        func link(_ link: any MessageConnection, received message: RawSpan) {
             let bytes = unsafe message.withUnsafeBytes { unsafe Array($0) }
             notes.withLock { $0.messages.append(bytes) }
             react(link, bytes)
         }
 
-        func linkDrained(_ link: any MessageLink) { notes.withLock { $0.drainCount += 1 } }
+        func connectionDrained(_ link: any MessageConnection) { notes.withLock { $0.drainCount += 1 } }
 
-        func linkClosed(_ link: any MessageLink, reason: NetworkError) {
+        func connectionClosed(_ link: any MessageConnection, reason: NetworkError) {
             notes.withLock { $0.reasons.append(reason) }
         }
     }
@@ -62,10 +62,10 @@ import World
     }
 
     func listen(
-        tls: TLS? = nil, settings: LinkSettings = .patient,
-        accept: @escaping @Sendable (any MessageLink) -> Recorder?
+        tls: TLS? = nil, settings: ConnectionSettings = .patient,
+        accept: @escaping @Sendable (any MessageConnection) -> Recorder?
     ) throws -> any Listener {
-        try LinkNetwork(over: SystemStreams(tls: tls)).listen(
+        try FramedNetwork(over: SystemStreams(tls: tls)).listen(
             at: Endpoint(host: "127.0.0.1", port: 0), settings: settings, on: loop,
             accept: { link in
                 let recorder = accept(link)
@@ -76,11 +76,11 @@ import World
     }
 
     func connect(
-        to listener: any Listener, tls: TLS? = nil, settings: LinkSettings = .patient,
+        to listener: any Listener, tls: TLS? = nil, settings: ConnectionSettings = .patient,
         _ recorder: Recorder
-    ) async -> any MessageLink {
+    ) async -> any MessageConnection {
         await loop.perform { [loop] in
-            LinkNetwork(over: SystemStreams(tls: tls)).connect(
+            FramedNetwork(over: SystemStreams(tls: tls)).connect(
                 to: listener.endpoint, expecting: nil, settings: settings, on: loop,
                 handler: recorder)
         }
@@ -124,7 +124,7 @@ import World
     func `an oversized message is rejected by the sender, and closes the receiver's connection`()
         async throws
     {
-        var small = LinkSettings.patient
+        var small = ConnectionSettings.patient
         small.byteCountMessageMax = 100
         let far = Recorder()
         let listener = try listen(settings: small) { _ in far }
@@ -132,7 +132,7 @@ import World
         let near = Recorder()
         let link = await connect(to: listener, near)
         await until { near.notes.withLock { $0.openCount == 1 } }
-        let longest = [UInt8](repeating: 1, count: LinkSettings().byteCountMessageMax)
+        let longest = [UInt8](repeating: 1, count: ConnectionSettings().byteCountMessageMax)
         #expect(await loop.perform { link.send([1], longest) } == .refused)
         #expect(await loop.perform { link.send([], Array(longest[..<101])) } == .accepted)
         await until { !far.notes.withLock { $0.reasons.isEmpty } }
@@ -144,7 +144,7 @@ import World
     }
 
     @Test func `the longest message fits even if the stream's settings allow less`() async throws {
-        var settings = LinkSettings.patient
+        var settings = ConnectionSettings.patient
         settings.stream.byteCountUnsentMax = 1000
         let far = Recorder()
         let listener = try listen { _ in far }
@@ -195,7 +195,7 @@ import World
     }
 
     @Test func `a peer that never sends its preface times out, on either side`() async throws {
-        var settings = LinkSettings.patient
+        var settings = ConnectionSettings.patient
         settings.stream.connectTimeout = .milliseconds(100)
         let listener = try listen(settings: settings) { _ in Recorder() }
         defer { listener.close() }
@@ -235,7 +235,7 @@ import World
     }
 }
 
-extension MessageLink {
+extension MessageConnection {
     func send(_ head: [UInt8], _ body: [UInt8]) -> WriteOutcome {
         unsafe send(head.span.bytes, body.span.bytes)
     }

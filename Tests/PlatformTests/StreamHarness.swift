@@ -214,9 +214,9 @@ extension StreamSettings {
     }
 }
 
-extension LinkSettings {
-    static var patient: LinkSettings {
-        var settings = LinkSettings()
+extension ConnectionSettings {
+    static var patient: ConnectionSettings {
+        var settings = ConnectionSettings()
         settings.stream = .patient
         return settings
     }

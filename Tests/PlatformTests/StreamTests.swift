@@ -82,8 +82,8 @@ import World
     ) async throws {
         let tls = try kind.tls()
         var settings = StreamSettings.patient
-        settings.byteCountHighMark = 256 << 10
-        settings.byteCountLowMark = 64 << 10
+        settings.highWatermark = 256 << 10
+        settings.lowWatermark = 64 << 10
         settings.byteCountUnsentMax = 1 << 20
         let server = try Server(on: loop, tls: tls) { Recorder(keepsBytes: false) }
         let recorder = Recorder()
@@ -103,7 +103,7 @@ import World
             #expect(await loop.perform { client.byteCountUnsent } <= 1 << 20)
         }
         #expect(outcomes.suffix(2) == [.acceptedPause, .refused])
-        #expect(await loop.perform { client.hasRoom(for: piece.count) } == false)
+        #expect(await loop.perform { client.hasSpace(for: piece.count) } == false)
         let drainCount = recorder.notes.drainCount
         await loop.perform { accepted.stream.resumeReading() }
         _ = await recorder.until { $0.drainCount > drainCount }
@@ -333,7 +333,7 @@ import World
         #expect(peer.receive(1) == [])
     }
 
-    enum Deed: CaseIterable, Sendable {
+    enum HandlerAction: CaseIterable, Sendable {
         case close
         case abort
         case writeAndClose
@@ -341,9 +341,9 @@ import World
         case pauseAndAbort
     }
 
-    @Test(arguments: Kind.allCases, Deed.allCases)
+    @Test(arguments: Kind.allCases, HandlerAction.allCases)
     func `a handler may close its stream in any callback, and gets one close callback`(
-        _ kind: Kind, _ deed: Deed
+        _ kind: Kind, _ deed: HandlerAction
     ) async throws {
         let tls = try kind.tls()
         for event in [Recorder.Event.opened, .received, .drained, .closed] {
@@ -371,8 +371,8 @@ import World
             let server = try Server(on: loop, tls: tls, makeRecorder: make)
             let recorder = make()
             var settings = StreamSettings.patient
-            settings.byteCountHighMark = 1
-            settings.byteCountLowMark = 0
+            settings.highWatermark = 1
+            settings.lowWatermark = 0
             let client = await loop.connect(
                 to: server.listener.endpoint, tls: tls, settings: settings, recorder)
             let accepted = try await server.next()

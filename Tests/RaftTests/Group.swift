@@ -37,8 +37,8 @@ struct Group {
         /// The position of the flushed state, and its entries.
         var flushed: LogBase
         var flushedState: [Entry] = []
-        var acquaintances: [NodeID] = []
-        var loss = Loss()
+        var knownPeers: [NodeID] = []
+        var loss = LogLoss()
 
         init(id: NodeID, incarnation: Incarnation, membership: Membership) {
             self.id = id
@@ -60,10 +60,10 @@ struct Group {
             if let hardState = write.hardState { self.hardState = hardState }
         }
 
-        func restart(seed: UInt64, settings: Settings) -> Restart {
-            var restart = Restart(id: id, incarnation: incarnation, seed: seed)
+        func restart(seed: UInt64, settings: Settings) -> InitialState {
+            var restart = InitialState(id: id, incarnation: incarnation, seed: seed)
             restart.settings = settings
-            restart.acquaintances = acquaintances
+            restart.knownPeers = knownPeers
             restart.hardState = hardState
             restart.base = base
             restart.lastIndex = entries.last?.index ?? base.index
@@ -73,7 +73,7 @@ struct Group {
                 }
                 if case .membership(let membership) = entry.payload {
                     restart.memberships.append(
-                        PlacedMembership(index: entry.index, membership: membership))
+                        IndexedMembership(index: entry.index, membership: membership))
                 }
                 restart.logByteCount += entry.byteCount
             }
@@ -131,7 +131,7 @@ struct Group {
     }
 
     /// Adds an empty member that doesn't know the group.
-    mutating func addStranger(_ id: NodeID, incarnation: Incarnation) throws {
+    mutating func addEmptyMember(_ id: NodeID, incarnation: Incarnation) throws {
         try add(Store(id: id, incarnation: incarnation, membership: .empty))
     }
 
@@ -353,7 +353,7 @@ struct Group {
         crash(id)
         let place = place(id)
         nodes[place].store.incarnation = incarnation
-        nodes[place].store.loss = Loss(through: index, isOfFormerStore: true)
+        nodes[place].store.loss = LogLoss(through: index, isOfFormerStore: true)
         try restart(id)
     }
 

@@ -26,7 +26,7 @@ import Testing
 
     @Test func `a newcomer learns, keeps up for a while, and is promoted by itself`() throws {
         var group = try Group(3)
-        try group.addStranger(4, incarnation: 0x44)
+        try group.addEmptyMember(4, incarnation: 0x44)
         group.elect(1)
         group.propose("a", to: 1)
         change(&group, at: 1, voters: [1, 2, 3, 4])
@@ -45,7 +45,7 @@ import Testing
 
     @Test func `a newcomer that does not keep up is not promoted`() throws {
         var group = try Group(3)
-        try group.addStranger(4, incarnation: 0x44)
+        try group.addEmptyMember(4, incarnation: 0x44)
         group.elect(1)
         change(&group, at: 1, voters: [1, 2, 3, 4])
         group.settle()
@@ -58,9 +58,9 @@ import Testing
         throws
     {
         var settings = Settings()
-        settings.putBackTicks = 50
+        settings.probationTicks = 50
         var group = try Group(3, settings: settings)
-        try group.addStranger(4, incarnation: 0x44)
+        try group.addEmptyMember(4, incarnation: 0x44)
         group.elect(1)
         change(&group, at: 1, voters: [1, 2, 3, 4])
         group.run(ticks: 80)
@@ -76,9 +76,9 @@ import Testing
 
     @Test func `a newcomer that has proven itself keeps its vote through an outage`() throws {
         var settings = Settings()
-        settings.putBackTicks = 50
+        settings.probationTicks = 50
         var group = try Group(3, settings: settings)
-        try group.addStranger(4, incarnation: 0x44)
+        try group.addEmptyMember(4, incarnation: 0x44)
         group.elect(1)
         change(&group, at: 1, voters: [1, 2, 3, 4])
         group.run(ticks: 150)
@@ -91,9 +91,9 @@ import Testing
     @Test func `a newcomer's probation ends before its group becomes quiescent`() throws {
         var settings = Settings()
         settings.quiescenceTicks = 10
-        settings.putBackTicks = 50
+        settings.probationTicks = 50
         var group = try Group(3, settings: settings)
-        try group.addStranger(4, incarnation: 0x44)
+        try group.addEmptyMember(4, incarnation: 0x44)
         group.elect(1)
         change(&group, at: 1, voters: [1, 2, 3, 4])
         group.run(ticks: 150)
@@ -103,7 +103,7 @@ import Testing
 
     @Test func `a replacement is one joint change`() throws {
         var group = try Group(3)
-        try group.addStranger(4, incarnation: 0x44)
+        try group.addEmptyMember(4, incarnation: 0x44)
         group.elect(1)
         change(&group, at: 1, voters: [1, 2, 4])
         group.run(ticks: 80)
@@ -310,7 +310,7 @@ import Testing
 
     @Test func `learners that stay learners are added in one step`() throws {
         var group = try Group(3)
-        try group.addStranger(4, incarnation: 0x44)
+        try group.addEmptyMember(4, incarnation: 0x44)
         group.elect(1)
         change(&group, at: 1, voters: [1, 2, 3], learners: [4])
         group.run(ticks: 80)

@@ -32,7 +32,7 @@ import Testing
         group.step(
             1,
             .share(
-                Share(
+                GroupBudget(
                     keptByteCount: 0, cachedByteCountMax: 0, uncommittedByteCountMax: 0,
                     applyingByteCountMax: 0)))
         let command = [UInt8](repeating: 7, count: 900)

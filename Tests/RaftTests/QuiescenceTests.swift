@@ -109,7 +109,7 @@ import Testing
     func `a quiescent group restores a wiped member`(_ id: NodeID) throws {
         var group = try quiet()
         try group.wipe(id, incarnation: 0x99)
-        group[id].store.acquaintances = [1, 2, 3]
+        group[id].store.knownPeers = [1, 2, 3]
         group.crash(id)
         try group.restart(id)
         group.run(ticks: 200)
@@ -122,7 +122,7 @@ import Testing
         var group = try quiet()
         for id in [1, 2] as [NodeID] { group.crash(id) }
         try group.wipe(3, incarnation: 0x99)
-        group[3].store.acquaintances = [1]
+        group[3].store.knownPeers = [1]
         group.crash(3)
         try group.restart(3)
         group.forgetSent()

@@ -29,7 +29,7 @@ package struct RealCluster: Sendable {
     package init(
         in folder: String, _ configuration: Configuration = Configuration(),
         whenFailed: @escaping @Sendable (NodeFailure) -> Void,
-        whenNoticed: @escaping @Sendable (NodeNotice) -> Void = { _ in }
+        whenNoticed: @escaping @Sendable (NodeEvent) -> Void = { _ in }
     ) async throws {
         let mesh = try MeshTLS()
         let ids = (1...configuration.nodeCount).map { NodeID(UInt64($0)) }
@@ -88,7 +88,7 @@ package struct RealCluster: Sendable {
     package static func start(
         _ setup: NodeSetup, in place: String, world: World,
         whenFailed: @escaping @Sendable (NodeFailure) -> Void,
-        whenNoticed: @escaping @Sendable (NodeNotice) -> Void
+        whenNoticed: @escaping @Sendable (NodeEvent) -> Void
     ) async throws -> ReplicaHost {
         let waiting = Mutex<CheckedContinuation<ReplicaHost, any Error>?>(nil)
         return try await withCheckedThrowingContinuation { started in

@@ -11,16 +11,16 @@ import Testing
 /// Each start is done twice, to check that the first start makes nothing worse.
 @Suite(.serialized) struct DamagedFilesSlowTests {
     @Test func `a node whose journal is damaged reports it and recovers`() throws {
-        try Trio.run { try $0.heals(Self.journalDamages) }
+        try ThreeNodeCluster.run { try $0.heals(Self.journalDamages) }
     }
 
     @Test func `a node whose store is damaged reports it and recovers`() throws {
-        try Trio.run { try $0.heals(Self.storeDamages) }
+        try ThreeNodeCluster.run { try $0.heals(Self.storeDamages) }
     }
 
     @Test func `a node refuses to start on files that it can't use, and leaves them alone`() throws
     {
-        try Trio.run { try $0.refuses(Self.refusals) }
+        try ThreeNodeCluster.run { try $0.refuses(Self.refusals) }
     }
 
     /// A way to damage the node's folder, and the text that the node's report must contain; nil if
@@ -228,7 +228,7 @@ import Testing
     ]
 
     @Test func `a node whose store another process has open refuses to start`() throws {
-        try Trio.run { trio in
+        try ThreeNodeCluster.run { trio in
             let folder = trio.stop()
             let descriptor = unsafe open(folder.url("state/LOCK").path, O_RDWR)
             defer { close(descriptor) }
@@ -246,16 +246,16 @@ import Testing
 /// Three nodes, each in a process: two work, and the third is damaged.
 ///
 /// The third node runs as another user if the tests run as root, because root bypasses permissions.
-final class Trio {
+final class ThreeNodeCluster {
     private let root: String
     private let ports: String
     private let user: UInt32
     private var others: [Child] = []
     private var third: Child?
 
-    static func run(_ body: (Trio) throws -> Void) throws {
+    static func run(_ body: (ThreeNodeCluster) throws -> Void) throws {
         try withFolder { folder in
-            let trio = try Trio(folder)
+            let trio = try ThreeNodeCluster(folder)
             defer { trio.end() }
             try trio.start()
             try body(trio)
@@ -279,7 +279,7 @@ final class Trio {
             try Child("victim", ["node", root, "1", ports, "0", "write"]),
             try Child("victim", ["node", root, "2", ports, "0", "look"]),
         ]
-        _ = try lookUntilWhole("at first")
+        _ = try waitUntilRecovered("at first")
     }
 
     /// Waits until the third node has several segments and a state on disk. The newest segment must
@@ -326,7 +326,7 @@ final class Trio {
     ///
     /// Damage that can't be attributed to a group stops the node once; the next start knows about
     /// it.
-    private func lookUntilWhole(_ name: String, mayEnd: Bool = false) throws -> [String] {
+    private func waitUntilRecovered(_ name: String, mayEnd: Bool = false) throws -> [String] {
         let acknowledged = acknowledged
         let child = try begin()
         var noticed: [String] = []
@@ -341,7 +341,7 @@ final class Trio {
             case "whole": return noticed
             case "failed" where mayEnd && line.contains("rebuild this replica from another"):
                 _ = stop()  // its port is free once it is gone
-                return try [line] + lookUntilWhole(name)
+                return try [line] + waitUntilRecovered(name)
             default:
                 Issue.record("\(name): \(line); it noticed \(noticed)")
                 return noticed
@@ -358,14 +358,14 @@ final class Trio {
             try ripen()
             let folder = stop()
             try damage.act(folder)
-            let noticed = try lookUntilWhole(damage.name, mayEnd: true)
+            let noticed = try waitUntilRecovered(damage.name, mayEnd: true)
             if let says = damage.says {
                 #expect(noticed.contains { $0.contains(says) }, "\(damage.name): \(noticed)")
             } else {
                 #expect(noticed.isEmpty, "\(damage.name): \(noticed)")
             }
             _ = stop()
-            _ = try lookUntilWhole("\(damage.name), again", mayEnd: true)
+            _ = try waitUntilRecovered("\(damage.name), again", mayEnd: true)
             #expect(acknowledged > before)
         }
     }
@@ -384,7 +384,7 @@ final class Trio {
             }
             #expect(try folder.fingerprint() == damaged, "\(damage.name)")
             try folder.takeBack(copy.path)
-            _ = try lookUntilWhole("\(damage.name), undone")
+            _ = try waitUntilRecovered("\(damage.name), undone")
         }
     }
 

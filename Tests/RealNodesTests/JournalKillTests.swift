@@ -49,7 +49,7 @@ private func check(_ files: SystemFiles, _ round: Int) throws -> UInt64 {
     guard last > 0 else { return 0 }
     #expect(recovery.groups.map(\.hardState.group) == Array(JournalScript.groups))
     for group in recovery.groups {
-        #expect(group.isVouched && group.lost.isEmpty && group.lastIndex == last)
+        #expect(group.isTrusted && group.lost.isEmpty && group.lastIndex == last)
         #expect(group.hardState.vote == last)
         let kept = JournalScript.keptCount
         #expect(group.baseIndex == (last > kept ? last - kept - 1 : 0))

@@ -20,7 +20,7 @@ import victim
 
 private func killAndCheck(in folder: String, nodeCount: Int, roundCount: Int) throws {
     var random = SystemRandomNumberGenerator()
-    var acknowledged = [UInt64](repeating: 0, count: WriterRules.callerCount)
+    var acknowledged = [UInt64](repeating: 0, count: WriterWorkload.callerCount)
     var foundCount = 0
     for round in 0..<roundCount {
         let child = try Child("victim", ["cluster", folder, String(nodeCount), String(round)])

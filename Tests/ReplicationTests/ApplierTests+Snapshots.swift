@@ -20,7 +20,7 @@ extension ApplierTests {
         let piece = subject.keep(
             .send(
                 Self.group, description.id, to: 2, offset: 0, byteCountMax: Int(byteCount),
-                PullTerms()))
+                PullOptions()))
         guard case .piece(_, _, _, _, let piece)? = piece.first else {
             throw StoreError(.failed, "no piece was read")
         }
@@ -35,7 +35,7 @@ extension ApplierTests {
         let pull = Raft.Message(
             from: 2, to: 1, incarnation: Incarnation(1), term: 1,
             body: .pullSnapshot(description.id, offset: offset))
-        let place = SnapshotPlace(id: description.id, offset: offset, pull: pull)
+        let place = PullPosition(id: description.id, offset: offset, pull: pull)
         var report = target.keep(.compare(Self.group, place, nil)).first
         if case .wantsState? = report,
             case .captured(let state, _)? = target.carryOut(
@@ -232,7 +232,7 @@ extension ApplierTests {
             source.keep(
                 .send(
                     Self.group, description.id, to: 2, offset: offset, byteCountMax: 1000,
-                    PullTerms())
+                    PullOptions())
             ).first
         }
         guard case .piece? = send(100), case .pieceMissing? = send(4500),

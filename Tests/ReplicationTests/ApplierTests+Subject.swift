@@ -17,7 +17,7 @@ extension ApplierTests {
         private(set) var device = MemoryDevice()
         let machine: VirtualWorld.Machine
         private var applier: Applier?
-        private var keeper: SnapshotKeeper?
+        private var keeper: SnapshotManager?
         private var lane: VirtualLane?
         /// If true, the store fails each write as full.
         var isFull = false
@@ -32,7 +32,7 @@ extension ApplierTests {
             self.byteCountKnownMax = byteCountKnownMax
             self.sessionCountMax = sessionCountMax
             machine = VirtualWorld.Machine(name: name, simulator: simulator)
-            var conditions = MemoryDevice.Conditions()
+            var conditions = MemoryDevice.SimulationHooks()
             conditions.write = { [unowned self] () throws(StoreError) in
                 if isFull { throw StoreError(.full, "simulated") }
             }
@@ -57,7 +57,7 @@ extension ApplierTests {
                     folder: "snapshots", digestInterval: 1_000, byteCountMaxAtOnce: 10_000,
                     byteCountKnownMax: byteCountKnownMax, sessionCountMax: sessionCountMax,
                     lane: lane)
-                keeper = SnapshotKeeper(
+                keeper = SnapshotManager(
                     files: machine.disk, folder: "snapshots", byteCountMaxAtOnce: 10_000,
                     blockByteCount: 10_000, pieceByteCountMax: 40_000, lane: lane)
             }

@@ -9,7 +9,7 @@ extension ApplierTests {
     private static func get(
         _ key: UInt8, _ number: UInt64, unlike known: [UInt8]? = nil
     ) -> StateJob {
-        let awaited = known.map { Awaited(key: [key], known: $0, patience: .seconds(1)) }
+        let awaited = known.map { WaitCondition(key: [key], known: $0, patience: .seconds(1)) }
         return .query(
             group, ReadTicket(number: number),
             encoded(MapQuery(question: .get(MapGet(key: [key])))), awaited)

@@ -11,7 +11,7 @@ import World
 
     /// Starts a node with entries 1 to 5 in the log of group 1, none of them applied.
     private func start() -> CrashRecord {
-        var restart = Restart(id: NodeID(1), incarnation: Incarnation(1), seed: 1)
+        var restart = InitialState(id: NodeID(1), incarnation: Incarnation(1), seed: 1)
         restart.lastIndex = 5
         return CrashRecord(in: machine.disk, [1: restart])
     }

@@ -1,8 +1,8 @@
 import Replication
 import Testing
 
-@Suite struct DiskRecordTests {
-    private var record = DiskRecord(probationTicks: 10...35)
+@Suite struct DiskFaultHistoryTests {
+    private var record = DiskFaultHistory(probationTicks: 10...35)
 
     /// Reports a stall during these ticks, and a healthy disk right after them.
     private mutating func stall(_ ticks: ClosedRange<Int>) {

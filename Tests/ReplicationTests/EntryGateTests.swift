@@ -20,7 +20,7 @@ import Testing
     private func core(lastTerm: Term, commit: LogIndex) throws -> Replica {
         let members = try Membership(
             voters: (1...3).map { Member(NodeID($0), incarnation: Incarnation($0)) })
-        var restart = Restart(
+        var restart = InitialState(
             id: NodeID(1), incarnation: Incarnation(1), seed: 1, membership: members)
         restart.runs = [TermRun(first: 1, term: 1)]
         if lastTerm > 1 { restart.runs.append(TermRun(first: 2, term: lastTerm)) }

@@ -47,7 +47,7 @@ import World
     // MARK: A node
 
     /// A single node on a virtual machine, whose disks persist across restarts.
-    final class LoneNode: RequestClient, @unchecked Sendable {
+    final class SingleNode: RequestClient, @unchecked Sendable {
         let simulator = Simulator(seed: 1)
         let network: VirtualNetwork
         let machine: VirtualWorld.Machine
@@ -113,7 +113,7 @@ import World
         func greeting(from versions: FormatVersions) -> HelloReplyAnswer? {
             // A connection may close before its last message arrives.
             for _ in 0..<20 {
-                let caller = LinkTests.Caller(speaking: versions)
+                let caller = PeerConnectionTests.Caller(speaking: versions)
                 let other = VirtualWorld.Machine(name: "n1", simulator: simulator)
                 others.append(other)
                 other.boot { process in
@@ -122,7 +122,7 @@ import World
                     lane.run {
                         _ = world.messages.connect(
                             to: Endpoint(host: "n2", port: 7000), expecting: nil,
-                            settings: LinkSettings(), on: lane, handler: caller)
+                            settings: ConnectionSettings(), on: lane, handler: caller)
                     }
                 }
                 simulator.run(for: .seconds(1))
@@ -135,7 +135,7 @@ import World
 
     @Test func `adjacent releases work together, others refuse and name the outdated node`() throws
     {
-        let node = try LoneNode()
+        let node = try SingleNode()
         node.start(speaking: FormatVersions(2...3), clusterAt: 2)
         let (same, before) = (
             node.greeting(from: FormatVersions(2...3)), node.greeting(from: FormatVersions(1...2))
@@ -143,7 +143,7 @@ import World
         let old = node.greeting(from: FormatVersions(1...1))
         let oldNotices = node.notices.filter { $0.contains("can't work together") }
         let new = node.greeting(from: FormatVersions(4...5))
-        node.enter { $0.clusterWorks(at: 3) }
+        node.enter { $0.setClusterVersion(at: 3) }
         let late = node.greeting(from: FormatVersions(1...2))
         node.kill()
         guard case .accepted(let first)? = same, case .accepted(let second)? = before else {
@@ -166,7 +166,7 @@ import World
     @Test func `a node can be downgraded until the cluster runs at a new version`()
         throws
     {
-        let node = try LoneNode()
+        let node = try SingleNode()
         node.start(speaking: FormatVersions(1...2), clusterAt: 1)
         func write(_ session: UInt64, _ number: UInt64) {
             node.enter { host in
@@ -186,7 +186,7 @@ import World
         let whenUnused = node.failure
         node.kill()
         node.start(speaking: FormatVersions(1...2), clusterAt: 1)
-        node.enter { $0.clusterWorks(at: 2) }
+        node.enter { $0.setClusterVersion(at: 2) }
         write(session, 2)
         node.kill()
         // The previous release can't read that entry, and exits before its state diverges.
@@ -199,11 +199,11 @@ import World
     }
 
     @Test func `a node that learns of an unsupported cluster version exits`() throws {
-        let node = try LoneNode()
+        let node = try SingleNode()
         node.start(speaking: FormatVersions(1...1), clusterAt: 1)
-        node.enter { $0.clusterWorks(at: 1) }
+        node.enter { $0.setClusterVersion(at: 1) }
         let before = node.failure
-        node.enter { $0.clusterWorks(at: 2) }
+        node.enter { $0.setClusterVersion(at: 2) }
         let after = node.failure
         node.kill()
         #expect(before == nil)

@@ -31,7 +31,7 @@ import World
                 groups: [HostTests.group: try Membership(voters: [Member(1, incarnation: 1)])],
                 store: StoreID(high: 1, low: 1), isNew: true)
             change(&setup.settings)
-            var conditions = MemoryDevice.Conditions()
+            var conditions = MemoryDevice.SimulationHooks()
             let room: @Sendable () throws(StoreError) -> Void = {
                 [unowned self] () throws(StoreError) in
                 if isFull { throw StoreError(.full, "simulated") }

@@ -9,15 +9,15 @@ import VirtualWorld
 import World
 
 /// Tests for the peer connections of a whole node on a virtual machine.
-@Suite struct LinkTests {
+@Suite struct PeerConnectionTests {
     /// A peer that sends nothing, and counts its closed connections.
-    final class Mute: LinkHandler {
+    final class SilentPeer: ConnectionHandler {
         let endCount = Mutex(0)
 
-        func linkOpened(_ link: any MessageLink) {}
-        func link(_ link: any MessageLink, received message: RawSpan) {}
-        func linkDrained(_ link: any MessageLink) {}
-        func linkClosed(_ link: any MessageLink, reason: NetworkError) {
+        func connectionOpened(_ link: any MessageConnection) {}
+        func link(_ link: any MessageConnection, received message: RawSpan) {}
+        func connectionDrained(_ link: any MessageConnection) {}
+        func connectionClosed(_ link: any MessageConnection, reason: NetworkError) {
             endCount.withLock { $0 += 1 }
         }
     }
@@ -47,7 +47,7 @@ import World
         }
         simulator.run(for: .seconds(1))
         #expect(host.withLock { $0 } != nil)
-        let mute = Mute()
+        let mute = SilentPeer()
         let other = VirtualWorld.Machine(name: "b", simulator: simulator)
         other.boot { process in
             let world = process.world(on: network)
@@ -55,7 +55,7 @@ import World
             lane.run {
                 for _ in 0..<10 {
                     _ = world.messages.connect(
-                        to: endpoint, expecting: nil, settings: LinkSettings(), on: lane,
+                        to: endpoint, expecting: nil, settings: ConnectionSettings(), on: lane,
                         handler: mute)
                 }
             }
@@ -146,12 +146,12 @@ import World
         try pair.boot(1, at: "a", peers: [2: Endpoint(host: "b", port: 7000)])
         try pair.boot(2, at: "b", peers: [1: Endpoint(host: "former", port: 7000)])
         pair.simulator.run(for: .seconds(5))
-        try #require(try pair.look(2) { $0.peersReached.contains(1) })
+        try #require(try pair.look(2) { $0.connectedPeers.contains(1) })
         try pair.look(2) { try? $0.setPeer(1, at: Endpoint(host: "a", port: 7000)) }
-        #expect(try pair.look(2) { $0.peersReached.contains(1) })
+        #expect(try pair.look(2) { $0.connectedPeers.contains(1) })
     }
 
-    final class Asker: RequestClient {
+    final class RecordingClient: RequestClient {
         let answer = Mutex<Answer?>(nil)
 
         func answered(_ ticket: UInt64, _ answer: Answer) { self.answer.withLock { $0 = answer } }
@@ -162,7 +162,7 @@ import World
         try pair.boot(1, at: "a", peers: [3: Endpoint(host: "c", port: 7000)])
         try pair.boot(3, at: "c", peers: [1: Endpoint(host: "a", port: 7000)])
         pair.simulator.run(for: .seconds(5))
-        let asker = Asker()
+        let asker = RecordingClient()
         try pair.look(3) {
             $0.ask(GroupRequest(Pair.group, isQuery: true, []), ticket: 1, client: asker)
         }
@@ -179,7 +179,7 @@ import World
     }
 
     /// Sends a Hello that claims to be from a node, and records the reply.
-    final class Caller: LinkHandler {
+    final class Caller: ConnectionHandler {
         let answer = Mutex<HelloReplyAnswer?>(nil)
         private let node: UInt64
         private let versions: FormatVersions
@@ -189,7 +189,7 @@ import World
             self.versions = versions
         }
 
-        func linkOpened(_ link: any MessageLink) {
+        func connectionOpened(_ link: any MessageConnection) {
             let hello = Hello(
                 versionMin: versions.min, versionMax: versions.max,
                 cluster: FixedBytes { _ in 0 }, node: node, incarnation: 1, callee: 2,
@@ -199,15 +199,15 @@ import World
             _ = unsafe link.send(head.span.bytes, bytes.span.bytes)
         }
 
-        func link(_ link: any MessageLink, received message: RawSpan) {
+        func link(_ link: any MessageConnection, received message: RawSpan) {
             var coder = Coder()
             guard let reply = try? coder.decode(HelloReply.self, from: message.extracting(1...))
             else { return }
             answer.withLock { $0 = $0 ?? reply.answer }
         }
 
-        func linkDrained(_ link: any MessageLink) {}
-        func linkClosed(_ link: any MessageLink, reason: NetworkError) {}
+        func connectionDrained(_ link: any MessageConnection) {}
+        func connectionClosed(_ link: any MessageConnection, reason: NetworkError) {}
     }
 
     /// The handshake replies of node 2 to machines that claim to be these nodes.
@@ -252,7 +252,7 @@ import World
                 let lane = process.makeLane(name, mayBlock: false)
                 lane.run {
                     _ = world.messages.connect(
-                        to: endpoint, expecting: nil, settings: LinkSettings(), on: lane,
+                        to: endpoint, expecting: nil, settings: ConnectionSettings(), on: lane,
                         handler: caller)
                 }
             }

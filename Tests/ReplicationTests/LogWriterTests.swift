@@ -24,7 +24,7 @@ import World
         private var writer: LogWriter?
         private var lane: VirtualLane?
         private var number = WriteNumber(0)
-        private var begun: Restart?
+        private var begun: InitialState?
 
         init(segmentCountMax: Int = 4) throws {
             self.segmentCountMax = segmentCountMax
@@ -68,15 +68,15 @@ import World
 
         /// The initial state that a new core would get now, with no entries applied since the
         /// founding.
-        func begin() -> Restart? {
-            let found = FoundState(applied: .founding(members), stored: nil)
+        func begin() -> InitialState? {
+            let found = OpenedState(applied: .founding(members), stored: nil)
             enter { [self] log in
                 begun = try log.begin([LogWriterTests.group: found])[LogWriterTests.group]
             }
             return begun
         }
 
-        func restart() -> Restart? {
+        func restart() -> InitialState? {
             machine.kill()
             start(isNew: false)
             return begin()
@@ -92,7 +92,7 @@ import World
                 }[...])
             write.hardState = Raft.HardState(term: term, vote: nil, commit: commit)
             let groupWrite = GroupWrite(
-                group: LogWriterTests.group, incarnation: 1, loss: Loss(), write: write)
+                group: LogWriterTests.group, incarnation: 1, loss: LogLoss(), write: write)
             enter { log in
                 let unwritten = try log.write([groupWrite])
                 #expect(unwritten.places.isEmpty)
@@ -136,7 +136,7 @@ import World
             write = Write(number: WriteNumber(number), entries: [entry])
         }
         write.hardState = state
-        return GroupWrite(group: group, incarnation: 1, loss: Loss(), write: write)
+        return GroupWrite(group: group, incarnation: 1, loss: LogLoss(), write: write)
     }
 
     @Test func `a start finds a decision to skip behind more entries than one read returns`() throws
@@ -152,7 +152,7 @@ import World
             let entry = Raft.Entry(index: 31, term: 1, payload: .command(skip))
             let write = Write(number: WriteNumber(31), entries: [entry])
             _ = try log.write([
-                GroupWrite(group: Self.group, incarnation: 1, loss: Loss(), write: write)
+                GroupWrite(group: Self.group, incarnation: 1, loss: LogLoss(), write: write)
             ])
         }
         let restart = try #require(subject.restart())

@@ -2,9 +2,9 @@ import Raft
 import Replication
 import Testing
 
-@Suite struct MembershipOutlineTests {
-    static func outline(_ voters: NodeSet, to target: NodeSet) throws -> MembershipOutline {
-        try MembershipOutline(
+@Suite struct MembershipPreviewTests {
+    static func outline(_ voters: NodeSet, to target: NodeSet) throws -> MembershipPreview {
+        try MembershipPreview(
             from: Membership(voters: voters.map { Member($0) }), voters: target)
     }
 

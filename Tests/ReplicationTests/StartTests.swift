@@ -16,7 +16,7 @@ import World
         private(set) var device = MemoryDevice()
         private(set) var startCount = 0
         private(set) var failures: [NodeFailure] = []
-        private(set) var notices: [NodeNotice] = []
+        private(set) var notices: [NodeEvent] = []
         private(set) var answers: [Answer] = []
         /// If false, the log keeps only the entries that the state doesn't have yet.
         private let keepsLog: Bool
@@ -31,7 +31,7 @@ import World
             self.keepsLog = keepsLog
             machine = VirtualWorld.Machine(name: "a", simulator: simulator)
             network = VirtualNetwork(simulator: simulator)
-            var conditions = MemoryDevice.Conditions()
+            var conditions = MemoryDevice.SimulationHooks()
             conditions.write = { [unowned self] () throws(StoreError) in
                 if let fault { throw StoreError(fault, "simulated") }
             }
@@ -90,7 +90,7 @@ import World
 
         func answered(_ ticket: UInt64, _ answer: Answer) { answers.append(answer) }
 
-        func isNoticed(_ isIt: (NodeNotice) -> Bool) -> Bool { notices.contains(where: isIt) }
+        func isNoticed(_ isIt: (NodeEvent) -> Bool) -> Bool { notices.contains(where: isIt) }
 
         /// Opens the store. The store is empty if its folder was moved aside.
         private func openStore() throws(StoreError) -> any Store {

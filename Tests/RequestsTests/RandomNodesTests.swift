@@ -62,7 +62,7 @@ import Testing
     }
 
     /// The pending events, with the next event at the end.
-    private struct Agenda {
+    private struct EventSchedule {
         private var events: [(at: Duration, event: Event)] = []
 
         var next: Duration? { events.last?.at }
@@ -94,7 +94,7 @@ import Testing
         var cluster = Cluster()
         /// The percentage of requests that hit a fault.
         let troubleCount = Int.random(in: 0..<60, using: &draws)
-        var agenda = Agenda()
+        var agenda = EventSchedule()
         agenda.add(.expire, at: .seconds(1))
         // Spread the requests so that one session per group suffices, or pack them so that it
         // doesn't.

@@ -72,11 +72,11 @@ import Testing
         try database.put([("a", "1")])
         try database.flush(isWaiting: false)
         try database.flush()
-        #expect(database.figure("rocksdb.num-entries-active-mem-table", in: database.family()) == 0)
+        #expect(database.integerProperty("rocksdb.num-entries-active-mem-table", in: database.family()) == 0)
     }
 
     @Test func `column families are separate, and are flushed together`() throws {
-        let families = ["data", "index"].map { FamilyOptions(name: $0) }
+        let families = ["data", "index"].map { ColumnFamilyOptions(name: $0) }
         let database = try Database(at: folder("db"), families: families)
         let (data, index) = (database.family("data"), database.family("index"))
         var batch = database.batch()
@@ -102,7 +102,7 @@ import Testing
     }
 
     @Test func `a flush during writes never keeps half of a batch`() async throws {
-        let families = ["data", "index"].map { FamilyOptions(name: $0) }
+        let families = ["data", "index"].map { ColumnFamilyOptions(name: $0) }
         let database = try Database(at: folder("db"), families: families)
         let (data, index) = (database.family("data"), database.family("index"))
         try await withThrowingTaskGroup(of: Void.self) { group in
@@ -126,9 +126,9 @@ import Testing
     }
 
     @Test func `a full memory table flushes the other families too`() async throws {
-        var small = FamilyOptions(name: "small")
+        var small = ColumnFamilyOptions(name: "small")
         small.memtableByteCount = 64 << 10
-        let families = [small, FamilyOptions(name: "large")]
+        let families = [small, ColumnFamilyOptions(name: "large")]
         let database = try Database(at: folder("db"), families: families)
         let (first, second) = (database.family("small"), database.family("large"))
         let value = String(repeating: "v", count: 1000)
@@ -142,7 +142,7 @@ import Testing
             "mem-table-flush-pending", "num-running-flushes", "compaction-pending",
             "num-running-compactions",
         ]
-        while work.contains(where: { database.figure("rocksdb.\($0)", in: first) != 0 }) {
+        while work.contains(where: { database.integerProperty("rocksdb.\($0)", in: first) != 0 }) {
             await Task.yield()
         }
         try copyAsAfterCrash(folder("db"), to: folder("found"))
@@ -154,7 +154,7 @@ import Testing
 
     @Test func `a family that is not named on opening is a clear error`() throws {
         do {
-            let database = try Database(at: folder("db"), families: [FamilyOptions(name: "other")])
+            let database = try Database(at: folder("db"), families: [ColumnFamilyOptions(name: "other")])
             try database.put([("a", "1")], in: database.family("other"))
         }
         let error = try #require(throws: StoreError.self) { try Database(at: folder("db")) }
@@ -216,7 +216,7 @@ import Testing
     }
 
     @Test func `counters and properties can be read`() throws {
-        let database = try Database(at: folder("db")) { $0.isCounting = true }
+        let database = try Database(at: folder("db")) { $0.collectsStatistics = true }
         try database.put([("a", "1")])
         _ = try database.get("a")
         let statistics = database.statistics()
@@ -224,8 +224,8 @@ import Testing
         #expect(statistics["rocksdb.number.keys.read"] == 1)
         #expect(statistics["rocksdb.db.write.micros.COUNT"] == 1)
         let family = database.family()
-        #expect(database.figure("rocksdb.estimate-num-keys", in: family) == 1)
-        #expect(database.figure("rocksdb.stats", in: family) == nil)
+        #expect(database.integerProperty("rocksdb.estimate-num-keys", in: family) == 1)
+        #expect(database.integerProperty("rocksdb.stats", in: family) == nil)
         #expect(database.property("rocksdb.stats", in: family)?.contains("Compaction") == true)
         #expect(database.property("rocksdb.no such thing", in: family) == nil)
         #expect(database.backgroundErrorCount == 0)

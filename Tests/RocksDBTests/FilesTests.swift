@@ -14,7 +14,7 @@ import Testing
         _ pairs: [(String, String)], to path: String
     ) throws -> Int {
         var writer = try SortedFileWriter(
-            path: path, family: FamilyOptions(), cache: BlockCache(byteCountMax: 1 << 20))
+            path: path, family: ColumnFamilyOptions(), cache: BlockCache(byteCountMax: 1 << 20))
         for (key, value) in pairs {
             try key.withSpan { key in try value.withSpan { value in try writer.put(key, value) } }
         }
@@ -59,7 +59,7 @@ import Testing
         let database = try Database(at: folder("db"))
         try database.put(["a", "b", "c", "d"].map { ($0, "old") })
         var writer = try SortedFileWriter(
-            path: folder("1.sst"), family: FamilyOptions(),
+            path: folder("1.sst"), family: ColumnFamilyOptions(),
             cache: BlockCache(byteCountMax: 1 << 20))
         try "b".withSpan { lower in
             try "d".withSpan { try writer.delete(from: lower, to: $0) }
@@ -156,7 +156,7 @@ import Testing
         guard let disk = SmallDisk(at: folder("disk"), byteCount: 1 << 20) else { return }
         defer { withExtendedLifetime(disk) {} }
         let error = try #require(throws: StoreError.self) {
-            var family = FamilyOptions()
+            var family = ColumnFamilyOptions()
             family.compression = .none
             family.bottomCompression = .none
             let database = try Database(at: folder("disk/db"), families: [family])

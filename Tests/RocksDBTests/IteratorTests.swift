@@ -63,11 +63,11 @@ import Testing
         #expect(try iterator.keysToEnd(from: iterator.seekToFirst()) == ["a", "c", "e", "g"])
     }
 
-    @Test(arguments: [FamilyOptions.Prefix.fixed(byteCount: 2), .capped(byteCount: 2)])
+    @Test(arguments: [ColumnFamilyOptions.Prefix.fixed(byteCount: 2), .capped(byteCount: 2)])
     func `prefixes hide nothing from a scan that crosses them`(
-        _ prefix: FamilyOptions.Prefix
+        _ prefix: ColumnFamilyOptions.Prefix
     ) throws {
-        var family = FamilyOptions()
+        var family = ColumnFamilyOptions()
         family.prefix = prefix
         let database = try Database(at: folder("prefixed"), families: [family])
         let keys = (0..<2000).map { "\(10000 + $0 * 7 % 2000)" } + ["1", "x"]

@@ -26,15 +26,15 @@ extension String {
 }
 
 extension Batch {
-    mutating func put(_ key: String, _ value: String, in family: Family) {
+    mutating func put(_ key: String, _ value: String, in family: ColumnFamily) {
         key.withSpan { key in value.withSpan { value in put(key, value, in: family) } }
     }
 
-    mutating func delete(_ key: String, in family: Family) {
+    mutating func delete(_ key: String, in family: ColumnFamily) {
         key.withSpan { delete($0, in: family) }
     }
 
-    mutating func delete(_ keys: Range<String>, in family: Family) {
+    mutating func delete(_ keys: Range<String>, in family: ColumnFamily) {
         keys.lowerBound.withSpan { lower in
             keys.upperBound.withSpan { upper in delete(from: lower, to: upper, in: family) }
         }
@@ -43,7 +43,7 @@ extension Batch {
 
 extension Database {
     convenience init(
-        at path: String, families: [FamilyOptions] = [FamilyOptions()],
+        at path: String, families: [ColumnFamilyOptions] = [ColumnFamilyOptions()],
         change: (inout Options) -> Void = { _ in }
     ) throws(StoreError) {
         var options = Options(cache: BlockCache(byteCountMax: 8 << 20))
@@ -51,13 +51,13 @@ extension Database {
         try self.init(path: path, options: options, families: families)
     }
 
-    func put(_ pairs: [(String, String)], in family: Family? = nil) throws {
+    func put(_ pairs: [(String, String)], in family: ColumnFamily? = nil) throws {
         var batch = self.batch()
         for (key, value) in pairs { batch.put(key, value, in: family ?? self.family()) }
         try write(&batch)
     }
 
-    func get(_ key: String, in family: Family? = nil) throws -> String? {
+    func get(_ key: String, in family: ColumnFamily? = nil) throws -> String? {
         try key.withSpan { try withValue(of: $0, in: family ?? self.family()) { text($0) } }
     }
 
@@ -69,7 +69,7 @@ extension Database {
         }
     }
 
-    func keys(in family: Family? = nil) throws -> [String] {
+    func keys(in family: ColumnFamily? = nil) throws -> [String] {
         var iterator = iterator(in: family ?? self.family())
         return try iterator.keysToEnd(from: iterator.seekToFirst())
     }

@@ -20,7 +20,7 @@ import World
         return plan
     }()
 
-    private func checker(after spoil: (SimulatedCluster) -> Void) -> Flaw.Checker? {
+    private func checker(after spoil: (SimulatedCluster) -> Void) -> CheckFailure.Checker? {
         Run.report(of: plan, after: spoil).flaw?.checker
     }
 

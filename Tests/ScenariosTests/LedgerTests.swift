@@ -5,12 +5,12 @@ import Testing
 
 /// Each rule is broken alone, and the checker that it belongs to says so.
 @Suite struct LedgerTests {
-    private var ledger = Ledger()
+    private var ledger = ConsensusChecker()
 
     private mutating func leads(
         _ term: Term, _ node: NodeID, life: Int = 1, lastIndex: LogIndex = 10,
         termAt: Term? = 1
-    ) -> Flaw? {
+    ) -> CheckFailure? {
         ledger.leads(7, term, node: node, life: life, lastIndex: lastIndex) { _ in termAt }
     }
 

@@ -76,7 +76,7 @@ extension Hello: Sample {
             traffic: seeded.one(of: TrafficClass.self), software: seeded.text(max: 64),
             features: seeded.list(max: 64) { $0.text(max: 64) },
             found: Bool.random(using: &seeded)
-                ? StoreMark(incarnation: seeded.number(), life: 1, sequence: 2) : nil)
+                ? JournalMark(incarnation: seeded.number(), life: 1, sequence: 2) : nil)
     }
 }
 

@@ -8,7 +8,7 @@ import VirtualWorld
 import World
 
 /// Orders of events in which a simpler collector would delete a needed chunk, or keep garbage.
-@Suite struct CollectionRacesTests {
+@Suite struct GarbageCollectionRaceTests {
     private let cluster = StorageTests.machines(1...3)
     private let seen = StorageMachines.Seen()
     private let contents = StorageTests.contents(1)

@@ -7,7 +7,7 @@ import Telemetry
 import Testing
 import TestSupport
 
-private struct Bench {
+private struct LogFixture {
     /// The clock starts in the last second of February in a leap year.
     let clock = ManualClock(wall: 951_868_799_000_000_000)
     let sink: TestSink
@@ -37,7 +37,7 @@ private struct Bench {
     @Test func `a line has all of its fields, in a fixed order`() {
         var options = Log.Options()
         options.node = 3
-        let bench = Bench(options)
+        let bench = LogFixture(options)
         bench.clock.advance(by: .nanoseconds(1))
         bench.log.logger(for: "raft").with(group: 7).with(trace: TraceID(high: 1, low: .max))
             .warning("disk is slow", ["path": "/a", "ms": .number(12 as UInt8), "full": false])
@@ -55,7 +55,7 @@ private struct Bench {
     }
 
     @Test func `any value is written as JSON that reads back`() throws {
-        let bench = Bench()
+        let bench = LogFixture()
         let logger = bench.log.logger(for: "a \"quoted\" component")
         var nasty = String(String.UnicodeScalarView((0..<0x3000).compactMap(Unicode.Scalar.init)))
         nasty = String(nasty.unicodeScalars.filter { $0 != "\u{feff}" }.prefix(1800))
@@ -84,7 +84,7 @@ private struct Bench {
 
     @Test(arguments: 0..<50 as Range<UInt64>)
     func `random bytes are written as JSON that reads back`(seed: UInt64) throws {
-        let bench = Bench()
+        let bench = LogFixture()
         var draws = Draws(seed: seed)
         let bytes = draws.bytes(500)
         bench.log.logger(for: "test").info("bytes", ["bytes": .bytes(bytes)])
@@ -109,7 +109,7 @@ private struct Bench {
     }
 
     @Test func `long strings and long lines are truncated, and marked as such`() throws {
-        let bench = Bench()
+        let bench = LogFixture()
         let logger = bench.log.logger(for: "test")
         logger.info("long", ["text": .text(String(repeating: "ä", count: 1 << 20))])
         let many = LogValue.text(String(repeating: "\u{1}", count: 4 << 10))
@@ -128,7 +128,7 @@ private struct Bench {
     @Test func `levels change while running, for all and for one component`() throws {
         var options = Log.Options()
         options.levels = ["http": .error]
-        let bench = Bench(options)
+        let bench = LogFixture(options)
         let raft = bench.log.logger(for: "raft")
         let http = bench.log.logger(for: "http")
         func shown(_ level: Level) -> [Bool] { [raft.isOn(level), http.isOn(level)] }
@@ -144,17 +144,17 @@ private struct Bench {
     }
 
     @Test func `an unknown component is an error that names the known ones`() {
-        let bench = Bench()
+        let bench = LogFixture()
         _ = bench.log.logger(for: "raft")
         _ = bench.log.logger(for: "http")
-        let error = #expect(throws: UnknownComponent.self) {
+        let error = #expect(throws: UnknownLogComponent.self) {
             try bench.log.setLevel(.debug, for: "rafd")
         }
         #expect(error?.description == "unknown log component 'rafd'; available: http, raft")
     }
 
     @Test func `fields of a level that is off are not evaluated`() {
-        let bench = Bench()
+        let bench = LogFixture()
         func never() -> LogFields {
             Issue.record("evaluated")
             return [:]
@@ -166,7 +166,7 @@ private struct Bench {
     // MARK: Repeats
 
     @Test func `a repeated message is counted, and summarized when its window ends`() throws {
-        let bench = Bench()
+        let bench = LogFixture()
         let logger = bench.log.logger(for: "disk")
         func slow(_ group: UInt64) { logger.with(group: group).warning("slow", ["ms": 5]) }
         for _ in 0..<25 { slow(1) }
@@ -185,7 +185,7 @@ private struct Bench {
     }
 
     @Test func `a sweep and a flush write the pending summaries`() {
-        let bench = Bench()
+        let bench = LogFixture()
         let logger = bench.log.logger(for: "disk")
         func slow() { logger.warning("slow") }
         for _ in 0..<12 { slow() }
@@ -202,7 +202,7 @@ private struct Bench {
     @Test func `counting repeats takes bounded memory, and an evicted window is summarized`() {
         var options = Log.Options()
         options.repeatsMax = 1
-        let bench = Bench(options)
+        let bench = LogFixture(options)
         let logger = bench.log.logger(for: "test")
         func say(_ group: UInt64) { logger.with(group: group).info("again") }
         say(0)
@@ -220,7 +220,7 @@ private struct Bench {
         var options = Log.Options()
         options.repeatsMax = .max
         options.queueByteCountMax = 64 << 20
-        let bench = Bench(options, delivery: .queued)
+        let bench = LogFixture(options, delivery: .queued)
         DispatchQueue.concurrentPerform(iterations: 4) { thread in
             let logger = bench.log.logger(for: "thread \(thread)")
             for index in 0..<500 { logger.info("line", ["index": .number(index)]) }
@@ -240,7 +240,7 @@ private struct Bench {
         var options = Log.Options()
         options.repeatsMax = .max
         options.queueByteCountMax = 4 << 10
-        let bench = Bench(options, delivery: .queued)
+        let bench = LogFixture(options, delivery: .queued)
         let logger = bench.log.logger(for: "test")
         bench.sink.whileClosed {
             for index in 0..<1000 { logger.info("line", ["index": .number(index)]) }
@@ -260,7 +260,7 @@ private struct Bench {
     }
 
     @Test func `lines that the sink loses are counted`() {
-        let bench = Bench(sink: TestSink(isBroken: true))
+        let bench = LogFixture(sink: TestSink(isBroken: true))
         bench.log.logger(for: "test").info("lost")
         #expect(bench.metrics.text.contains("\ncairn_log_lines_dropped_total 1\n"))
     }

@@ -32,7 +32,7 @@ enum ClusterWriter {
                 }
             })
         let leader = try await cluster.leader()
-        for caller in 0..<WriterRules.callerCount {
+        for caller in 0..<WriterWorkload.callerCount {
             Writer(caller, round: round, host: leader).begin()
         }
         while true { try await Task.sleep(for: .seconds(60)) }
@@ -64,11 +64,11 @@ private final class Writer: RequestClient, @unchecked Sendable {
     init(_ caller: Int, round: UInt64, host: ReplicaHost) {
         self.caller = caller
         self.host = host
-        number = WriterRules.first(of: round)
+        number = WriterWorkload.first(of: round)
     }
 
     func begin() {
-        let get = MapGet(key: WriterRules.key(of: caller))
+        let get = MapGet(key: WriterWorkload.key(of: caller))
         let query = encoded(MapQuery(question: .get(get)))
         host.enter { $0.query(RealCluster.group, query, ticket: 0, client: self) }
     }
@@ -77,7 +77,7 @@ private final class Writer: RequestClient, @unchecked Sendable {
         switch answer {
         case .done(let bytes) where !hasRead:
             hasRead = true
-            say(WriterRules.found(bytes, by: caller))
+            say(WriterWorkload.found(bytes, by: caller))
             host.enter { $0.openSession(RealCluster.group, ticket: 0, client: self) }
         case .done:
             say("done \(caller) \(number)")
@@ -94,7 +94,7 @@ private final class Writer: RequestClient, @unchecked Sendable {
 
     private func write() {
         requestNumber += 1
-        let put = MapPut(key: WriterRules.key(of: caller), value: WriterRules.value(number))
+        let put = MapPut(key: WriterWorkload.key(of: caller), value: WriterWorkload.value(number))
         let operation = encoded(MapTransaction(steps: [MapStep(action: .put(put))]))
         host.enter { [session, requestNumber] host in
             host.request(

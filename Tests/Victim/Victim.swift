@@ -16,7 +16,7 @@ internal import Raft
         switch words.first {
         case "journal": try JournalWriter.run(rest)
         case "cluster": try await ClusterWriter.run(rest)
-        case "node": try await LoneNode.run(rest)
+        case "node": try await SingleNodeProcess.run(rest)
         default: exit(64)
         }
     }

@@ -5,28 +5,28 @@ import World
 
 @Suite struct VirtualNetworkTests {
     /// Records the first byte of each message that it receives.
-    final class Ear: LinkHandler {
+    final class RecordingHandler: ConnectionHandler {
         let heard = Mutex<[UInt8]>([])
         let ends = Mutex<[NetworkError]>([])
         let drained = Atomic(0)
-        private let whenOpen: @Sendable (any MessageLink) -> Void
+        private let whenOpen: @Sendable (any MessageConnection) -> Void
 
-        init(whenOpen: @escaping @Sendable (any MessageLink) -> Void = { _ in }) {
+        init(whenOpen: @escaping @Sendable (any MessageConnection) -> Void = { _ in }) {
             self.whenOpen = whenOpen
         }
 
-        func linkOpened(_ link: any MessageLink) { whenOpen(link) }
-        func link(_ link: any MessageLink, received message: RawSpan) {
+        func connectionOpened(_ link: any MessageConnection) { whenOpen(link) }
+        func link(_ link: any MessageConnection, received message: RawSpan) {
             let first = unsafe message.unsafeLoad(as: UInt8.self)
             heard.withLock { $0.append(first) }
         }
-        func linkDrained(_ link: any MessageLink) { drained.add(1, ordering: .relaxed) }
-        func linkClosed(_ link: any MessageLink, reason: NetworkError) {
+        func connectionDrained(_ link: any MessageConnection) { drained.add(1, ordering: .relaxed) }
+        func connectionClosed(_ link: any MessageConnection, reason: NetworkError) {
             ends.withLock { $0.append(reason) }
         }
     }
 
-    static func send(_ byte: UInt8, count: Int = 1, on link: any MessageLink) -> WriteOutcome {
+    static func send(_ byte: UInt8, count: Int = 1, on link: any MessageConnection) -> WriteOutcome {
         let bytes = [UInt8](repeating: byte, count: count)
         return unsafe link.send(bytes.span.bytes, [UInt8]().span.bytes)
     }
@@ -37,8 +37,8 @@ import World
         let network: VirtualNetwork
         let a: Machine
         let b: Machine
-        let near: Ear
-        let far = Ear()
+        let near: RecordingHandler
+        let far = RecordingHandler()
         let endpoint = Endpoint(host: "b", port: 1)
 
         init(seed: UInt64, settings: NetworkSettings = NetworkSettings(), count: UInt8 = 100) {
@@ -46,7 +46,7 @@ import World
             network = VirtualNetwork(simulator: simulator, settings: settings)
             a = Machine(name: "a", simulator: simulator)
             b = Machine(name: "b", simulator: simulator)
-            near = Ear { link in
+            near = RecordingHandler { link in
                 for number in 0..<count { _ = VirtualNetworkTests.send(number, on: link) }
             }
         }
@@ -59,7 +59,7 @@ import World
                 lane.run {
                     do {
                         _ = try world.messages.listen(
-                            at: endpoint, settings: LinkSettings(), on: lane,
+                            at: endpoint, settings: ConnectionSettings(), on: lane,
                             accept: { _ in far }, refused: { _, _ in })
                     } catch {
                         Issue.record("\(error)")
@@ -76,7 +76,7 @@ import World
                 let (near, endpoint) = (near, endpoint)
                 lane.run {
                     _ = world.messages.connect(
-                        to: endpoint, expecting: expected, settings: LinkSettings(), on: lane,
+                        to: endpoint, expecting: expected, settings: ConnectionSettings(), on: lane,
                         handler: near)
                 }
             }
@@ -160,7 +160,7 @@ import World
     @Test func `a connection buffers no more than its limit, and reports when it drains`() {
         let outcomes = Mutex<[WriteOutcome]>([])
         let pair = Pair(seed: 1, count: 0)
-        let sender = Ear { link in
+        let sender = RecordingHandler { link in
             for _ in 0..<10 {
                 let outcome = Self.send(0, count: 1 << 20, on: link)
                 outcomes.withLock { $0.append(outcome) }
@@ -173,7 +173,7 @@ import World
             let endpoint = pair.endpoint
             lane.run {
                 _ = world.messages.connect(
-                    to: endpoint, expecting: nil, settings: LinkSettings(), on: lane,
+                    to: endpoint, expecting: nil, settings: ConnectionSettings(), on: lane,
                     handler: sender)
             }
         }

@@ -75,7 +75,7 @@ import Testing
         try withFolder { folder in
             let backups = try Self.folder("backups", in: folder)
             let server = try RunningServer(folder: Self.folder("first", in: folder))
-            let anna = try Person("anna", of: server)
+            let anna = try TestUser("anna", of: server)
             let photos = try Self.folder("photos/2026", in: folder)
             let source = try #require(FileHandle(forReadingAtPath: "/dev/urandom"))
             func write(_ byteCount: Int, to name: String) throws -> Data {
@@ -223,7 +223,7 @@ import Testing
                 try server.cairn("admin", "backup", "create", "--backups", backups, "--new").code
                     == 0)
             #expect(server.stop() == 0)
-            let archive = BackupArchive(FolderStore(try SystemFiles(root: backups)))
+            let archive = BackupArchive(FolderBackupStore(try SystemFiles(root: backups)))
             var manifest = try archive.newest().manifest
             manifest.groups.removeAll { $0.group == 1 }
             manifest.made += 1

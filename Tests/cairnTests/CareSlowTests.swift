@@ -13,7 +13,7 @@ import Testing
 import World
 
 /// Tests of the nodes' automatic maintenance.
-@Suite(.ownThread) struct CareSlowTests {
+@Suite(.ownThread) struct MaintenanceSlowTests {
     /// Certificates last ten seconds, the minimum, and are renewed after seven.
     @Test func `a certificate is renewed before it expires, by its node or by another`() throws {
         try withFolder { folder in
@@ -76,13 +76,13 @@ import World
             try String(contentsOfFile: "\(data)/\(name)", encoding: .utf8)
         }
         let record = try #require(try NodeRecord(read("node.json")))
-        let authority = try Authority(
+        let authority = try ClusterAuthority(
             certificate: read("tls/authority.crt"), key: read("tls/authority.key"),
             of: record.cluster)
         let then =
             SystemClock.shared.wallTime().nanosecondsSince1970 + days * 86_400_000_000_000
         let issued = try authority.issue(
-            for: KeyRequest(key: read("tls/node.key")), to: record.node,
+            for: SigningRequest(key: read("tls/node.key")), to: record.node,
             at: WallTime(nanosecondsSince1970: then))
         try issued.pem.write(toFile: data + "/tls/node.crt", atomically: true, encoding: .utf8)
     }
@@ -223,7 +223,7 @@ import World
                         contentsOfFile: data + "/tls/" + name, encoding: .utf8)
                 )
             }
-            let (_, key) = try KeyRequest.make()
+            let (_, key) = try SigningRequest.make()
             try key.write(toFile: certificates[0].0, atomically: true, encoding: .utf8)
             try Self.replaceCertificate(in: data, days: 0)
             try cluster.restart(1, awaiting: #""message":"started""#)
@@ -250,7 +250,7 @@ import World
             // These nodes are never started: an admitted node already counts towards the limit.
             for number in 2...Int(ControlLimits().presentNodeCountMax) {
                 let ports = [7401, 7402] as [UInt16]
-                let joining = Joining(
+                let joining = ClusterJoin(
                     addresses: ports.map { Endpoint(host: "127.1.0.\(number)", port: $0) })
                 _ = try await joining.join(
                     [door], with: AccessToken(parsing: text),

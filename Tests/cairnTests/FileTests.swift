@@ -18,7 +18,7 @@ import World
     @Test func `folders survive a round trip over HTTPS`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder, isPlain: false)
-            let anna = try Person("anna", of: server, isPlain: false)
+            let anna = try TestUser("anna", of: server, isPlain: false)
             try FileManager.default.createDirectory(
                 atPath: folder + "/photos/2026", withIntermediateDirectories: true)
             var contents: [String: Data] = [:]
@@ -54,7 +54,7 @@ import World
     @Test func `files are moved, copied, replaced, removed and restored`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let anna = try Person("anna", of: server)
+            let anna = try TestUser("anna", of: server)
             func done(_ words: String...) throws -> String {
                 let run = try Run(words, variables: ["HOME": anna.home])
                 #expect(run.code == 0, "\(words): \(run.talk)")
@@ -97,7 +97,7 @@ import World
     @Test func `a new quota applies at once, and a deleted account's drive is gone`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let anna = try Person("anna", of: server)
+            let anna = try TestUser("anna", of: server)
             let film = try write(2_000_000, to: folder + "/film")
             #expect(try anna.cairn("put", folder + "/film").code == 0)
             func isFull() throws -> Bool {
@@ -130,7 +130,7 @@ import World
     @Test func `a folder is downloaded as of an earlier time, including deleted files`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let anna = try Person("anna", of: server)
+            let anna = try TestUser("anna", of: server)
             func put(_ name: String, _ content: String) throws {
                 try content.write(
                     toFile: "\(folder)/\(name)", atomically: true, encoding: .utf8)
@@ -171,7 +171,7 @@ import World
     @Test func `oversized requests are refused, and the server keeps running`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let client = try Person("anna", of: server).client()
+            let client = try TestUser("anna", of: server).client()
             let made = try client.ask("POST", "folders", object([("name", .string("x"))]))
             let id = try #require(made["file_id"]?.string)
             let long = String(repeating: "é", count: 70_000)
@@ -184,12 +184,12 @@ import World
                 ("POST", "login", object([("name", .string(long)), ("password", .string("x"))])),
             ]
             for (method, path, body) in bodies {
-                let refused = #expect(throws: CloudClient.Refused.self, "\(path)") {
+                let refused = #expect(throws: APIClient.Refused.self, "\(path)") {
                     try client.ask(method, path, body)
                 }
                 #expect(400..<500 ~= refused?.status ?? 0, "\(path): \(refused?.description ?? "")")
             }
-            let search = #expect(throws: CloudClient.Refused.self) {
+            let search = #expect(throws: APIClient.Refused.self) {
                 try client.search(for: String(repeating: "x", count: 6_000))
             }
             #expect(400..<500 ~= search?.status ?? 0, "\(search?.description ?? "")")
@@ -208,7 +208,7 @@ import World
     @Test func `only one of two uploads starts if both together exceed the quota`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let anna = try Person("anna", of: server)
+            let anna = try TestUser("anna", of: server)
             func begin(_ name: String, _ megabyteCount: Int, _ start: Int) -> Bool {
                 let sizes = [Int](repeating: 10_000_000, count: megabyteCount / 10)
                 let order = order(name, hashes(sizes.count, start), sizes)
@@ -227,7 +227,7 @@ import World
     @Test func `an upload of 512 chunks resumes after the server died`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let anna = try Person("anna", of: server)
+            let anna = try TestUser("anna", of: server)
             let parts = (0..<512).map { place in
                 [UInt8](repeating: UInt8(place % 251), count: 2_000 + place)
             }
@@ -236,7 +236,7 @@ import World
             let client = try anna.client()
             let upload = try #require(
                 try client.ask("POST", "files/upload/init", order)["upload_id"]?.string)
-            func send(_ range: Range<Int>, _ client: CloudClient) throws {
+            func send(_ range: Range<Int>, _ client: APIClient) throws {
                 for place in range {
                     _ = try client.send(
                         "PUT", "files/upload/\(upload)/chunks/\(hashes[place])",
@@ -259,7 +259,7 @@ import World
             for _ in 0..<2 {
                 let response = try client.send(
                     "POST", "files/upload/complete", .bytes(end), ["Idempotency-Key: the end"])
-                let file = try CloudClient.value(of: response)
+                let file = try APIClient.value(of: response)
                 ids.insert(try #require(file["file_id"]?.string))
                 #expect(file["version"]?.integer == 1 && file["is_conflict"] == nil)
             }
@@ -273,13 +273,13 @@ import World
     {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let (anna, bert) = (try Person("anna", of: server), try Person("bert", of: server))
+            let (anna, bert) = (try TestUser("anna", of: server), try TestUser("bert", of: server))
             let content = try write(9_000_000, to: folder + "/film")
             let parts = stride(from: 0, to: content.count, by: 4 << 20).map {
                 [UInt8](content[$0..<min($0 + 4 << 20, content.count)])
             }
             let hashes = parts.map { "\(unsafe SHA256.digest(of: $0.span.bytes))" }
-            func begin(_ name: String, _ client: CloudClient) throws -> (
+            func begin(_ name: String, _ client: APIClient) throws -> (
                 id: String, missing: [String]
             ) {
                 let order = object([
@@ -292,11 +292,11 @@ import World
                     (begun["missing_chunks"]?.items ?? []).compactMap(\.string)
                 )
             }
-            func send(_ part: Int, _ upload: String, _ client: CloudClient) throws {
+            func send(_ part: Int, _ upload: String, _ client: APIClient) throws {
                 _ = try client.send(
                     "PUT", "files/upload/\(upload)/chunks/\(hashes[part])", .bytes(parts[part]))
             }
-            func end(_ upload: String, _ client: CloudClient) throws -> JSONValue {
+            func end(_ upload: String, _ client: APIClient) throws -> JSONValue {
                 try client.ask(
                     "POST", "files/upload/complete", object([("upload_id", .string(upload))]))
             }
@@ -307,8 +307,8 @@ import World
             // The client has crashed, and has forgotten the upload.
             let second = try begin("film", client)
             #expect(second.id == first.id && second.missing == [hashes[0], hashes[2]])
-            #expect(throws: CloudClient.Refused.self) { try end(first.id, client) }
-            #expect(throws: CloudClient.Refused.self) {
+            #expect(throws: APIClient.Refused.self) { try end(first.id, client) }
+            #expect(throws: APIClient.Refused.self) {
                 _ = try client.send(
                     "PUT", "files/upload/\(first.id)/chunks/\(hashes[0])", .bytes(parts[2]))
             }
@@ -323,7 +323,7 @@ import World
             ])
             let upload = try #require(
                 client.ask("POST", "files/upload/init", cut)["upload_id"]?.string)
-            let refused = #expect(throws: CloudClient.Refused.self) { try end(upload, client) }
+            let refused = #expect(throws: APIClient.Refused.self) { try end(upload, client) }
             #expect(refused?.status == 400, "the stored chunk has another length")
             // Knowing the hashes of another user's file doesn't give access to its bytes.
             #expect(try begin("film", try bert.client()).missing == hashes)
@@ -334,7 +334,7 @@ import World
     @Test func `bad requests are refused with a reason, and leave nothing behind`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let anna = try Person("anna", of: server)
+            let anna = try TestUser("anna", of: server)
             let client = try anna.client()
             let text = HTTPConnection.Body.bytes(Array("text".utf8))
             func refusal(
@@ -344,7 +344,7 @@ import World
                 do {
                     _ = try client.send(method, path, body, headers)
                     return "done"
-                } catch let error as CloudClient.Refused {
+                } catch let error as APIClient.Refused {
                     return "\(error.status) \(error.code)"
                 } catch { return "\(error)" }
             }
@@ -388,9 +388,9 @@ import World
             let negative = #"{"name":"b","size":\#(Int.min),"chunk_hashes":\#(hashes)}"#
             #expect(try client.status("POST", "files/upload/init", negative) == 400)
 
-            let stranger = try CloudClient(
+            let stranger = try APIClient(
                 Login(gateway: anna.url, token: "cairn_nobody", name: nil, authority: nil))
-            #expect(throws: CloudClient.Refused.self) { try stranger.item(at: "/") }
+            #expect(throws: APIClient.Refused.self) { try stranger.item(at: "/") }
             #expect(server.stop() == 0)
         }
     }

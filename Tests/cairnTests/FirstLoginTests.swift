@@ -25,7 +25,7 @@ import World
         try await withFolder { folder in
             let server = try RunningServer(folder: folder)
             let url = "http://127.0.0.1:\(try server.port(of: "clients"))"
-            let nobody = try CloudClient(
+            let nobody = try APIClient(
                 Login(gateway: url, token: "cairn_none", name: nil, authority: nil))
             func ask(_ path: String, _ fields: [(String, String)]) throws -> JSONValue {
                 try nobody.ask("POST", path, object(fields.map { ($0.0, .string($0.1)) }))
@@ -33,7 +33,7 @@ import World
             func refusal(_ code: String) throws -> String? {
                 let result = Result { try ask("login/link", [("code", code)]) }
                 guard case .failure(let error) = result else { return nil }
-                guard let refused = error as? CloudClient.Refused else { throw error }
+                guard let refused = error as? APIClient.Refused else { throw error }
                 return "\(refused.status) \(refused)"
             }
 
@@ -48,10 +48,10 @@ import World
                 ("new_password", "correct horse ada"), ("display_name", "Ada Lovelace"),
             ]
             let token = try #require(try ask("login", first)["token"]?.string)
-            let ada = try CloudClient(
+            let ada = try APIClient(
                 Login(gateway: url, token: token, name: nil, authority: nil))
             #expect(try ada.ask("GET", "me")["display_name"]?.string == "Ada Lovelace")
-            #expect(throws: CloudClient.Refused.self) { try ask("login", first) }
+            #expect(throws: APIClient.Refused.self) { try ask("login", first) }
 
             let over = try #require(try refusal(code))
             #expect(over.contains("ask an administrator for a new link"))
@@ -62,7 +62,7 @@ import World
             for other in [code, "99-abcd-efgh", "ada", second + "x", "99" + second] {
                 #expect(try refusal(other) == over)
             }
-            #expect(throws: CloudClient.Refused.self) {
+            #expect(throws: APIClient.Refused.self) {
                 try ask("login", [("name", "ada"), ("password", "correct horse ada")])
             }
 
@@ -80,7 +80,7 @@ import World
             #expect(try ControlAnswer(decoding: bytes).refused == nil)
             await admin.close()
             #expect(try refusal("\(account)-\(old)") == over)
-            #expect(throws: CloudClient.Refused.self) {
+            #expect(throws: APIClient.Refused.self) {
                 try ask(
                     "login", [("name", "ada"), ("password", old), ("new_password", "another one")])
             }

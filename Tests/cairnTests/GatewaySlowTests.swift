@@ -16,7 +16,7 @@ import Testing
     }
 
     /// Starts a long poll. The returned function waits for its response.
-    private func waitForChange(at server: RunningServer, _ person: Person) throws -> () throws ->
+    private func waitForChange(at server: RunningServer, _ person: TestUser) throws -> () throws ->
         String
     {
         let cursor = try #require(try person.client().ask("GET", "sync/changes")["cursor"]?.string)
@@ -30,7 +30,7 @@ import Testing
     @Test func `a node outside the shard serves its drives, until it is drained`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(4, in: folder)
-            let (anna, outside) = (try Person("anna", of: cluster.servers[0]), cluster.servers[3])
+            let (anna, outside) = (try TestUser("anna", of: cluster.servers[0]), cluster.servers[3])
             func ask(_ request: String) throws -> String {
                 try outside.answer(to: request, token: anna.token)
             }
@@ -68,7 +68,7 @@ import Testing
     @Test func `a long poll reveals nothing after its token was revoked`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let anna = try Person("anna", of: server)
+            let anna = try TestUser("anna", of: server)
             let other = try anna.client().ask(
                 "POST", "me/tokens", object([("name", .string("other"))]))
             let answer = try waitForChange(at: server, anna)
@@ -82,7 +82,7 @@ import Testing
     @Test func `the settings limit requests and passwords`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let (anna, bob) = (try Person("anna", of: server), try Person("bob", of: server))
+            let (anna, bob) = (try TestUser("anna", of: server), try TestUser("bob", of: server))
             func isLimited(_ token: String?) throws -> Bool {
                 try server.answer(to: "GET /api/v1/me", token: token).hasPrefix("HTTP/1.1 429")
             }

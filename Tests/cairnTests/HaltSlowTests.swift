@@ -12,7 +12,7 @@ import Testing
             let three = try RunningCluster(
                 3, in: folder,
                 nodeVariables: ["INJECTED_TRAP": Self.poison, "SWIFT_BACKTRACE": "enable=no"])
-            let anna = try Person("anna", of: three.servers[0])
+            let anna = try TestUser("anna", of: three.servers[0])
             try #require(try three.status().code == 0)
             try skipInShardWhileNodeIsDown(three, anna)
             try skipInControlGroup(three)
@@ -20,7 +20,7 @@ import Testing
         }
     }
 
-    private func skipInShardWhileNodeIsDown(_ three: RunningCluster, _ anna: Person) throws {
+    private func skipInShardWhileNodeIsDown(_ three: RunningCluster, _ anna: TestUser) throws {
         let list = "GET /api/v1/folders/root/contents"
         #expect(try anna.cairn("mkdir", "kept").code == 0)
         #expect(three.servers[2].stop() == 0)

@@ -8,10 +8,10 @@ import Testing
 /// Tests how lost chunks are reported to users and administrators.
 @Suite(.ownThread) struct LostChunksTests {
     private static func save(
-        _ bytes: [UInt8], as name: String, _ client: CloudClient
+        _ bytes: [UInt8], as name: String, _ client: APIClient
     ) throws -> String {
         let response = try client.send("PUT", "folders/root/files/\(name)", .bytes(bytes))
-        return try #require(try CloudClient.value(of: response)["file_id"]?.string)
+        return try #require(try APIClient.value(of: response)["file_id"]?.string)
     }
 
     /// Stops the node, and starts it again without its chunks.
@@ -25,7 +25,7 @@ import Testing
     @Test func `a download of lost chunks answers 503, and no status reports health`() throws {
         try withFolder { folder in
             var server = try RunningServer(folder: folder)
-            let anna = try Person("anna", of: server)
+            let anna = try TestUser("anna", of: server)
             let client = try anna.client()
             let (head, photo) = (
                 [UInt8](repeating: 1, count: 4_500_000), [UInt8](repeating: 2, count: 50_000)
@@ -75,7 +75,7 @@ import Testing
                 atPath: backups, withIntermediateDirectories: false)
             let create = ["admin", "backup", "create", "--backups", backups]
             var server = try RunningServer(folder: folder)
-            let anna = try Person("anna", of: server)
+            let anna = try TestUser("anna", of: server)
             #expect(try server.cairn(create + ["--new"]).code == 0)
             _ = try Self.save([UInt8](repeating: 1, count: 50_000), as: "photo", anna.client())
             for byte in [2, 3] as [UInt8] {

@@ -266,8 +266,8 @@ import Testing
 
         init(_ cluster: RunningCluster) throws {
             self.cluster = cluster
-            anna = try Person("anna", of: cluster.servers[0]).token
-            zoe = try Person("zoe", of: cluster.servers[0]).token
+            anna = try TestUser("anna", of: cluster.servers[0]).token
+            zoe = try TestUser("zoe", of: cluster.servers[0]).token
             ports = try cluster.servers.map { "\(try $0.port(of: "clients"))" }
             connection = try HTTPConnection(authority: nil, progress: .init())
             _ = try cluster.cairn("admin", "user", "set", "anna", "--administrator")

@@ -168,19 +168,19 @@ import Testing
     }
 
     private final class Fixture {
-        let owner: CloudClient
-        private let nobody: CloudClient
-        private var clients: [Caller: CloudClient] = [:]
+        let owner: APIClient
+        private let nobody: APIClient
+        private var clients: [Caller: APIClient] = [:]
         private var values = ["version_id": "1", "user_id": "1", "group_id": "1"]
         private var requestCount = 0
 
         init(_ server: RunningServer) throws {
-            let url = try Person("zoe", of: server).url
-            nobody = try CloudClient(Login(gateway: url, token: "", name: nil, authority: nil))
+            let url = try TestUser("zoe", of: server).url
+            nobody = try APIClient(Login(gateway: url, token: "", name: nil, authority: nil))
             for caller in accounts {
-                clients[caller] = try Person("\(caller)", of: server).client()
+                clients[caller] = try TestUser("\(caller)", of: server).client()
             }
-            owner = try #require(clients[.owner] as CloudClient?)
+            owner = try #require(clients[.owner] as APIClient?)
             _ = try server.cairn("admin", "user", "set", "administrator", "--administrator")
             values["hash"] = unsafe SHA256.digest(of: Array("text\n".utf8).span.bytes).hex
             values["folder_id"] = try make("file_id", #"POST folders {"name":"shared"}"#)
@@ -198,7 +198,7 @@ import Testing
                 // A batch has an answer for each file.
                 let answer = String(decoding: try send(request, as: caller).body, as: UTF8.self)
                 return !(request.contains("files/batch") && answer.contains(#""error""#))
-            } catch let error as CloudClient.Refused {
+            } catch let error as APIClient.Refused {
                 #expect(error.status < 500, "\(request): \(error)")
                 if error.code == "no_thumbnail" { return true }
                 return ![401, 403, 404].contains(error.status) && error.code != "no_account_token"
@@ -237,7 +237,7 @@ import Testing
         }
 
         private func make(_ field: String, _ request: String) throws -> String {
-            let answer = try CloudClient.value(of: send(request, as: .owner))
+            let answer = try APIClient.value(of: send(request, as: .owner))
             return try #require(answer[field]?.string)
         }
 

@@ -13,24 +13,24 @@ import Testing
         var cursor = ""
     }
 
-    private func save(_ name: String, _ text: String, _ client: CloudClient) throws -> JSONValue {
-        try CloudClient.value(
+    private func save(_ name: String, _ text: String, _ client: APIClient) throws -> JSONValue {
+        try APIClient.value(
             of: client.send("PUT", "folders/root/files/\(name)", .bytes(Array(text.utf8))))
     }
 
-    private func cursor(_ client: CloudClient) throws -> String {
+    private func cursor(_ client: APIClient) throws -> String {
         try #require(try client.ask("GET", "sync/changes")["cursor"]?.string)
     }
 
     /// Makes the same number of changes in every history.
     private func work(
-        _ word: String, _ client: CloudClient, admin: (String...) throws -> Run
+        _ word: String, _ client: APIClient, admin: (String...) throws -> Run
     ) throws -> Issued {
         var issued = Issued()
         let file = try #require(try save(word, word, client)["file_id"]?.string)
         issued.etag = try #require(try save("report", word, client)["etag"]?.string)
         func id(_ name: String, _ path: String, _ body: String) throws -> String {
-            let answer = try CloudClient.value(
+            let answer = try APIClient.value(
                 of: client.send("POST", path, .bytes(Array(body.utf8))))
             return try #require(answer[name]?.string, "\(answer.text)")
         }
@@ -48,9 +48,9 @@ import Testing
         return issued
     }
 
-    private func expectRewound(_ cursor: String, _ client: CloudClient) {
+    private func expectRewound(_ cursor: String, _ client: APIClient) {
         for route in ["sync/changes?", "sync/changes/wait?timeout=400&"] {
-            let refusal = #expect(throws: CloudClient.Refused.self) {
+            let refusal = #expect(throws: APIClient.Refused.self) {
                 try client.ask("GET", "\(route)cursor=\(cursor)")
             }
             #expect(refusal?.status == 410 && refusal?.code == "rewound")
@@ -58,27 +58,27 @@ import Testing
     }
 
     private func expectNothingReused(
-        of lost: Issued, _ client: CloudClient, admin: (String...) throws -> Run
+        of lost: Issued, _ client: APIClient, admin: (String...) throws -> Run
     ) throws {
         expectRewound(lost.cursor, client)
         let new = try work("new", client, admin: admin)
         expectRewound(lost.cursor, client)
         #expect(new.ids.isDisjoint(with: lost.ids))
         #expect(new.etag != lost.etag)
-        let stale = #expect(throws: CloudClient.Refused.self) {
+        let stale = #expect(throws: APIClient.Refused.self) {
             try client.send(
                 "PUT", "folders/root/files/report", .bytes([1]), ["If-Match: \(lost.etag)"])
         }
         #expect(stale?.status == 412)
     }
 
-    private func login(at server: RunningServer) throws -> CloudClient {
+    private func login(at server: RunningServer) throws -> APIClient {
         let url = "http://127.0.0.1:\(try server.port(of: "clients"))"
         let body = #"{"name":"anna","password":"correct horse anna"}"#
-        let answer = try CloudClient(Login(gateway: url, token: "", name: "anna", authority: nil))
+        let answer = try APIClient(Login(gateway: url, token: "", name: "anna", authority: nil))
             .send("POST", "login", .bytes(Array(body.utf8)))
-        let token = try #require(try CloudClient.value(of: answer)["token"]?.string)
-        return try CloudClient(Login(gateway: url, token: token, name: "anna", authority: nil))
+        let token = try #require(try APIClient.value(of: answer)["token"]?.string)
+        return try APIClient(Login(gateway: url, token: token, name: "anna", authority: nil))
     }
 
     @Test
@@ -91,7 +91,7 @@ import Testing
             func admin(_ words: String...) throws -> Run {
                 try Run(words, variables: cluster.variables())
             }
-            func whileStopped(_ body: (_ data: String) throws -> Void) throws -> CloudClient {
+            func whileStopped(_ body: (_ data: String) throws -> Void) throws -> APIClient {
                 for node in 0..<3 { cluster.kill(node) }
                 for server in cluster.servers { try body(server.folder + "/data") }
                 for node in 0..<3 { try cluster.restart(node, awaiting: #""message":"started""#) }
@@ -99,7 +99,7 @@ import Testing
                 return try login(at: cluster.servers[1])
             }
             #expect(try cluster.status().code == 0)
-            var client = try Person("anna", of: cluster.servers[0]).client()
+            var client = try TestUser("anna", of: cluster.servers[0]).client()
             _ = try save("report", "first", client)
             let common = try cursor(client)
             let backups = folder + "/backups"

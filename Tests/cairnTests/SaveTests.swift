@@ -10,7 +10,7 @@ import Testing
     @Test func `all ways to save keep conditions, checksums, times and retries`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let anna = try Person("anna", of: server)
+            let anna = try TestUser("anna", of: server)
             let saver = Saver(client: try anna.client())
             for way in Saver.Way.allCases {
                 try checkConditions(way, saver)
@@ -102,7 +102,7 @@ import Testing
     }
 
     /// The owner's client would take the file for unchanged, and never upload it again.
-    private func checkFalseChecksum(_ saver: Saver, anonymous: CloudClient) throws {
+    private func checkFalseChecksum(_ saver: Saver, anonymous: APIClient) throws {
         let id = try saver.client.makeFolders(at: "/edited").id
         let link = try saver.client.ask(
             "POST", "shares/public", Saver.json(["resource_id": id, "permission": "write"]))
@@ -128,7 +128,7 @@ import Testing
         func results() throws -> [JSONValue] {
             let response = try saver.client.send(
                 "POST", "files/batch", .bytes(body), ["Idempotency-Key: mixed"])
-            return try CloudClient.value(of: response)["results"]?.items ?? []
+            return try APIClient.value(of: response)["results"]?.items ?? []
         }
         let first = try results()
         #expect(first.map { $0["name"]?.string } == entries.map { $0["name"] })
@@ -152,7 +152,7 @@ import Testing
         for field in ["file", "folder"] {
             #expect(try saver.save(.form, "refused", "x", [field: "y"]).outcome == "400 bad_form")
         }
-        #expect(try saver.client.itemIfThere(at: "/refused") == nil)
+        #expect(try saver.client.itemIfExists(at: "/refused") == nil)
     }
 
     private func checkDetails(_ saver: Saver) throws {
@@ -166,7 +166,7 @@ import Testing
         #expect(try put("one", "Repr-Digest: sha-256=:AA==:").outcome == "400 bad_hash")
         #expect(try put("one", "Content-Encoding: gzip").outcome == "415 unsupported_encoding")
         #expect(try put("one", "Content-Range: bytes 3-5/6").outcome == "400 bad_range")
-        #expect(try client.itemIfThere(at: "/d") == nil)
+        #expect(try client.itemIfExists(at: "/d") == nil)
         let id = try put("one", "Repr-Digest: \(header)").text("file_id")
         #expect(try put("two", "Content-Type: text/csv").text("mime_type") == "text/csv")
         let download = try client.send("GET", "files/\(id)/download?version=1")
@@ -251,7 +251,7 @@ private struct Saver {
         func text(_ field: String) -> String { json[field]?.string ?? "no \(field): \(outcome)" }
     }
 
-    let client: CloudClient
+    let client: APIClient
     var headers: [String] = []
 
     static func json(
@@ -273,7 +273,7 @@ private struct Saver {
         _ way: Way, _ name: String, _ content: String, _ fields: [String: String] = [:]
     ) throws -> Answer {
         do { return try send(request(way, name, content, fields)) } catch let error
-            as CloudClient.Refused
+            as APIClient.Refused
         {
             return Answer(outcome: "\(error.status) \(error.code)")
         }
@@ -282,13 +282,13 @@ private struct Saver {
     func send(_ request: Request, key: String? = nil) throws -> Answer {
         let all = headers + request.headers + (key.map { ["Idempotency-Key: \($0)"] } ?? [])
         do {
-            let json = try CloudClient.value(
+            let json = try APIClient.value(
                 of: client.send(request.method, request.path, .bytes(request.body), all))
             let file = json["results"]?.items.first ?? json
             guard let error = file["error"] else { return Answer(outcome: "saved", json: file) }
             return Answer(
                 outcome: "\(error["status"]?.integer ?? 0) \(error["code"]?.string ?? "")")
-        } catch let error as CloudClient.Refused {
+        } catch let error as APIClient.Refused {
             return Answer(outcome: "\(error.status) \(error.code)")
         }
     }
@@ -332,7 +332,7 @@ private struct Saver {
             ("chunk_sizes", array(chunks.map { JSONValue(number($0.utf8.count)) })),
         ]
         let body = Array(Self.json(fields, details).text.utf8)
-        let begun = try CloudClient.value(
+        let begun = try APIClient.value(
             of: client.send("POST", "files/upload/init", .bytes(body), headers))
         let id = try #require(begun["upload_id"]?.string)
         for chunk in chunks {

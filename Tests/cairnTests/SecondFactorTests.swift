@@ -5,7 +5,7 @@ import JSON
 import TestSupport
 import Testing
 
-@Suite(.ownThread) struct SecondFactorTests {
+@Suite(.ownThread) struct TwoFactorTests {
     @Test func `codes are those of RFC 6238`() {
         let secret = Array("12345678901234567890".utf8)
         for (seconds, code) in [
@@ -24,7 +24,7 @@ import Testing
     @Test func `logins need a one-time code, which works only once`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let anna = try Person("anna", of: server)
+            let anna = try TestUser("anna", of: server)
             let client = try anna.client()
             let drawn = try client.ask("POST", "me/two-factor")
             let text = try #require(drawn["secret"]?.string)
@@ -42,9 +42,9 @@ import Testing
                 ])
                 return try client.ask("PUT", "me/two-factor", body)
             }
-            #expect(throws: CloudClient.Refused.self) { try set("000 000") }
+            #expect(throws: APIClient.Refused.self) { try set("000 000") }
             let first = code(0)
-            #expect(throws: CloudClient.Refused.self) { try set(first, "a stolen token") }
+            #expect(throws: APIClient.Refused.self) { try set(first, "a stolen token") }
             let recoveryCodes = try set(first)["recovery_codes"]?.items.compactMap(\.string) ?? []
             #expect(Set(recoveryCodes).count == 10)
             #expect(try client.ask("GET", "me")["has_two_factor"]?.boolean == true)
@@ -77,7 +77,7 @@ import Testing
     @Test func `a locked account answers the right password like a wrong one`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let client = try Person("anna", of: server).client()
+            let client = try TestUser("anna", of: server).client()
             let made = try server.cairn("admin", "user", "add", "bob", "--json")
             let temporary = try value(of: "password", in: made.output)
             #expect(

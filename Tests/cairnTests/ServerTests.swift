@@ -54,11 +54,11 @@ import World
     }
 
     /// A peer that tries to connect without valid credentials.
-    final class Stranger: LinkHandler {
-        func linkOpened(_ link: any MessageLink) {}
-        func link(_ link: any MessageLink, received message: RawSpan) {}
-        func linkDrained(_ link: any MessageLink) {}
-        func linkClosed(_ link: any MessageLink, reason: NetworkError) {}
+    final class UnauthenticatedPeer: ConnectionHandler {
+        func connectionOpened(_ link: any MessageConnection) {}
+        func link(_ link: any MessageConnection, received message: RawSpan) {}
+        func connectionDrained(_ link: any MessageConnection) {}
+        func connectionClosed(_ link: any MessageConnection, reason: NetworkError) {}
     }
 
     @Test func `a peer from outside the cluster is refused, with a log line that says why`() throws
@@ -71,11 +71,11 @@ import World
             defer { loop.stop() }
 
             func connect(_ tls: TLS?) {
-                let network = LinkNetwork(over: SystemStreams(tls: tls))
+                let network = FramedNetwork(over: SystemStreams(tls: tls))
                 loop.run {
                     _ = network.connect(
-                        to: endpoint, expecting: nil, settings: LinkSettings(), on: loop,
-                        handler: Stranger())
+                        to: endpoint, expecting: nil, settings: ConnectionSettings(), on: loop,
+                        handler: UnauthenticatedPeer())
                 }
             }
             let refused = #""message":"connection rejected""#

@@ -13,10 +13,10 @@ import Testing
 
     /// Saves a file and returns its id.
     private static func save(
-        _ name: String, in folder: String, _ client: CloudClient
+        _ name: String, in folder: String, _ client: APIClient
     ) throws -> String {
         let response = try client.send("PUT", "folders/\(folder)/files/\(name)", .bytes([1, 2, 3]))
-        let file = try CloudClient.value(of: response)
+        let file = try APIClient.value(of: response)
         return try #require(file["file_id"]?.string)
     }
 
@@ -24,7 +24,7 @@ import Testing
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let (owner, editor) = (
-                try Person("owner", of: server).client(), try Person("editor", of: server).client()
+                try TestUser("owner", of: server).client(), try TestUser("editor", of: server).client()
             )
             let id = try Self.save("plan.txt", in: "root", owner)
             let share = try owner.ask(
@@ -38,7 +38,7 @@ import Testing
             #expect(try editor.ask("GET", "files/\(id)?link=\(code)")["name"]?.string == "plan.txt")
             _ = try owner.ask("DELETE", "shares/\(try #require(share["share_id"]?.string))")
             for path in ["files/\(id)", "files/\(id)?link=\(code)"] {
-                #expect(throws: CloudClient.Refused.self) { try editor.ask("GET", path) }
+                #expect(throws: APIClient.Refused.self) { try editor.ask("GET", path) }
             }
             #expect(server.stop() == 0)
         }
@@ -48,7 +48,7 @@ import Testing
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let (owner, editor) = (
-                try Person("owner", of: server).client(), try Person("editor", of: server).client()
+                try TestUser("owner", of: server).client(), try TestUser("editor", of: server).client()
             )
             let id = try #require(
                 try owner.ask("POST", "folders", Self.body(#"{"name":"In"}"#))["file_id"]?.string)
@@ -61,7 +61,7 @@ import Testing
                 "POST", "shares/public",
                 Self.body(#"{"resource_id":"\#(id)","permission":"upload"}"#))
             let code = try #require(link["short_code"]?.string)
-            let visitor = try Person("visitor", of: server).client()
+            let visitor = try TestUser("visitor", of: server).client()
             let answers = try ["salary.pdf", "new.pdf"].map {
                 try visitor.send("PUT", "folders/\(id)/files/\($0)?link=\(code)", .bytes([1])).body
             }
@@ -77,7 +77,7 @@ import Testing
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let (owner, viewer) = (
-                try Person("owner", of: server).client(), try Person("viewer", of: server).client()
+                try TestUser("owner", of: server).client(), try TestUser("viewer", of: server).client()
             )
             let id = try #require(
                 try owner.ask("POST", "folders", Self.body(#"{"name":"In"}"#))["file_id"]?.string)
@@ -107,9 +107,9 @@ import Testing
     @Test func `one list has all of a user's shares, for changing or revoking them`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let owner = try Person("owner", of: server)
+            let owner = try TestUser("owner", of: server)
             let client = try owner.client()
-            _ = try Person("bob", of: server)
+            _ = try TestUser("bob", of: server)
             let (plan, notes) = (
                 try Self.save("plan.txt", in: "root", client),
                 try Self.save("notes.txt", in: "root", client)
@@ -148,8 +148,8 @@ import Testing
     @Test func `groups and domains give access for as long as a user belongs to them`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let owner = try Person("owner", of: server)
-            let bob = try Person("bob", of: server).client()
+            let owner = try TestUser("owner", of: server)
+            let bob = try TestUser("bob", of: server).client()
             let id = try Self.save("plan.txt", in: "root", owner.client())
             func status(after words: String...) throws -> Int {
                 let run = try server.cairn(["admin", "user"] + words)
@@ -177,8 +177,8 @@ import Testing
     @Test func `a request for access reaches the owner, and shows nothing to the sender`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let owner = try Person("owner", of: server).client()
-            let bob = try Person("bob", of: server).client()
+            let owner = try TestUser("owner", of: server).client()
+            let bob = try TestUser("bob", of: server).client()
             let id = try Self.save("plan.txt", in: "root", owner)
             for wanted in [id, id + "99", "abc-17"] {
                 #expect(
@@ -197,7 +197,7 @@ import Testing
     @Test func `an administrator finds all links page by page, and revokes them`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let people = try ["anna", "bob", "carla"].map { try Person($0, of: server).client() }
+            let people = try ["anna", "bob", "carla"].map { try TestUser($0, of: server).client() }
             #expect(try server.cairn("admin", "user", "set", "anna", "--administrator").code == 0)
             var codes: [String] = []
             for (place, person) in [people[1], people[1], people[2]].enumerated() {
@@ -222,10 +222,10 @@ import Testing
     @Test func `a read-only token changes nothing and creates no other token`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let anna = try Person("anna", of: server)
+            let anna = try TestUser("anna", of: server)
             let made = try anna.client().ask(
                 "POST", "me/tokens", Self.body(#"{"name":"reader","is_read_only":true}"#))
-            let reader = try CloudClient(
+            let reader = try APIClient(
                 Login(
                     gateway: anna.url, token: try #require(made["token"]?.string), name: nil,
                     authority: nil))
@@ -237,7 +237,7 @@ import Testing
                 do {
                     _ = try reader.ask("POST", path, Self.body(body))
                     Issue.record("\(path) was allowed")
-                } catch let error as CloudClient.Refused {
+                } catch let error as APIClient.Refused {
                     #expect(error.status == 403 && error.code == "read_only_token")
                 }
             }

@@ -25,7 +25,7 @@ import Testing
 
     /// Puts random bytes, and waits until all nodes have them.
     private func putFilm(
-        from folder: String, as person: Person, _ cluster: RunningCluster
+        from folder: String, as person: TestUser, _ cluster: RunningCluster
     ) throws -> Data {
         let source = try #require(FileHandle(forReadingAtPath: "/dev/urandom"))
         let content = try source.read(upToCount: 9_000_000) ?? Data()
@@ -46,7 +46,7 @@ import Testing
     @Test func `chunks lost from all disks come back when the files are saved again`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(3, in: folder)
-            let anna = try Person("anna", of: cluster.servers[0])
+            let anna = try TestUser("anna", of: cluster.servers[0])
             let content = try putFilm(from: folder, as: anna, cluster)
             for node in 0..<3 { cluster.kill(node) }
             for node in 1...3 {
@@ -89,7 +89,7 @@ import Testing
     @Test func `an emptied disk is refilled, and a damaged replica is replaced`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(3, in: folder)
-            let anna = try Person("anna", of: cluster.servers[0])
+            let anna = try TestUser("anna", of: cluster.servers[0])
             let content = try putFilm(from: folder, as: anna, cluster)
             try waitUntilSafe(cluster)
 
@@ -129,7 +129,7 @@ import Testing
     @Test func `verify fails if its node restarts meanwhile`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(3, in: folder)
-            let anna = try Person("anna", of: cluster.servers[0])
+            let anna = try TestUser("anna", of: cluster.servers[0])
             _ = try putFilm(from: folder, as: anna, cluster)
             // A busy node then needs some seconds for each chunk.
             let rate = ["admin", "settings", "set", "repair.bytes-per-second-busy", "1MiB"]
@@ -150,7 +150,7 @@ import Testing
     @Test func `a drained node has handed over all of its chunks`() throws {
         try withFolder { folder in
             let cluster = try RunningCluster(4, in: folder)
-            let anna = try Person("anna", of: cluster.servers[0])
+            let anna = try TestUser("anna", of: cluster.servers[0])
             let source = try #require(FileHandle(forReadingAtPath: "/dev/urandom"))
             for name in 1...8 {
                 let bytes = try source.read(upToCount: 100_000) ?? Data()

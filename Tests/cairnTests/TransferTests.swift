@@ -8,7 +8,7 @@ import Testing
     private func withNode(_ checks: ((ShellFolder) throws -> Void)...) throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let anna = try Person("anna", of: server)
+            let anna = try TestUser("anna", of: server)
             for (number, check) in checks.enumerated() {
                 try check(
                     ShellFolder(in: "\(folder)/check\(number)", variables: ["HOME": anna.home]))

@@ -9,7 +9,7 @@ internal import Platform
     /// The folder that contains the node's data folder and log.
     let folder: String
     /// The node's process; nil while the node is meant to be down.
-    private(set) var child: Child?
+    private(set) var child: ChildProcess?
     /// The process was asked to stop, or was killed.
     private var isEnding = false
     /// The node is being removed from the cluster. Its process then ends by itself with an error.
@@ -35,13 +35,13 @@ internal import Platform
 
     func start(_ cairn: String, flags: [String] = []) async throws {
         precondition(child == nil, "node \(number) runs")
-        child = try await Child(
+        child = try await ChildProcess(
             place + [
                 cairn, "server", "--data", data, "--client-listen", "\(host):7400",
                 "--client-plain", "--no-auto-init",
                 "--node-listen", nodeAddress, "--native-listen", nativeAddress,
                 "--storage-listen", "\(host):7403",
-            ] + flags, variables: Tool.surroundings + variables, saysTo: log)
+            ] + flags, variables: ExternalCommand.inheritedEnvironment + variables, outputFile: log)
         isEnding = false
     }
 
@@ -64,7 +64,7 @@ internal import Platform
         guard let child else { return }
         let code = try await child.end(within: .seconds(30))
         guard code == 0 || isLeaving && code == 1 else {
-            throw Finding("node \(number) did not stop within 30 seconds, or exited with an error")
+            throw ChaosFailure("node \(number) did not stop within 30 seconds, or exited with an error")
         }
         self.child = nil
     }
@@ -112,7 +112,7 @@ internal import Platform
 }
 
 /// A violation that a run has found.
-struct Finding: Error, CustomStringConvertible {
+struct ChaosFailure: Error, CustomStringConvertible {
     let description: String
 
     init(_ description: String) {

@@ -3,19 +3,19 @@ internal import RandomDraws
 /// Injects random faults, several at once, for a given time. A majority of the nodes always works,
 /// except in a blackout, when all lose power.
 @MainActor package final class RandomFaults {
-    private let trial: Trial
+    private let trial: ChaosRun
     private let duration: Duration
     private var draws: Draws
     private var isAskedToEnd = false
 
-    package init(_ trial: Trial, for duration: Duration) {
+    package init(_ trial: ChaosRun, for duration: Duration) {
         self.trial = trial
         self.duration = duration
         draws = Draws(seed: trial.order.seed)
     }
 
     /// A line that lists the possible faults, and the impossible faults with the reason.
-    package nonisolated static func summary(at stage: Stage) -> String {
+    package nonisolated static func summary(at stage: ChaosEnvironment) -> String {
         func names(_ faults: [Fault]) -> String { faults.map(\.rawValue).joined(separator: ", ") }
         guard case .plain(let reason) = stage else { return "faults: \(names(Fault.allCases))\n" }
         return "faults: \(names(Fault.allCases.filter { !$0.needsLab })); "
@@ -27,10 +27,10 @@ internal import RandomDraws
 
     /// Returns false if a violation was found.
     package func run() async throws -> Bool {
-        try await trial.run(startingWith: trial.order.nodeCount) { try await self.throwFaults() }
+        try await trial.run(startingWith: trial.order.nodeCount) { try await self.injectFaults() }
     }
 
-    private func throwFaults() async throws {
+    private func injectFaults() async throws {
         let end = ContinuousClock.now + duration
         try await withThrowingTaskGroup(of: Void.self) { group in
             while ContinuousClock.now < end, !isAskedToEnd {
@@ -86,7 +86,7 @@ internal import RandomDraws
             try await Task.sleep(for: time)
             try await node.start(trial.cairn)
         case .wipe:
-            await trial.lookForSpareCopies()
+            await trial.checkFullReplication()
             try await node.kill()
             try await trial.empty(node)
             try await Task.sleep(for: time)

@@ -21,37 +21,37 @@ final class FileLoad: Sendable {
     }
 
     private let state = Mutex(State())
-    private let clients: [CloudClient]
+    private let clients: [APIClient]
     private let seed: UInt64
 
     /// `people` holds the token of each user's account.
     init(_ people: [String], through gateway: String, seed: UInt64) throws {
         self.seed = seed
         clients = try people.map { token in
-            let client = try CloudClient(
+            let client = try APIClient(
                 Login(gateway: gateway, token: token, name: nil, authority: nil))
-            client.learnGateways()
+            client.refreshGateways()
             return client
         }
     }
 
     /// Creates the accounts, and returns their tokens.
-    @MainActor static func makePeople(
-        through gateway: String, by trial: Trial
+    @MainActor static func createUsers(
+        through gateway: String, by trial: ChaosRun
     ) async throws -> [String] {
-        let nobody = try CloudClient(Login(gateway: gateway, token: "", name: nil, authority: nil))
+        let nobody = try APIClient(Login(gateway: gateway, token: "", name: nil, authority: nil))
         var tokens: [String] = []
         for number in 1...personCount {
             let made = try await trial.tool(["admin", "user", "add", "person-\(number)", "--json"])
             let parts = made.split(separator: "\"password\":\"")
-            guard parts.count == 2 else { throw Finding("no password for a user: \(made)") }
+            guard parts.count == 2 else { throw ChaosFailure("no password for a user: \(made)") }
             let login = object([
                 ("name", .string("person-\(number)")),
                 ("password", .string(String(parts[1].prefix { $0 != "\"" }))),
                 ("new_password", .string("correct horse \(number)")),
             ])
             guard let token = try nobody.ask("POST", "login", login)["token"]?.string else {
-                throw Finding("user \(number) can't log in")
+                throw ChaosFailure("user \(number) can't log in")
             }
             tokens.append(token)
         }
@@ -132,9 +132,9 @@ final class FileLoad: Sendable {
 
     /// Downloads a file and checks its digest. Returns whether the server answered.
     @discardableResult
-    private func compare(_ name: String, _ digest: Digest?, _ client: CloudClient) -> Bool {
+    private func compare(_ name: String, _ digest: Digest?, _ client: APIClient) -> Bool {
         do {
-            guard let id = try client.itemIfThere(at: "/" + name)?.id else {
+            guard let id = try client.itemIfExists(at: "/" + name)?.id else {
                 state.withLock { $0.flaws.append("\(name) is gone") }
                 return true
             }

@@ -1,6 +1,6 @@
 internal import Glibc
 
-extension Story {
+extension ChaosScenario {
     /// Fills the disk of a follower, of the leader, and of all nodes. Each node has its own disk in
     /// memory.
     func fillDisks() async throws -> Bool {
@@ -12,7 +12,7 @@ extension Story {
         return try await trial.run(startingWith: 3) {
             guard let leader = await trial.leader(),
                 let follower = trial.nodes.first(where: { $0 !== leader })
-            else { throw Finding("the leader is unknown") }
+            else { throw ChaosFailure("the leader is unknown") }
             for (node, role) in [(follower, "a follower"), (leader, "the leader")] {
                 try await fill([node], "\(role), node \(node.number)")
                 trial.count("full disk of \(role)")
@@ -37,9 +37,9 @@ extension Story {
     private func fill(_ nodes: [ServerNode], _ whose: String) async throws {
         for node in nodes {
             // `dd` ends with an error when the disk is full.
-            _ = try await Tool(
+            _ = try await ExternalCommand(
                 ["dd", "if=/dev/zero", "of=\(ballast(node))", "bs=1M"],
-                saysTo: trial.order.folder + "/dd")
+                outputFile: trial.order.folder + "/dd")
         }
         trial.note("filled the disk of \(whose)")
     }
@@ -50,7 +50,7 @@ extension Story {
         for node in nodes { try await trial.waitUntilReady(node) }
         for node in nodes {
             guard try await eventually({ try await !self.isFull(node) }) else {
-                throw Finding("node \(node.number) still reports a full disk")
+                throw ChaosFailure("node \(node.number) still reports a full disk")
             }
         }
     }
@@ -75,16 +75,16 @@ extension Story {
     /// administrator.
     private func expectFull(_ node: ServerNode) async throws {
         let says = try await eventually {
-            try await Tool(
+            try await ExternalCommand(
                 ["grep", "-q", "this node's disk is full", node.log],
-                saysTo: trial.order.folder + "/grep"
+                outputFile: trial.order.folder + "/grep"
             ).code == 0
         }
         guard says else {
-            throw Finding("node \(node.number) does not say that its disk is full")
+            throw ChaosFailure("node \(node.number) does not say that its disk is full")
         }
         if await trial.leader() === node {
-            throw Finding("node \(node.number) still leads with a full disk")
+            throw ChaosFailure("node \(node.number) still leads with a full disk")
         }
     }
 

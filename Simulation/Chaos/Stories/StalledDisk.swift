@@ -1,4 +1,4 @@
-extension Story {
+extension ChaosScenario {
     /// Stalls the leader's disk for a while. Each node's disk is an image file with a file system
     /// that can be frozen.
     func stallDisk() async throws -> Bool {
@@ -10,7 +10,7 @@ extension Story {
             try await trial.command(["rmdir", node.data + "/lost+found"])
         }
         return try await trial.run(startingWith: 3) {
-            guard let leader = await trial.leader() else { throw Finding("there is no leader") }
+            guard let leader = await trial.leader() else { throw ChaosFailure("there is no leader") }
             // Thaw from a process that outlives this one. Not even the kernel can kill a process
             // that is writing to a frozen disk.
             let freeze = "fsfreeze -f \(leader.data) && sleep 12; fsfreeze -u \(leader.data)"
@@ -24,7 +24,7 @@ extension Story {
             try await isFrozen
             trial.note("the disk has resumed")
             guard isHandedOver else {
-                throw Finding("node \(leader.number) still leads with a stalled disk")
+                throw ChaosFailure("node \(leader.number) still leads with a stalled disk")
             }
             try await trial.waitUntilReady(leader)
             try await Task.sleep(for: .seconds(3))

@@ -1,19 +1,19 @@
 internal import Glibc
 internal import RandomDraws
 
-extension Story {
+extension ChaosScenario {
     private static let ports: [UInt16] = [7400, 7401, 7402, 7403]
 
     /// Attacks every port of every node, all at once, with random bytes, unfinished handshakes, and
     /// ten thousand silent connections.
-    func meetStrangers() async throws -> Bool {
+    func floodPorts() async throws -> Bool {
         trial.requiresAnswers = true
         return try await trial.run(startingWith: 3, patient) {
             for node in trial.nodes {
                 for port in Self.ports {
                     let host = node.host
                     let seed = trial.order.seed + UInt64(port)
-                    await Self.babble(at: host, port, seed)
+                    await Self.sendGarbage(at: host, port, seed)
                     trial.count("port that got random bytes")
                     let count = await Self.crowd(10_000, at: host, port)
                     trial.note("node \(node.number), port \(port): \(count) connected")
@@ -36,7 +36,7 @@ extension Story {
     }
 
     /// Sends random bytes and partial handshakes. Runs on its own thread, because it blocks.
-    @concurrent private nonisolated static func babble(
+    @concurrent private nonisolated static func sendGarbage(
         at host: String, _ port: UInt16, _ seed: UInt64
     ) async {
         var draws = Draws(seed: seed)

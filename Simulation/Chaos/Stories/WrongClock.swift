@@ -1,6 +1,6 @@
 internal import Glibc
 
-extension Story {
+extension ChaosScenario {
     /// Sets one node's clock an hour ahead, then another's an hour behind. Each node leads while
     /// its clock is wrong.
     func setClocksWrong() async throws -> Bool {
@@ -28,12 +28,12 @@ extension Story {
         trial.note("the clock of node \(number) is off by \(secondsOff) seconds")
         guard secondsOff != 0 else { return }
         let says = try await eventually {
-            try await Tool(
+            try await ExternalCommand(
                 ["grep", "-q", "this node's clock is", node.log],
-                saysTo: trial.order.folder + "/grep"
+                outputFile: trial.order.folder + "/grep"
             ).code == 0
         }
-        guard says else { throw Finding("node \(number) does not say that its clock is wrong") }
+        guard says else { throw ChaosFailure("node \(number) does not say that its clock is wrong") }
     }
 
     private func lead(_ number: Int) async throws {

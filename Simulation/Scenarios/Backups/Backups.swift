@@ -30,12 +30,12 @@ final class Backups: @unchecked Sendable {
     private var lane: VirtualLane?
     private var random: SeededGenerator
     private var attempt: Attempt?
-    private var made: [Made] = []
+    private var made: [CompletedBackup] = []
     private(set) var counts: [String: Int] = [:]
     private(set) var flaw: String?
 
     /// A backup that was reported as complete.
-    private struct Made {
+    private struct CompletedBackup {
         let name: String
         /// For each group, an index at least as high as it had applied when the backup began.
         let indexes: [UInt64: UInt64]
@@ -71,7 +71,7 @@ final class Backups: @unchecked Sendable {
     private static let crashProbability = 0.0005
 
     private var simulator: Simulator { cluster.simulator }
-    private var archive: BackupArchive { BackupArchive(FolderStore(vault.disk)) }
+    private var archive: BackupArchive { BackupArchive(FolderBackupStore(vault.disk)) }
 
     init(_ cluster: SimulatedCluster) {
         self.cluster = cluster
@@ -181,7 +181,7 @@ final class Backups: @unchecked Sendable {
         simulator.schedule(at: time) { [self] in
             guard process?.didDo(at: time) == true else { return }
             made.append(
-                Made(name: name, indexes: attempt.indexes, groups: attempt.groups))
+                CompletedBackup(name: name, indexes: attempt.indexes, groups: attempt.groups))
             count(attempt.isLogOnly ? "backup of the log made" : "backup made")
             simulator.note("backup \(name) is made")
             if random.chance(0.5) { vault.crash() }  // (1)
@@ -255,7 +255,7 @@ final class Backups: @unchecked Sendable {
         }
 
         func take<Value: Sendable>(
-            _ result: Result<Value, NotDone>, _ answer: (Value) -> BackupRun.Answer
+            _ result: Result<Value, RequestRefusal>, _ answer: (Value) -> BackupRun.Answer
         ) {
             guard case .success(let value) = result else { return }
             let answer = answer(value)
@@ -302,7 +302,7 @@ final class Backups: @unchecked Sendable {
     // MARK: Looking back
 
     /// Reads and restores all backups, and checks the results.
-    func lookBack(with machine: any StateMachine) {
+    func verifyBackups(with machine: any StateMachine) {
         attempt = nil
         vault.disk.settings = DiskSettings()
         for made in made where flaw == nil {
@@ -391,7 +391,7 @@ final class Backups: @unchecked Sendable {
                 }
                 return flaw == nil
             }
-            try lookForGaps(in: manifest, StoredMachineState(of: group, in: store), at: time)
+            try checkForGaps(in: manifest, StoredMachineState(of: group, in: store), at: time)
         }
         for (group, restored) in try result.get().sorted(by: { $0.key < $1.key }) {
             let (index, digest) = (restored.index, restored.digest)
@@ -410,7 +410,7 @@ final class Backups: @unchecked Sendable {
     }
 
     /// Checks invariant 8: the backup has the bytes of every file in a restored state.
-    private func lookForGaps(
+    private func checkForGaps(
         in manifest: BackupManifest, _ state: StoredMachineState, at time: UInt64
     ) throws {
         guard let files = cluster.files else { return }

@@ -5,7 +5,7 @@ internal import VirtualWorld
 package struct Summary: Sendable {
     package struct Failure: Sendable {
         package let run: NamedPlan
-        package let flaw: Flaw
+        package let flaw: CheckFailure
 
         /// The flaw, and the command to run next.
         package var text: String {
@@ -56,7 +56,7 @@ package struct Summary: Sendable {
     package var text: String {
         let files = fileCount == 0 ? "" : ", \(fileCount) files"
         let faults = faults.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
-        let reached = Landmark.allCases.filter { coverage[$0] > 0 }
+        let reached = CoveragePoint.allCases.filter { coverage[$0] > 0 }
             .map { "\($0) \(coverage[$0])" }
         let missing = coverage.missing.map { "\($0)" }
         return """
@@ -112,7 +112,7 @@ package struct Summary: Sendable {
                     "coverage",
                     JSONValue(
                         .object(
-                            Landmark.allCases.map {
+                            CoveragePoint.allCases.map {
                                 JSONMember("\($0)", number(coverage[$0]))
                             }))),
             ])

@@ -25,7 +25,7 @@ final class ControlUser: Caller, @unchecked Sendable {
     private var workload: Workload
     /// Commands to run first, in reverse order.
     private var script: [ControlCommandBody]
-    private let requests: RequestCarrier
+    private let requests: RequestTransport
     private var calledAt: UInt64 = 0
     /// The pending command.
     private var command: ControlCommand? {
@@ -43,7 +43,7 @@ final class ControlUser: Caller, @unchecked Sendable {
         self.cluster = cluster
         operationCountMax = plan.clients.last ?? 0
         random = cluster.simulator.draws(for: name)
-        requests = RequestCarrier(for: name, in: cluster)
+        requests = RequestTransport(for: name, in: cluster)
         workload = Workload(seed: random.next())
         let members = [ShardMember(node: 1, role: .voter)]
         let shards = plan.groupNumbers.dropFirst()
@@ -55,12 +55,12 @@ final class ControlUser: Caller, @unchecked Sendable {
         }
         let care: [ControlCommandBody] =
             plan.hasStewards
-            ? [.set(Setting.replicaCount.name, UInt64(MembershipRecord.voterCountMax))] : []
+            ? [.set(Setting.replicaCount.name, UInt64(MembershipChecker.voterCountMax))] : []
         var initial = Founding.initial
         if plan.hasStewards {
             // Otherwise the node would report it before the cluster has an administrator.
             initial.node.incarnation = cluster.nodes[0].incarnation.rawValue
-            initial.node.versionMax = MembershipRecord.versions.upperBound
+            initial.node.versionMax = MembershipChecker.versions.upperBound
         }
         script = ([.initCluster(initial), Founding.administrator] + care + added).reversed()
     }
@@ -125,7 +125,7 @@ final class ControlUser: Caller, @unchecked Sendable {
             case .putSetting(let put) where put.name == "slot.max-concurrent-moves": continue
             case .putSetting(let put) where put.name == Setting.replicaCount.name: continue
             case .resetSetting where cluster.memberships != nil: continue
-            // `MembershipRecord` changes the nodes that exist.
+            // `MembershipChecker` changes the nodes that exist.
             case .registerNode, .updateNode, .reportNode, .setNodeState, .forgetNode,
                 .addCertificate, .removeCertificate, .createToken, .revokeToken, .putZone,
                 .removeZone, .raiseVersion, .beginPlacement, .confirmPartitions,

@@ -30,7 +30,7 @@ final class DriveUser: Caller, @unchecked Sendable {
     }
 
     private struct Survey {
-        var core: ReferenceSurvey
+        var core: ChunkReferenceCheck
         /// The remaining queries, in reverse order.
         var questions: [Action] = []
         let step: UInt64
@@ -48,7 +48,7 @@ final class DriveUser: Caller, @unchecked Sendable {
     private let mayExpire: Bool
     private var random: SeededGenerator
     private var workload: Workload
-    private let requests: RequestCarrier
+    private let requests: RequestTransport
     /// The group that was asked last.
     private var group: UInt64 = 0
     private var operationCount = 0
@@ -84,7 +84,7 @@ final class DriveUser: Caller, @unchecked Sendable {
         workload = Workload(seed: random.next())
         hasMoves = plan.hasMoves
         let homes = cluster.record.shards.homes
-        requests = RequestCarrier(
+        requests = RequestTransport(
             for: name, in: cluster, slots: SlotMap { homes[$0] ?? 1 })
         requests.whenSent = { [unowned self] in note(sent: $0) }
     }
@@ -177,15 +177,15 @@ final class DriveUser: Caller, @unchecked Sendable {
         let actor =
             random.chance(0.3)
             ? Actor(user: model.owner) : Workload.others.randomElement(using: &random)
-        let node = model.nodes.keys.sorted().randomElement(using: &random) ?? 1
-        var questions = Model.questions(about: node)
+        let item = model.items.keys.sorted().randomElement(using: &random) ?? 1
+        var questions = Model.questions(about: item)
         questions.append(.search(SearchQuery(text: "a", countMax: 1_000)))
         questions.append(.driveStat(DriveStatQuery()))
         questions.append(.shared(SharedQuery(countMax: 1_000)))
         questions.append(.notices(NoticesQuery(after: 0, countMax: 1_000)))
         questions.append(.search(SearchQuery(kind: .folder, countMax: 1_000)))
         var paths = pathsAsked[drive] ?? []
-        if let path = model.path(of: node), !paths.contains(path) { paths.append(path) }
+        if let path = model.path(of: item), !paths.contains(path) { paths.append(path) }
         pathsAsked[drive] = paths.suffix(Self.pathCountMax)
         questions += paths.map { .stat(StatQuery(path: $0)) }
         let kept = min(UInt64(model.changes.count), model.limits.changeCountMax)
@@ -202,14 +202,14 @@ final class DriveUser: Caller, @unchecked Sendable {
 
     /// Surveys references one query at a time, as the chunk collector does.
     private func beginSurvey() -> Action {
-        survey = Survey(core: ReferenceSurvey(chunks: shards.chunks), step: shards.step)
+        survey = Survey(core: ChunkReferenceCheck(chunks: shards.chunks), step: shards.step)
         goOn(.begin)
         return survey?.questions.popLast() ?? .table(SlotsQuery())
     }
 
-    private func goOn(_ input: ReferenceSurvey.Input) {
+    private func goOn(_ input: ChunkReferenceCheck.Input) {
         guard var survey = survey.take() else { return }
-        var effects = ReferenceSurvey.Effects()
+        var effects = ChunkReferenceCheck.Effects()
         survey.core.step(input, into: &effects)
         if let query = effects.table { survey.questions = [.table(query)] }
         for shard in effects.shards.shuffled(using: &random) {

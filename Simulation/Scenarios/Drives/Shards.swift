@@ -7,14 +7,14 @@ internal import VirtualWorld
 /// Compares each executed command and each answer of the shards with a simple model of each drive.
 /// A flaw is an answer that the model doesn't give, or a state that a caller should not have seen.
 ///
-/// Each entry is taken once, when the first replica applies it; `Ledger` compares the replicas. A
+/// Each entry is taken once, when the first replica applies it; `ConsensusChecker` compares the replicas. A
 /// replica applies entries in order, and a cause comes before its effect in another shard. A drive
 /// has one model wherever its shard is, so losses and repetitions between shards are found.
 ///
 /// `@unchecked Sendable` for the reason that `Simulator` gives.
 final class Shards: @unchecked Sendable {
     /// A drive's state after a command. `step` counts the commands of all shards together.
-    private struct Past {
+    private struct DriveSnapshot {
         let step: UInt64
         let model: Model
     }
@@ -47,11 +47,11 @@ final class Shards: @unchecked Sendable {
     private var executed: [UInt64: [[UInt8]: Executed]] = [:]
     private var models: [UInt64: Model] = [:]
     /// Deliveries to drives that don't exist yet.
-    private var unmade: [UInt64: Model.Unmade] = [:]
+    private var unmade: [UInt64: Model.UncreatedDrive] = [:]
     /// The time at which a drive queued each delivery, on its group's clock. Indexed by source,
     /// target and sequence.
     private var saidAt: [UInt64: [UInt64: [UInt64]]] = [:]
-    private var past: [UInt64: [Past]] = [:]
+    private var past: [UInt64: [DriveSnapshot]] = [:]
     /// For each drive, the last step that was acknowledged to a caller.
     private var acknowledged: [UInt64: UInt64] = [:]
     /// The state of each slot in each group.
@@ -118,7 +118,7 @@ final class Shards: @unchecked Sendable {
         var limits = Limits()
         limits.depthMax = 5
         limits.childCountMax = 9
-        limits.nodeCountMax = 40
+        limits.itemCountMax = 40
         limits.copiedCountMax = 8
         limits.unorderedCountMax = 4
         limits.changeCountMax = 30
@@ -226,12 +226,12 @@ final class Shards: @unchecked Sendable {
                     + "\(expected)")
         }
         guard let model = models[drive] else { return }
-        for (target, count) in model.toldCounts {
+        for (target, count) in model.sentCounts {
             let saidCount = saidAt[drive]?[target]?.count ?? 0
             saidAt[drive, default: [:]][target, default: []] += Array(
                 repeating: time, count: Int(count) - saidCount)
         }
-        past[drive, default: []].append(Past(step: step, model: model))
+        past[drive, default: []].append(DriveSnapshot(step: step, model: model))
         if past[drive]?.count ?? 0 > Self.pastCountMax { past[drive]?.removeFirst() }
     }
 
@@ -292,7 +292,7 @@ final class Shards: @unchecked Sendable {
         defer { models[drive] = model }
         if case .createDrive(let create) = command.body {
             guard model == nil else { return DriveAnswer(refused: DriveError(code: .driveExists)) }
-            let told = unmade.removeValue(forKey: drive) ?? Model.Unmade()
+            let told = unmade.removeValue(forKey: drive) ?? Model.UncreatedDrive()
             if !told.told.isEmpty { earlyCount += 1 }
             model = Model(
                 limits: limits, owner: create.owner, time: time, byteCountMax: create.byteCountMax,
@@ -300,7 +300,7 @@ final class Shards: @unchecked Sendable {
             return DriveAnswer()
         }
         if case .deliver(let delivery) = command.body, model == nil {
-            let code = unmade[drive, default: Model.Unmade()].deliver(delivery)
+            let code = unmade[drive, default: Model.UncreatedDrive()].deliver(delivery)
             return DriveAnswer(refused: code.map { DriveError(code: $0) })
         }
         guard model != nil else { return DriveAnswer(refused: DriveError(code: .noDrive)) }
@@ -380,7 +380,7 @@ final class Shards: @unchecked Sendable {
     }
 
     var chunksOfFiles: Set<[UInt8]> {
-        Set(models.values.flatMap(\.nodes.values).flatMap(\.versions).flatMap(\.chunks))
+        Set(models.values.flatMap(\.items.values).flatMap(\.versions).flatMap(\.chunks))
     }
 
     /// A chunk that only this drive refers to.
@@ -441,7 +441,7 @@ final class Shards: @unchecked Sendable {
     ) throws(StoreError) -> String? {
         let served = drives.filter { slots[group]?[Slots.slot(of: $0)]?.state == .serving }
         for drive in served {
-            if let due = models[drive]?.sweepDue, due + Record.sweepPatience < time {
+            if let due = models[drive]?.sweepDue, due + RunRecord.sweepPatience < time {
                 return "at \(time), drive \(drive) still has what was due to be swept at \(due)"
             }
         }
@@ -449,7 +449,7 @@ final class Shards: @unchecked Sendable {
         let next = try machine.answer(ShardQuery(question: .due(DueQuery())), from: rows)
         if case .due(let next) = next, let due = next.due, due <= time {
             // A pending sweep may be the reason why a reference remains.
-            guard due + Record.sweepPatience < time else { return nil }
+            guard due + RunRecord.sweepPatience < time else { return nil }
             return "at \(time), a sweep of drive \(next.drive ?? 0) is due since \(due)"
         }
         let needed = Set(served.flatMap { models[$0]?.chunks ?? [] })
@@ -476,12 +476,12 @@ final class Shards: @unchecked Sendable {
             }
             var granted: [Model.Place: AccessRole] = [:]
             for source in drives {
-                guard let nodes = models[source].map({ [$0.nodes, $0.deleted] }) else { continue }
-                for (number, node) in nodes.joined() {
+                guard let items = models[source].map({ [$0.items, $0.deleted] }) else { continue }
+                for (number, item) in items.joined() {
                     // A grant is delivered to one drive of its account.
-                    let grant = node.grants.first { $0.told == drive && $0.role != .denied }
+                    let grant = item.grants.first { $0.told == drive && $0.role != .denied }
                     guard let grant, grant.granted > timeSetBack else { continue }
-                    granted[Model.Place(drive: source, node: number)] = grant.role
+                    granted[Model.Place(drive: source, item: number)] = grant.role
                 }
             }
             let shared = model.shared.filter { $0.value.granted > timeSetBack }.mapValues(\.role)

@@ -12,7 +12,7 @@ internal import VirtualWorld
 internal import World
 
 /// A node's file service, which lives as long as its process.
-actor FileGateway: StorageFollower {
+actor FileGateway: PlacementSubscriber {
     nonisolated let files: Files
     nonisolated let groups: LocalClient
     nonisolated let lane: any Lane
@@ -41,7 +41,7 @@ actor FileGateway: StorageFollower {
         settings.answerTime = .seconds(3)
         settings.chunkTime = .seconds(4)
         files = Files(
-            groups, storage, Hashing(on: [process.makeLane("hashing", mayBlock: true)]),
+            groups, storage, ChunkHasher(on: [process.makeLane("hashing", mayBlock: true)]),
             clock: world.clock, settings)
     }
 
@@ -132,7 +132,7 @@ extension FileStorage: ChunkReferences {
         _ answer: @escaping @Sendable (Answer?) -> Void,
         _ ask: @escaping @Sendable (FileGateway, Instant) async -> Answer?
     ) {
-        let first = First(answer)
+        let first = FirstAnswer(answer)
         let gateway = gateways.sorted { $0.key < $1.key }.map(\.value)
             .randomElement(using: &random)
         gateway?.run { gateway in
@@ -142,7 +142,7 @@ extension FileStorage: ChunkReferences {
     }
 
     /// `@unchecked Sendable` for the reason that `Simulator` gives.
-    private final class First<Answer>: @unchecked Sendable {
+    private final class FirstAnswer<Answer>: @unchecked Sendable {
         private var answer: ((Answer?) -> Void)?
 
         init(_ answer: @escaping (Answer?) -> Void) { self.answer = answer }
@@ -155,7 +155,7 @@ extension FileStorage: ChunkReferences {
 final class FileRecord {
     struct Version: Hashable {
         let drive: UInt64
-        let node: UInt64
+        let item: UInt64
         let number: UInt64
     }
 
@@ -200,10 +200,10 @@ extension Shards {
     func has(_ version: FileRecord.Version) -> Bool { chunks(of: version) != nil }
 
     func chunks(of version: FileRecord.Version) -> [Digest]? {
-        guard let model = model(of: version.drive), model.path(of: version.node) != nil else {
+        guard let model = model(of: version.drive), model.path(of: version.item) != nil else {
             return nil
         }
-        return model.nodes[version.node]?.versions.first { $0.number == version.number }?.chunks
+        return model.items[version.item]?.versions.first { $0.number == version.number }?.chunks
             .map { id in Digest(bytes: .init { id[$0] }) }
     }
 }

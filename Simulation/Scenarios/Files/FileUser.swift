@@ -59,7 +59,7 @@ final class FileUser: Caller, @unchecked Sendable {
     private let number: Int
     private let cluster: SimulatedCluster
     private let storage: FileStorage
-    private let person: Person
+    private let person: Requester
     private var random: SeededGenerator
     private var action: Action? {
         didSet { cluster.callersWaiting += (action == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
@@ -85,9 +85,9 @@ final class FileUser: Caller, @unchecked Sendable {
         person = Self.owner(of: drives[number % drives.count], cluster)
     }
 
-    private static func owner(of drive: UInt64, _ cluster: SimulatedCluster) -> Person {
+    private static func owner(of drive: UInt64, _ cluster: SimulatedCluster) -> Requester {
         let account = cluster.record.shards.owner(of: drive)
-        return Person(
+        return Requester(
             account: account, name: "\(account)", drive: drive, byteCountMax: Self.quota)
     }
 
@@ -188,7 +188,7 @@ final class FileUser: Caller, @unchecked Sendable {
     }
 
     private nonisolated(nonsending) static func perform(
-        _ action: Action, _ gateway: FileGateway, _ person: Person
+        _ action: Action, _ gateway: FileGateway, _ person: Requester
     ) async -> Outcome {
         let files = gateway.files
         do {
@@ -199,7 +199,7 @@ final class FileUser: Caller, @unchecked Sendable {
                     group: group, encoded(DriveCommand(body: .openSlots(open))), until: deadline)
                 return .done
             case .save(let name, let content, let id, let isNamed):
-                var order = UploadOrder(drive: person.drive, target: .name(name, in: 1))
+                var order = UploadRequest(drive: person.drive, target: .name(name, in: 1))
                 order.request = IdempotencyKey(id: id)
                 guard isNamed, content.byteCount > 0 else {
                     // Some clients don't know the size.
@@ -210,7 +210,7 @@ final class FileUser: Caller, @unchecked Sendable {
                 return .saved(try await save(content.bytes, order, files, person))
             case .read(let version, let range):
                 let content = try await files.content(
-                    of: version.node, version: version.number, in: version.drive, person)
+                    of: version.item, version: version.number, in: version.drive, person)
                 if let data = content.data { return .read(Array(data[range])) }
                 var bytes: [UInt8] = []
                 let wanted = UInt64(range.lowerBound)..<UInt64(range.upperBound)
@@ -221,24 +221,24 @@ final class FileUser: Caller, @unchecked Sendable {
                 }
                 return .read(bytes)
             case .delete(let version):
-                let node = NodeReference(number: version.node)
+                let item = ItemReference(number: version.item)
                 _ = try await files.change(
-                    .trash(TrashNode(node: node)), in: version.drive, person)
+                    .trash(TrashItem(item: item)), in: version.drive, person)
                 _ = try await files.change(
-                    .deleteNode(DeleteNode(node: node)), in: version.drive, person)
+                    .deleteItem(DeleteItem(item: item)), in: version.drive, person)
                 return .done
             case .copy(let version):
-                let node = NodeReference(number: version.node)
-                let copy = CopyNode(
-                    node: node, parent: NodeReference(number: 1), onClash: .rename)
+                let item = ItemReference(number: version.item)
+                let copy = CopyItem(
+                    item: item, parent: ItemReference(number: 1), onClash: .rename)
                 return .saved(
                     try await files.change(
                         .copy(copy),
-                        expecting: [Expectation(node: node, version: version.number)],
+                        expecting: [Expectation(item: item, version: version.number)],
                         in: version.drive, person))
             case .restore(let version):
                 let restore = RestoreVersion(
-                    node: NodeReference(number: version.node), version: version.number)
+                    item: ItemReference(number: version.item), version: version.number)
                 return .saved(
                     try await files.change(.restoreVersion(restore), in: version.drive, person))
             }
@@ -246,7 +246,7 @@ final class FileUser: Caller, @unchecked Sendable {
     }
 
     private nonisolated(nonsending) static func save(
-        _ bytes: [UInt8], _ order: UploadOrder, _ files: Files, _ person: Person
+        _ bytes: [UInt8], _ order: UploadRequest, _ files: Files, _ person: Requester
     ) async throws -> DriveResult {
         let parts = stride(from: 0, to: bytes.count, by: 4_000).map {
             Array(bytes[$0..<min($0 + 4_000, bytes.count)])
@@ -281,12 +281,12 @@ final class FileUser: Caller, @unchecked Sendable {
         switch (action, outcome) {
         case (.save(_, let content, _, _), .saved(let result)):
             let version = FileRecord.Version(
-                drive: person.drive, node: result.node ?? 0, number: result.version ?? 0)
+                drive: person.drive, item: result.item ?? 0, number: result.version ?? 0)
             flaw = storage.record.add(version, content) ?? copiesFlaw(of: version)
         case (.copy(let version), .saved(let result)), (.restore(let version), .saved(let result)):
             guard let content = storage.record.acknowledged[version] else { break }
             let copy = FileRecord.Version(
-                drive: version.drive, node: result.node ?? 0, number: result.version ?? 0)
+                drive: version.drive, item: result.item ?? 0, number: result.version ?? 0)
             flaw = storage.record.add(copy, content)
         case (.read(let version, let range), .read(let bytes)):
             let expected = storage.record.acknowledged[version]?.bytes[range] ?? []

@@ -16,13 +16,13 @@ package final class ChunkBuffer: @unchecked Sendable {
     /// The size of the chunk, without header and padding.
     package private(set) var byteCount = 0
 
-    /// Creates an empty chunk without a hash. Call `giveName` after the last byte.
+    /// Creates an empty chunk without a hash. Call `computeHash` after the last byte.
     package convenience init(in buffer: AlignedBuffer) {
         self.init(Digest(bytes: .init(repeating: 0)), in: buffer)
     }
 
     /// Sets `id` to the hash of the content. Takes half a second per gigabyte.
-    package func giveName() { id = withBytes { SHA256.digest(of: $0) } }
+    package func computeHash() { id = withBytes { SHA256.digest(of: $0) } }
 
     /// Takes over `buffer`, which has to be empty and have space for the record.
     package init(_ id: Digest, in buffer: AlignedBuffer) {
@@ -34,7 +34,7 @@ package final class ChunkBuffer: @unchecked Sendable {
 
     /// Parses a record that was read from disk. Fails if the record is damaged, or is not the
     /// expected one.
-    init?(reading buffer: AlignedBuffer, at place: ChunkPlace) {
+    init?(reading buffer: AlignedBuffer, at place: ChunkLocation) {
         let header = buffer.withBytes { bytes -> RecordHeader? in
             let header = RecordHeader(bytes, volume: place.volume, block: place.block)
             return header?.matches(bytes) == true ? header : nil
@@ -48,7 +48,7 @@ package final class ChunkBuffer: @unchecked Sendable {
 
     /// The buffer capacity that a chunk of this size needs.
     package static func capacity(for byteCount: Int) -> Int {
-        ChunkPlace.recordByteCount(byteCount)
+        ChunkLocation.recordByteCount(byteCount)
     }
 
     /// The number of bytes that can still be appended.
@@ -87,13 +87,13 @@ package final class ChunkBuffer: @unchecked Sendable {
     package private(set) lazy var checksum = withBytes { CRC32C.checksum(of: $0) }
 
     /// Whether the content matches the hash.
-    package var isGenuine: Bool { withBytes { SHA256.digest(of: $0) } == id }
+    package var matchesHash: Bool { withBytes { SHA256.digest(of: $0) } == id }
 
-    var recordByteCount: Int { ChunkPlace.recordByteCount(byteCount) }
+    var recordByteCount: Int { ChunkLocation.recordByteCount(byteCount) }
 
     /// Whether a part of the content would parse as a valid record if the chunk were written at
     /// this location.
-    func imitatesRecord(at place: ChunkPlace) -> Bool {
+    func imitatesRecord(at place: ChunkLocation) -> Bool {
         let size = RecordHeader.blockByteCount
         return seal(at: place).withBytes { bytes in
             stride(from: size, to: bytes.byteCount, by: size).contains { offset in
@@ -106,7 +106,7 @@ package final class ChunkBuffer: @unchecked Sendable {
 
     /// Returns the on-disk record for this location. Nothing can be appended afterwards. If the
     /// write fails, the record can be sealed again for another location.
-    func seal(at place: ChunkPlace) -> AlignedBuffer {
+    func seal(at place: ChunkLocation) -> AlignedBuffer {
         let header = RecordHeader(kind: .chunk, place: place, id: id, checksum: checksum)
         buffer.withMutableBytes { header.write(into: &$0) }
         buffer.appendZeros(byteCount: place.range.count - buffer.byteCount)

@@ -16,43 +16,43 @@ internal import KeyValue
 /// recovery scans the volumes from there.
 struct ChunkIndex: Sendable {
     struct Entry: Equatable {
-        var place: ChunkPlace
-        var condemnation: Condemnation?
+        var place: ChunkLocation
+        var condemnation: DeletionMark?
     }
 
     struct DeletedChunk {
         var id: Digest
-        var place: ChunkPlace
+        var place: ChunkLocation
         var time: UInt64
     }
 
     /// The index changes for one batch of records.
     struct Changes {
-        fileprivate var places: [Digest: ChunkPlace?] = [:]
+        fileprivate var places: [Digest: ChunkLocation?] = [:]
         /// The previous locations of changed chunks, if the caller has provided them.
-        private(set) var before: [Digest: ChunkPlace] = [:]
+        private(set) var before: [Digest: ChunkLocation] = [:]
         fileprivate var order: [Digest] = []
         fileprivate var purged: [Digest] = []
         /// Locations whose records are no longer needed.
-        var holes: [ChunkPlace] = []
+        var holes: [ChunkLocation] = []
 
         /// The chunks that are added, removed or moved.
         var ids: [Digest] { order }
 
         /// Returns nil if the chunk is unchanged or removed.
-        func place(of id: Digest) -> ChunkPlace? { places[id] ?? nil }
+        func place(of id: Digest) -> ChunkLocation? { places[id] ?? nil }
 
-        mutating func put(_ id: Digest, at place: ChunkPlace, before: ChunkPlace? = nil) {
+        mutating func put(_ id: Digest, at place: ChunkLocation, before: ChunkLocation? = nil) {
             set(id, place, before)
         }
 
-        mutating func remove(_ id: Digest, before: ChunkPlace? = nil) { set(id, nil, before) }
+        mutating func remove(_ id: Digest, before: ChunkLocation? = nil) { set(id, nil, before) }
 
         /// Records that the bytes of a deleted chunk have been freed.
         mutating func purge(_ id: Digest) { purged.append(id) }
 
         private mutating func set(
-            _ id: Digest, _ place: ChunkPlace?, _ before: ChunkPlace?
+            _ id: Digest, _ place: ChunkLocation?, _ before: ChunkLocation?
         ) {
             if let before { self.before[id] = before }
             if places.updateValue(place, forKey: id) == nil { order.append(id) }
@@ -75,7 +75,7 @@ struct ChunkIndex: Sendable {
 
     // MARK: Chunks
 
-    func place(of id: Digest) throws(ChunkError) -> ChunkPlace? { try entry(of: id)?.place }
+    func place(of id: Digest) throws(ChunkError) -> ChunkLocation? { try entry(of: id)?.place }
 
     func entry(of id: Digest) throws(ChunkError) -> Entry? {
         try read(Self.key(id)) { Entry($0) }
@@ -98,7 +98,7 @@ struct ChunkIndex: Sendable {
     }
 
     func condemn(
-        _ chunks: [(id: Digest, place: ChunkPlace, condemnation: Condemnation)]
+        _ chunks: [(id: Digest, place: ChunkLocation, condemnation: DeletionMark)]
     ) throws(ChunkError) {
         var batch = WriteBatch()
         for (id, place, condemnation) in chunks {
@@ -125,7 +125,7 @@ struct ChunkIndex: Sendable {
 
     // MARK: Deleted chunks
 
-    func delete(_ chunks: [(id: Digest, place: ChunkPlace)], at time: UInt64) throws(ChunkError) {
+    func delete(_ chunks: [(id: Digest, place: ChunkLocation)], at time: UInt64) throws(ChunkError) {
         var batch = WriteBatch()
         for (id, place) in chunks {
             batch.remove(Self.key(id))
@@ -136,7 +136,7 @@ struct ChunkIndex: Sendable {
 
     func deletedChunk(_ id: Digest) throws(ChunkError) -> DeletedChunk? {
         try read(Self.deletedKey(id)) {
-            DeletedChunk(id: id, place: ChunkPlace($0), time: $0.uint64(at: 12))
+            DeletedChunk(id: id, place: ChunkLocation($0), time: $0.uint64(at: 12))
         }
     }
 
@@ -145,7 +145,7 @@ struct ChunkIndex: Sendable {
             try store.scan(KeyRange(prefix: [4])) { key, value in
                 if let id = Digest(copying: key.extracting(1...)) {
                     body(
-                        DeletedChunk(id: id, place: ChunkPlace(value), time: value.uint64(at: 12)))
+                        DeletedChunk(id: id, place: ChunkLocation(value), time: value.uint64(at: 12)))
                 }
                 return true
             }
@@ -154,24 +154,24 @@ struct ChunkIndex: Sendable {
 
     // MARK: Holes
 
-    func pendingHoles() throws(ChunkError) -> [ChunkPlace] {
-        var places: [ChunkPlace] = []
+    func pendingHoles() throws(ChunkError) -> [ChunkLocation] {
+        var places: [ChunkLocation] = []
         try translated { () throws(StoreError) in
             try store.scan(KeyRange(prefix: [7])) { key, _ in
-                places.append(ChunkPlace(key.extracting(1...)))
+                places.append(ChunkLocation(key.extracting(1...)))
                 return true
             }
         }
         return places
     }
 
-    func addHole(at place: ChunkPlace) throws(ChunkError) {
+    func addHole(at place: ChunkLocation) throws(ChunkError) {
         var batch = WriteBatch()
         batch.put(Self.holeKey(place), [])
         try write(batch)
     }
 
-    func removeHoles(at places: [ChunkPlace]) throws(ChunkError) {
+    func removeHoles(at places: [ChunkLocation]) throws(ChunkError) {
         guard !places.isEmpty else { return }
         var batch = WriteBatch()
         for place in places { batch.remove(Self.holeKey(place)) }
@@ -205,14 +205,14 @@ struct ChunkIndex: Sendable {
         try write(batch)
     }
 
-    func verification() throws(ChunkError) -> VerificationProgress? {
+    func verification() throws(ChunkError) -> ChunkScrubProgress? {
         try read(Self.verification) { value in
-            VerificationProgress(
+            ChunkScrubProgress(
                 last: Digest(copying: value.extracting(0..<32)), began: value.uint64(at: 32))
         }
     }
 
-    func put(_ progress: VerificationProgress) throws(ChunkError) {
+    func put(_ progress: ChunkScrubProgress) throws(ChunkError) {
         var batch = WriteBatch()
         let last = progress.last ?? Digest(bytes: .init(repeating: 0))
         batch.put(
@@ -237,7 +237,7 @@ struct ChunkIndex: Sendable {
 
     private static func key(_ id: Digest) -> [UInt8] { key(1, id) }
     private static func deletedKey(_ id: Digest) -> [UInt8] { key(4, id) }
-    private static func holeKey(_ place: ChunkPlace) -> [UInt8] { [7] + place.bytes }
+    private static func holeKey(_ place: ChunkLocation) -> [UInt8] { [7] + place.bytes }
 
     private static func key(_ table: UInt8, _ id: Digest) -> [UInt8] {
         [table] + id.withBytes { [UInt8](copying: $0) }
@@ -246,13 +246,13 @@ struct ChunkIndex: Sendable {
 
 extension ChunkIndex.Entry {
     fileprivate init(_ value: RawSpan) {
-        place = ChunkPlace(value)
+        place = ChunkLocation(value)
         guard value.byteCount >= 28 else { return }
-        condemnation = Condemnation(number: value.uint64(at: 12), end: value.uint64(at: 20))
+        condemnation = DeletionMark(number: value.uint64(at: 12), end: value.uint64(at: 20))
     }
 }
 
-extension ChunkPlace {
+extension ChunkLocation {
     fileprivate init(_ value: RawSpan) {
         self.init(
             volume: value.uint32(at: 0), block: value.uint32(at: 4), byteCount: value.uint32(at: 8))

@@ -16,7 +16,7 @@ package final class ChunkInventory: Sendable {
     private struct Bucket {
         /// The entries, sorted by hash.
         var entries: [Entry] = []
-        var condemnations: [Digest: Condemnation] = [:]
+        var condemnations: [Digest: DeletionMark] = [:]
 
         /// Estimates the chunk's index by interpolation, since hashes are uniformly distributed.
         func guess(_ id: Digest) -> Int {
@@ -41,7 +41,7 @@ package final class ChunkInventory: Sendable {
         }
 
         func byteCount(of id: Digest, guessed: Entry?, at time: UInt64) -> Int? {
-            guard condemnations[id]?.isInForce(at: time) != true else { return nil }
+            guard condemnations[id]?.isActive(at: time) != true else { return nil }
             if let guessed, guessed.id == id { return Int(guessed.byteCount) }
             let (place, isFound) = search(id)
             return isFound ? Int(entries[place].byteCount) : nil
@@ -68,7 +68,7 @@ package final class ChunkInventory: Sendable {
         }
     }
 
-    func put(_ id: Digest, byteCount: UInt32, _ condemnation: Condemnation? = nil) {
+    func put(_ id: Digest, byteCount: UInt32, _ condemnation: DeletionMark? = nil) {
         change(id) { bucket in
             bucket.condemnations[id] = condemnation
             let (place, isFound) = bucket.search(id)

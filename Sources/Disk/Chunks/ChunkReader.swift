@@ -6,9 +6,9 @@ package import World
 /// `@unchecked Sendable`: a reader has one user, on the lane that it is handed to.
 package final class ChunkReader: @unchecked Sendable {
     /// The state of a read in progress, which may proceed in slices.
-    package struct Reading {
+    package struct PendingRead {
         let id: Digest
-        let place: ChunkPlace
+        let place: ChunkLocation
         let buffer: AlignedBuffer
 
         var byteCountLeft: Int { place.range.count - buffer.byteCount }
@@ -65,22 +65,22 @@ package final class ChunkReader: @unchecked Sendable {
     /// `finish`.
     package func begin(
         _ id: Digest, evenIfDeleted: Bool, into makeBuffer: (_ capacity: Int) -> AlignedBuffer
-    ) throws(ChunkError) -> Reading? {
+    ) throws(ChunkError) -> PendingRead? {
         var found = try index.place(of: id)
         if found == nil, evenIfDeleted { found = try index.deletedChunk(id)?.place }
-        return found.map { Reading(id: id, place: $0, buffer: makeBuffer($0.range.count)) }
+        return found.map { PendingRead(id: id, place: $0, buffer: makeBuffer($0.range.count)) }
     }
 
     /// Reads one slice. Returns false if at most one slice was left, or the read failed; `finish`
     /// handles both cases.
-    package func readSlice(of reading: Reading) -> Bool {
+    package func readSlice(of reading: PendingRead) -> Bool {
         let left = reading.byteCountLeft
         guard left > sliceByteCount else { return false }
         try? fill(reading, byteCount: sliceByteCount)
         return reading.byteCountLeft == left - sliceByteCount
     }
 
-    package func finish(_ reading: Reading) throws(ChunkError) -> ChunkBuffer? {
+    package func finish(_ reading: PendingRead) throws(ChunkError) -> ChunkBuffer? {
         let (id, place, buffer) = (reading.id, reading.place, reading.buffer)
         do throws(FileError) {
             // A partial block is the end of a volume that was cut short.
@@ -103,9 +103,9 @@ package final class ChunkReader: @unchecked Sendable {
         return chunk
     }
 
-    private func fill(_ reading: Reading, byteCount: Int) throws(FileError) {
+    private func fill(_ reading: PendingRead, byteCount: Int) throws(FileError) {
         let (file, buffer) = (try file(reading.place.volume), reading.buffer)
-        try buffer.withRoom(byteCount) { () throws(FileError) in
+        try buffer.withCapacityLimit(byteCount) { () throws(FileError) in
             try file.read(into: buffer, at: reading.place.range.lowerBound + buffer.byteCount)
         }
     }

@@ -111,9 +111,9 @@ extension ChunkStore {
 /// Iterates over the intact records of a volume.
 private final class VolumeScan {
     enum Record {
-        case chunk(Digest, ChunkPlace)
+        case chunk(Digest, ChunkLocation)
         case removals([RemovalRecord.Removal])
-        case unfinished(ChunkPlace)
+        case unfinished(ChunkLocation)
     }
 
     let file: any File

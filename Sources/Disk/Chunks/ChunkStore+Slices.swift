@@ -13,7 +13,7 @@ internal import World
 extension ChunkStore {
     struct SlicedWrite {
         let id: Digest
-        let place: ChunkPlace
+        let place: ChunkLocation
         let record: AlignedBuffer
         /// The offset of the next slice.
         var offset = RecordHeader.blockByteCount
@@ -41,8 +41,8 @@ extension ChunkStore {
             try index.place(of: chunk.id) == nil
         else { return false }
         let volume = try currentVolume(
-            for: chunk.recordByteCount, sparing: settings.byteCountSpared)
-        let place = ChunkPlace(
+            for: chunk.recordByteCount, sparing: settings.reservedByteCount)
+        let place = ChunkLocation(
             volume: volume.number, block: volume.position.blockCount,
             byteCount: UInt32(chunk.byteCount))
         guard !chunk.imitatesRecord(at: place) else { return false }

@@ -38,9 +38,9 @@ package final class ChunkStore {
         /// The size at which a volume is closed and a new one starts.
         package var volumeByteCountMax = 1 << 30
         /// Volume files are preallocated in steps of this size.
-        package var byteCountAhead = 64 << 20
+        package var preallocationByteCount = 64 << 20
         /// The disk space that is reserved for the log, the state store and the index.
-        package var byteCountSpared = 256 << 20
+        package var reservedByteCount = 256 << 20
         /// The size of each repair or scrub read and write under user load.
         package var sliceByteCount = 256 << 10
         /// The disk has failed when this many more probes have failed than succeeded.
@@ -57,7 +57,7 @@ package final class ChunkStore {
     var sliced: SlicedWrite?
     var volumeNext: UInt32 = 1
     /// Holes that were punched since the last checkpoint.
-    private var punched: Set<ChunkPlace> = []
+    private var punched: Set<ChunkLocation> = []
     /// Failed probes minus successful ones since a write failed. Nil while the disk is healthy.
     private var probeFailureCount: Int?
     /// The error that took the disk out of service. Only reopening the store clears it.
@@ -94,7 +94,7 @@ package final class ChunkStore {
             if changes.place(of: chunk.id) != nil { continue }
             let known = try index.entry(of: chunk.id)
             if let known {
-                let isCondemned = known.condemnation?.isInForce(at: time) ?? false
+                let isCondemned = known.condemnation?.isActive(at: time) ?? false
                 if !isCondemned, !areReplaced, try isReadable(chunk.id) { continue }
                 // Write a new record instead of clearing the condemnation, which a power cut could
                 // bring back.
@@ -107,8 +107,8 @@ package final class ChunkStore {
                 (records, changes, byteCount) = ([], ChunkIndex.Changes(), 0)
             }
             let volume = try currentVolume(
-                for: byteCount + chunk.recordByteCount, sparing: settings.byteCountSpared)
-            var place = ChunkPlace(
+                for: byteCount + chunk.recordByteCount, sparing: settings.reservedByteCount)
+            var place = ChunkLocation(
                 volume: volume.number,
                 block: UInt32((volume.byteCount + byteCount) / RecordHeader.blockByteCount),
                 byteCount: UInt32(chunk.byteCount))
@@ -126,7 +126,7 @@ package final class ChunkStore {
             changes.put(chunk.id, at: place, before: known?.place)
         }
         if !records.isEmpty { try finish(records, changes) }
-        try giveBack(replaced) { _, _ in }
+        try freeRecords(replaced) { _, _ in }
     }
 
     /// Checks the stored replica when a chunk is written again, which is a chance to repair it.
@@ -146,11 +146,11 @@ package final class ChunkStore {
             guard let place = try index.place(of: id) else { continue }
             removals.append(RemovalRecord.Removal(id: id, place: place))
         }
-        try giveBack(removals) { $0.remove($1.id, before: $1.place) }
+        try freeRecords(removals) { $0.remove($1.id, before: $1.place) }
     }
 
     /// Writes removal records and punches their holes. `note` updates the index for each removal.
-    private func giveBack(
+    private func freeRecords(
         _ removals: [RemovalRecord.Removal],
         _ note: (inout ChunkIndex.Changes, RemovalRecord.Removal) -> Void
     ) throws(ChunkError) {
@@ -159,7 +159,7 @@ package final class ChunkStore {
             let part = removals.suffix(RemovalRecord.countMax)
             removals.removeLast(part.count)
             let volume = try currentVolume(for: RecordHeader.blockByteCount, sparing: 0)
-            let place = ChunkPlace(
+            let place = ChunkLocation(
                 volume: volume.number, block: volume.position.blockCount, byteCount: 0)
             var changes = ChunkIndex.Changes()
             for removal in part { note(&changes, removal) }
@@ -177,7 +177,7 @@ package final class ChunkStore {
     package func condemn(
         _ ids: [Digest], at time: UInt64, until end: UInt64
     ) throws(ChunkError) -> [UInt64] {
-        var condemned: [(id: Digest, place: ChunkPlace, condemnation: Condemnation)] = []
+        var condemned: [(id: Digest, place: ChunkLocation, condemnation: DeletionMark)] = []
         var numbers: [UInt64] = []
         for id in ids {
             guard let place = try index.place(of: id) else {
@@ -187,7 +187,7 @@ package final class ChunkStore {
             // Using the time keeps the numbers increasing across restarts.
             condemnationLast = max(condemnationLast + 1, time)
             numbers.append(condemnationLast)
-            condemned.append((id, place, Condemnation(number: condemnationLast, end: end)))
+            condemned.append((id, place, DeletionMark(number: condemnationLast, end: end)))
         }
         try index.condemn(condemned)
         for (id, place, condemnation) in condemned {
@@ -201,10 +201,10 @@ package final class ChunkStore {
     package func delete(
         _ chunks: [(id: Digest, number: UInt64)], at time: UInt64
     ) throws(ChunkError) {
-        var deleted: [(id: Digest, place: ChunkPlace)] = []
+        var deleted: [(id: Digest, place: ChunkLocation)] = []
         for (id, number) in chunks {
             guard let entry = try index.entry(of: id), let condemnation = entry.condemnation,
-                condemnation.number == number, condemnation.isInForce(at: time)
+                condemnation.number == number, condemnation.isActive(at: time)
             else { continue }
             deleted.append((id, entry.place))
         }
@@ -214,7 +214,7 @@ package final class ChunkStore {
             guard let place = try index.deletedChunk(id)?.place else { continue }
             former.append(RemovalRecord.Removal(id: id, place: place))
         }
-        try giveBack(former) { $0.purge($1.id) }
+        try freeRecords(former) { $0.purge($1.id) }
         try index.delete(deleted, at: time)
         for (id, place) in deleted {
             digests.remove(id, byteCount: Int(place.byteCount))
@@ -246,21 +246,21 @@ package final class ChunkStore {
             guard let place = try index.deletedChunk(id)?.place else { continue }
             removals.append(RemovalRecord.Removal(id: id, place: place))
         }
-        try giveBack(removals) { $0.purge($1.id) }
+        try freeRecords(removals) { $0.purge($1.id) }
     }
 
     /// The free space that is available for chunks.
     package var byteCountFree: Int {
-        max(0, ((try? files.byteCountFree()) ?? 0) - settings.byteCountSpared)
+        max(0, ((try? files.byteCountFree()) ?? 0) - settings.reservedByteCount)
     }
 
     // MARK: Maintenance
 
-    package func verification() throws(ChunkError) -> VerificationProgress? {
+    package func verification() throws(ChunkError) -> ChunkScrubProgress? {
         try index.verification()
     }
 
-    package func put(_ progress: VerificationProgress) throws(ChunkError) {
+    package func put(_ progress: ChunkScrubProgress) throws(ChunkError) {
         try index.put(progress)
     }
 
@@ -275,7 +275,7 @@ package final class ChunkStore {
         try index.flush()
     }
 
-    private func syncHoles(at places: [ChunkPlace], in volume: UInt32) throws(ChunkError) {
+    private func syncHoles(at places: [ChunkLocation], in volume: UInt32) throws(ChunkError) {
         for place in places where !punched.contains(place) { try punch(place) }
         do throws(FileError) { try open(volume).syncData() } catch {
             guard error.kind == .notFound else { throw .disk(error) }
@@ -288,7 +288,7 @@ package final class ChunkStore {
         guard failure == nil, let count = probeFailureCount else { return }
         do throws(ChunkError) {
             let volume = try currentVolume(for: RecordHeader.blockByteCount, sparing: 0)
-            let place = ChunkPlace(
+            let place = ChunkLocation(
                 volume: volume.number, block: volume.position.blockCount, byteCount: 0)
             let none: [RemovalRecord.Removal] = []
             try finish([RemovalRecord.make(of: none, at: place)], ChunkIndex.Changes())
@@ -357,12 +357,12 @@ package final class ChunkStore {
     /// Returns the volume for the next `byteCount` bytes, and creates one if the current one is
     /// full. Removals may use the reserved space, because they free more than they take.
     func currentVolume(
-        for byteCount: Int, sparing byteCountSpared: Int
+        for byteCount: Int, sparing reservedByteCount: Int
     ) throws(ChunkError) -> Volume {
         if let failure { throw failure }
         do {
             let free = try files.byteCountFree()
-            guard free - byteCount > byteCountSpared else {
+            guard free - byteCount > reservedByteCount else {
                 throw ChunkError.full(byteCountFree: free)
             }
             if let current, current.byteCount + byteCount <= settings.volumeByteCountMax {
@@ -393,7 +393,7 @@ package final class ChunkStore {
             try? files.remove(name)
             throw error
         }
-        return Volume(number, file, byteCountAhead: settings.byteCountAhead)
+        return Volume(number, file, preallocationByteCount: settings.preallocationByteCount)
     }
 
     func open(_ volume: UInt32) throws(FileError) -> any File {
@@ -401,12 +401,12 @@ package final class ChunkStore {
     }
 
     /// Frees a location that was never indexed (invariant 6).
-    func discard(_ place: ChunkPlace) throws(ChunkError) {
+    func discard(_ place: ChunkLocation) throws(ChunkError) {
         try index.addHole(at: place)
         try punch(place)
     }
 
-    func punch(_ place: ChunkPlace) throws(ChunkError) {
+    func punch(_ place: ChunkLocation) throws(ChunkError) {
         do throws(FileError) {
             let file = try open(place.volume)
             // Recovery cuts holes off the end of a volume.

@@ -28,12 +28,12 @@ struct RecordHeader: Equatable {
     private static let magic: UInt64 = 0x6B68_636E_7269_6163  // "cairnchk"
 
     var kind: Kind
-    var place: ChunkPlace
+    var place: ChunkLocation
     /// The chunk's hash; zeros for a removal.
     var id: Digest
     var checksum: UInt32
 
-    init(kind: Kind, place: ChunkPlace, id: Digest, checksum: UInt32) {
+    init(kind: Kind, place: ChunkLocation, id: Digest, checksum: UInt32) {
         self.kind = kind
         self.place = place
         self.id = id
@@ -49,7 +49,7 @@ struct RecordHeader: Equatable {
             let id = Digest(copying: bytes.extracting(32..<64))
         else { return nil }
         self.kind = kind
-        place = ChunkPlace(volume: volume, block: block, byteCount: bytes.uint32(at: 12))
+        place = ChunkLocation(volume: volume, block: block, byteCount: bytes.uint32(at: 12))
         self.id = id
         checksum = bytes.uint32(at: 64)
     }
@@ -77,7 +77,7 @@ struct RecordHeader: Equatable {
 }
 
 /// The location of a chunk's record on disk.
-struct ChunkPlace: Hashable {
+struct ChunkLocation: Hashable {
     var volume: UInt32
     /// The offset in the volume, in blocks of 4 KiB.
     var block: UInt32
@@ -90,7 +90,7 @@ struct ChunkPlace: Hashable {
         return start..<start + Self.recordByteCount(Int(byteCount))
     }
 
-    func precedes(_ other: ChunkPlace) -> Bool { (volume, block) < (other.volume, other.block) }
+    func precedes(_ other: ChunkLocation) -> Bool { (volume, block) < (other.volume, other.block) }
 
     static func recordByteCount(_ byteCount: Int) -> Int {
         let block = RecordHeader.blockByteCount

@@ -6,14 +6,14 @@ internal import World
 enum RemovalRecord {
     struct Removal: Equatable {
         var id: Digest
-        var place: ChunkPlace
+        var place: ChunkLocation
     }
 
     private static let byteCountEach = 44
     /// The number of removals that fit in one block.
     static let countMax = (RecordHeader.blockByteCount - RecordHeader.byteCount) / byteCountEach
 
-    static func make(of removals: some Collection<Removal>, at place: ChunkPlace) -> AlignedBuffer {
+    static func make(of removals: some Collection<Removal>, at place: ChunkLocation) -> AlignedBuffer {
         let buffer = AlignedBuffer(capacity: RecordHeader.blockByteCount)
         buffer.appendZeros()
         buffer.withMutableBytes { bytes in
@@ -41,7 +41,7 @@ enum RemovalRecord {
     static func removals(in content: RawSpan) -> [Removal] {
         stride(from: 0, through: content.byteCount - byteCountEach, by: byteCountEach).compactMap {
             guard let id = Digest(copying: content.extracting($0..<$0 + 32)) else { return nil }
-            let place = ChunkPlace(
+            let place = ChunkLocation(
                 volume: content.uint32(at: $0 + 32), block: content.uint32(at: $0 + 36),
                 byteCount: content.uint32(at: $0 + 40))
             return Removal(id: id, place: place)

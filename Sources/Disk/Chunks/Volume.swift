@@ -4,7 +4,7 @@ internal import World
 final class Volume {
     let number: UInt32
     private let file: any File
-    private let byteCountAhead: Int
+    private let preallocationByteCount: Int
     /// The preallocated size of the file.
     private var byteCountReserved = 0
     /// The bytes that are written and synced, or reserved for a sliced write.
@@ -29,16 +29,16 @@ final class Volume {
     private static let suffix = ".volume"
 
     /// `file` must be empty, and its directory entry durable.
-    init(_ number: UInt32, _ file: any File, byteCountAhead: Int) {
+    init(_ number: UInt32, _ file: any File, preallocationByteCount: Int) {
         self.number = number
         self.file = file
-        self.byteCountAhead = byteCountAhead
+        self.preallocationByteCount = preallocationByteCount
     }
 
     /// The reserved space after the last durable record, where a failed write may have left bytes.
-    var tail: ChunkPlace? {
+    var tail: ChunkLocation? {
         guard byteCountReserved > byteCount else { return nil }
-        return ChunkPlace(
+        return ChunkLocation(
             volume: number, block: position.blockCount,
             byteCount: UInt32(clamping: byteCountReserved - byteCount - RecordHeader.byteCount))
     }
@@ -65,7 +65,7 @@ final class Volume {
 
     private func reserve(through end: Int) throws(FileError) {
         while byteCountReserved < end {
-            byteCountReserved += byteCountAhead
+            byteCountReserved += preallocationByteCount
             try file.preallocate(byteCount: byteCountReserved)
         }
     }

@@ -42,7 +42,7 @@ package final class Batch: @unchecked Sendable {
     private(set) var buffers: [AlignedBuffer] = []
     private var bufferCount = 0
     /// The free bytes in the sector that is being filled.
-    private var byteCountRoom = 0
+    private var byteCountFreeInSector = 0
     private var records: [UInt8] = []
     private var recordCount = 0
     /// Entries that have no record yet, because more entries may extend the run.
@@ -74,7 +74,7 @@ package final class Batch: @unchecked Sendable {
     package func append(group: UInt64, term: UInt64, index: UInt64, kind: UInt8, payload: RawSpan)
         throws(JournalError)
     {
-        try makeRoom(payload: payload.byteCount, opaque: 0)
+        try makeSpace(payload: payload.byteCount, opaque: 0)
         if var run = pending, run.group == group, run.term == term, run.indexNext == index,
             run.kind == kind, run.byteCount == payload.byteCount
         {
@@ -93,7 +93,7 @@ package final class Batch: @unchecked Sendable {
     package func repair(group: UInt64, term: UInt64, index: UInt64, kind: UInt8, payload: RawSpan)
         throws(JournalError)
     {
-        try makeRoom(payload: payload.byteCount, opaque: 0)
+        try makeSpace(payload: payload.byteCount, opaque: 0)
         describePending()
         records.append(
             EntryRun(
@@ -107,7 +107,7 @@ package final class Batch: @unchecked Sendable {
         guard state.opaque.count <= Self.opaqueByteCountMax else {
             throw .opaqueTooLarge(byteCount: state.opaque.count, max: Self.opaqueByteCountMax)
         }
-        try makeRoom(payload: 0, opaque: state.opaque.count)
+        try makeSpace(payload: 0, opaque: state.opaque.count)
         describePending()
         records.append(Record.Tag.hardState)
         records.append(number: state.group)
@@ -137,7 +137,7 @@ package final class Batch: @unchecked Sendable {
     package func removeAll() {
         for buffer in buffers[0..<bufferCount] { buffer.removeAll() }
         bufferCount = 0
-        byteCountRoom = 0
+        byteCountFreeInSector = 0
         records.removeAll(keepingCapacity: true)
         recordCount = 0
         pending = nil
@@ -153,7 +153,7 @@ package final class Batch: @unchecked Sendable {
         for group in groups {
             records.append(Record.Tag.group)
             records.append(number: group.hardState.group)
-            records.append(group.isVouched ? 1 : 0)
+            records.append(group.isTrusted ? 1 : 0)
             records.append(body: group.hardState)
             records.append(number: group.baseIndex)
             records.append(number: group.baseTerm)
@@ -175,7 +175,7 @@ package final class Batch: @unchecked Sendable {
         _ tag: UInt8, _ first: UInt64, _ second: UInt64? = nil,
         _ third: UInt64? = nil
     ) throws(JournalError) {
-        try makeRoom(payload: 0, opaque: 0)
+        try makeSpace(payload: 0, opaque: 0)
         describePending()
         records.append(tag)
         records.append(number: first)
@@ -206,7 +206,7 @@ package final class Batch: @unchecked Sendable {
         pending = nil
     }
 
-    private func makeRoom(payload: Int, opaque: Int) throws(JournalError) {
+    private func makeSpace(payload: Int, opaque: Int) throws(JournalError) {
         precondition(!isFinished, "a batch that is being written takes no more records")
         let needed = sectorCount(
             adding: payload, records: opaque + Self.recordByteCountMax)
@@ -226,19 +226,19 @@ package final class Batch: @unchecked Sendable {
     private func add(_ payload: RawSpan) {
         payloadByteCount += payload.byteCount
         entryCount += 1
-        pour(payload)
+        copyIntoSectors(payload)
     }
 
     /// Copies bytes into sectors, leaving space for each sector's header.
-    private func pour(_ bytes: RawSpan) {
+    private func copyIntoSectors(_ bytes: RawSpan) {
         var offset = 0
         while offset < bytes.byteCount {
-            if byteCountRoom == 0 { openSector() }
-            let piece = min(byteCountRoom, bytes.byteCount - offset)
+            if byteCountFreeInSector == 0 { openSector() }
+            let piece = min(byteCountFreeInSector, bytes.byteCount - offset)
             let taken = buffers[bufferCount - 1].append(bytes.extracting(offset..<offset + piece))
             precondition(taken == piece, "buffers hold whole sectors")
             offset += piece
-            byteCountRoom -= piece
+            byteCountFreeInSector -= piece
         }
     }
 
@@ -250,13 +250,13 @@ package final class Batch: @unchecked Sendable {
             bufferCount += 1
         }
         buffers[bufferCount - 1].appendZeros(byteCount: SectorHeader.byteCount)
-        byteCountRoom = Sector.payloadByteCount
+        byteCountFreeInSector = Sector.payloadByteCount
     }
 
     private func closeSector() {
-        guard byteCountRoom > 0 else { return }
-        buffers[bufferCount - 1].appendZeros(byteCount: byteCountRoom)
-        byteCountRoom = 0
+        guard byteCountFreeInSector > 0 else { return }
+        buffers[bufferCount - 1].appendZeros(byteCount: byteCountFreeInSector)
+        byteCountFreeInSector = 0
     }
 
     // MARK: Writing
@@ -284,8 +284,8 @@ package final class Batch: @unchecked Sendable {
             recordByteCount: records.count, recordCount: recordCount,
             payloadByteCount: payloadByteCount)
         for _ in 0..<2 {
-            pour(unsafe fixed.span.bytes)
-            pour(unsafe records.span.bytes)
+            copyIntoSectors(unsafe fixed.span.bytes)
+            copyIntoSectors(unsafe records.span.bytes)
             closeSector()
         }
         return sectorCount
@@ -298,7 +298,7 @@ package final class Batch: @unchecked Sendable {
     }
 
     /// The position of a batch in the journal, and its predecessor.
-    struct Place {
+    struct BatchPosition {
         var sequence: UInt64
         var sequenceBefore: UInt64
         var segment: UInt32
@@ -308,7 +308,7 @@ package final class Batch: @unchecked Sendable {
 
     /// Fills in the fields that depend on the batch's position: its predecessor, and the sector
     /// headers and checksums.
-    func stamp(_ place: Place) {
+    func stamp(_ place: BatchPosition) {
         precondition(isFinished)
         let (_, directorySectorCount, sectorCount) = shape
         let directories = [

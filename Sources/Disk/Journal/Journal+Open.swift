@@ -40,7 +40,7 @@ extension Journal {
         do { try files.syncFolder(folder) } catch { throw fail(error) }
         for name in names { segments.append(try open(name, &findings)) }
 
-        var replay = Replay(folder: folder, window: window)
+        var replay = JournalReplay(folder: folder, window: window)
         replay.findings = findings
         for (position, segment) in segments.enumerated() {
             let isNewest = position == segments.count - 1
@@ -48,26 +48,26 @@ extension Journal {
         }
         replay.end()
         resume(replay)
-        if !replay.isVouched { catalog.vouchForNone() }
+        if !replay.isTrusted { catalog.distrustAllGroups() }
         try settle(replay)
         return Recovery(
             groups: catalog.groups.sorted { $0.key < $1.key }.map(\.value.recovered),
-            isVouched: replay.isVouched, sequenceLast: replay.sequenceLast ?? 0,
+            isTrusted: replay.isTrusted, sequenceLast: replay.sequenceLast ?? 0,
             findings: replay.findings)
     }
 
     /// Makes the replay's decisions durable, so that no later `open` decides differently.
-    private func settle(_ replay: Replay) throws(JournalError) {
+    private func settle(_ replay: JournalReplay) throws(JournalError) {
         let newest = segments[segments.count - 1]
         if let last = replay.lastBatch {
             try writeAgain(last.sector, last.sectorCount, newest)
         }
         // A full segment with a damaged seal has no space for another seal. Nor is there always
         // space for a checkpoint after other batches.
-        let hasRoom = replay.lastBatch?.isSeal == true || tail < newest.sectorCount
+        let hasSpace = replay.lastBatch?.isSeal == true || tail < newest.sectorCount
         let isWhole =
-            newest.isReusable && hasRoom && !replay.isDamaged
-            && (needsCheckpoint ? tail == Sector.first : replay.isVouched)
+            newest.isReusable && hasSpace && !replay.isDamaged
+            && (needsCheckpoint ? tail == Sector.first : replay.isTrusted)
         if isWhole {
             try clear(replay.blocksToClear, of: newest)
             if needsCheckpoint { try writeCheckpoint() }
@@ -164,7 +164,7 @@ extension Journal {
         if let header, header.sectorCount == settings.sectorCountInSegment,
             byteCount == settings.segmentByteCount
         {
-            spares.append(Spare(fileID: id, file: file, sectorCount: header.sectorCount))
+            spares.append(SpareSegment(fileID: id, file: file, sectorCount: header.sectorCount))
         } else {
             if header == nil { findings.append(.damagedSpare(file: path(name))) }
             try remove(name)
@@ -216,7 +216,7 @@ extension Journal {
         }
         block.removeAll()
         do { try file.read(into: block, at: 0) } catch {
-            guard error.isOfMedium else { throw .file(error) }
+            guard error.isMediaError else { throw .file(error) }
             return (file, nil, byteCount)
         }
         guard let header = block.withBytes({ SegmentHeader($0) }) else {

@@ -43,7 +43,7 @@ extension Journal {
                     reader = open
                 }
                 if payload == nil {
-                    counters.rottenCount += 1
+                    counters.corruptEntryCount += 1
                     catalog.lose(group: group, index: index)
                 }
             }
@@ -65,7 +65,7 @@ extension Journal {
     }
 
     /// Reads an entry's payload. Returns nil if a sector is damaged or stale.
-    func payload(at location: Location, _ reader: inout SectorReader)
+    func payload(at location: EntryLocation, _ reader: inout SectorReader)
         throws(JournalError) -> [UInt8]?
     {
         var payload: [UInt8] = []

@@ -1,20 +1,20 @@
 internal import World
 
 /// The progress of scrubbing a segment.
-struct Scrubbing {
-    struct Place {
+struct ScrubProgress {
+    struct ScrubTarget {
         let group: UInt64
         let index: UInt64
-        let location: Location
+        let location: EntryLocation
     }
 
     let segment: UInt32
     /// The entries that remain to be checked, with the next one last.
-    var places: [Place]
+    var places: [ScrubTarget]
 }
 
 /// An entry with bit rot: it is corrupt now, but was intact when it was written or last read.
-package struct RottenEntry: Equatable, Sendable {
+package struct CorruptEntry: Equatable, Sendable {
     package let group: UInt64
     package let index: UInt64
 
@@ -29,10 +29,10 @@ package struct RottenEntry: Equatable, Sendable {
 /// and is left out.
 extension Journal {
     /// Scrubs about `byteCountMax` more bytes, and returns the entries that turned out to be lost.
-    package func scrub(byteCountMax: Int) throws(JournalError) -> [RottenEntry] {
+    package func scrub(byteCountMax: Int) throws(JournalError) -> [CorruptEntry] {
         try checkUsable()
-        guard var progress = scrubbing ?? nextScrubbing() else { return [] }
-        var rotten: [RottenEntry] = []
+        guard var progress = scrubbing ?? startNextScrub() else { return [] }
+        var rotten: [CorruptEntry] = []
         if let segment = segments.first(where: { $0.number == progress.segment }) {
             var reader = SectorReader(segment, window: windowForReads, block: block)
             var byteCount = 0
@@ -42,9 +42,9 @@ extension Journal {
                 else { continue }
                 byteCount += place.location.byteCount + Sector.byteCount
                 guard try payload(at: place.location, &reader) == nil else { continue }
-                counters.rottenCount += 1
+                counters.corruptEntryCount += 1
                 catalog.lose(group: place.group, index: place.index)
-                rotten.append(RottenEntry(group: place.group, index: place.index))
+                rotten.append(CorruptEntry(group: place.group, index: place.index))
             }
         } else {
             progress.places = []
@@ -56,19 +56,19 @@ extension Journal {
 
     /// Collects the entries of the next segment. This scans all entries once per segment, which
     /// takes a few milliseconds per million.
-    private func nextScrubbing() -> Scrubbing? {
+    private func startNextScrub() -> ScrubProgress? {
         let cold = segments.dropLast()
         guard let segment = cold.first(where: { $0.number > scrubbedLast }) ?? cold.first else {
             return nil
         }
-        var places: [Scrubbing.Place] = []
+        var places: [ScrubProgress.ScrubTarget] = []
         for (group, log) in catalog.groups {
             log.forEachLocation { index, location in
                 guard location.segment == segment.number else { return }
-                places.append(Scrubbing.Place(group: group, index: index, location: location))
+                places.append(ScrubProgress.ScrubTarget(group: group, index: index, location: location))
             }
         }
         places.sort { ($0.location.offset, $0.group) > ($1.location.offset, $1.group) }
-        return Scrubbing(segment: segment.number, places: places)
+        return ScrubProgress(segment: segment.number, places: places)
     }
 }

@@ -1,7 +1,7 @@
 internal import World
 
 /// The progress of copying entries out of the oldest segment.
-struct Copying {
+struct CopyForwardProgress {
     let segment: UInt32
     /// The groups to copy, sorted by ID.
     let groups: [UInt64]
@@ -45,7 +45,7 @@ extension Journal {
     }
 
     /// Whether the reserved segment is in use. It accepts only batches without entries.
-    var isReserveBegun: Bool { spares.isEmpty && segments.count >= settings.segmentCountMax }
+    var isReserveInUse: Bool { spares.isEmpty && segments.count >= settings.segmentCountMax }
 
     var full: JournalError {
         .full(
@@ -57,17 +57,17 @@ extension Journal {
         let id = fileIDNext
         fileIDNext += 1
         let name = SegmentName.new(file: id).text
-        let spare: Spare
+        let spare: SpareSegment
         do {
             let file = try files.open(
                 path(name), OpenMode(.mustBeNew, isDirect: settings.isDirect))
             try fill(file, id)
-            spare = Spare(fileID: id, file: file, sectorCount: settings.sectorCountInSegment)
+            spare = SpareSegment(fileID: id, file: file, sectorCount: settings.sectorCountInSegment)
         } catch {
             // If the partial file can't be removed now, the next start removes it.
             try? files.remove(path(name))
             if error.kind == .full { throw .diskFull(error) }
-            throw error.isOfMedium ? fail(error) : .file(error)
+            throw error.isMediaError ? fail(error) : .file(error)
         }
         try rename(name, to: spare.name)
         spares.append(spare)
@@ -101,7 +101,7 @@ extension Journal {
 
     /// Frees segments after a write, whose success does not depend on this. A full disk only delays
     /// the freeing. A file error is remembered and reported by the next call.
-    func tidyUp(byteCountWritten: Int) {
+    func reclaimSegments(byteCountWritten: Int) {
         do {
             try recycle()
             try copyForward(byteCountMax: max(256 << 10, 2 * byteCountWritten))
@@ -118,7 +118,7 @@ extension Journal {
         {
             let segment = segments[0]
             if segment.isReusable && segment.sectorCount == settings.sectorCountInSegment {
-                let spare = Spare(
+                let spare = SpareSegment(
                     fileID: segment.fileID, file: segment.file, sectorCount: segment.sectorCount)
                 try rename(segment.name, to: spare.name)
                 spares.append(spare)
@@ -147,16 +147,16 @@ extension Journal {
         else { return }
         let oldest = segments[0]
         // Copying only part of the segment would use up the reserve and free nothing.
-        if isReserveBegun, !hasRoom(for: catalog.live[oldest.number]) { return }
-        var progress = copying ?? Copying(segment: 0, groups: [])
+        if isReserveInUse, !hasSpace(for: catalog.live[oldest.number]) { return }
+        var progress = copying ?? CopyForwardProgress(segment: 0, groups: [])
         if progress.segment != oldest.number {
-            progress = Copying(segment: oldest.number, groups: catalog.groups.keys.sorted())
+            progress = CopyForwardProgress(segment: oldest.number, groups: catalog.groups.keys.sorted())
         }
         copies.removeAll()
         defer { copies.removeAll() }
         try collect(&progress, of: oldest, byteCountMax: byteCountMax)
         if !copies.isEmpty {
-            try makeRoom(for: copies.finish(), holdsEntries: true)
+            try makeSpace(for: copies.finish(), holdsEntries: true)
             try put(copies)
             counters.byteCountCopied += copies.payloadByteCount
         }
@@ -164,13 +164,13 @@ extension Journal {
         copying = progress
     }
 
-    private func hasRoom(for live: LiveCounts.Count) -> Bool {
+    private func hasSpace(for live: LiveCounts.Count) -> Bool {
         let sectorCount = segments[segments.count - 1].sectorCountForBatches - tail
         return live.bytes + live.bytes / 8 + 128 * live.entries <= sectorCount * Sector.byteCount
     }
 
     private func collect(
-        _ progress: inout Copying, of oldest: Segment, byteCountMax: Int
+        _ progress: inout CopyForwardProgress, of oldest: Segment, byteCountMax: Int
     ) throws(JournalError) {
         var reader = SectorReader(oldest, window: windowForReads, block: block)
         while progress.position < progress.groups.count {
@@ -196,10 +196,10 @@ extension Journal {
 
     /// Returns false if the batch is full.
     private func copy(
-        _ group: UInt64, _ index: UInt64, _ location: Location, _ reader: inout SectorReader
+        _ group: UInt64, _ index: UInt64, _ location: EntryLocation, _ reader: inout SectorReader
     ) throws(JournalError) -> Bool {
         guard let payload = try payload(at: location, &reader) else {
-            counters.rottenCount += 1
+            counters.corruptEntryCount += 1
             catalog.lose(group: group, index: index)
             return true
         }

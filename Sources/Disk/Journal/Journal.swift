@@ -36,7 +36,7 @@ internal import World
 ///
 /// The checkpoint lists every group with hard state, terms and range. So each segment can be the
 /// first one, and damage in an older segment costs payloads only. The last block of a segment is
-/// kept for a seal. `Replay` distinguishes torn writes from corruption.
+/// kept for a seal. `JournalReplay` distinguishes torn writes from corruption.
 package final class Journal {
     let files: any FileSystem
     let folder: String
@@ -46,7 +46,7 @@ package final class Journal {
 
     /// The segments, sorted by number. New batches go to the last segment.
     var segments: [Segment] = []
-    var spares: [Spare] = []
+    var spares: [SpareSegment] = []
     var fileIDNext: UInt32 = 1
     var catalog = Catalog()
 
@@ -72,8 +72,8 @@ package final class Journal {
     let window = AlignedBuffer(capacity: 1 << 20)
     let windowForReads = AlignedBuffer(capacity: 128 << 10)
     let block = AlignedBuffer(capacity: SegmentHeader.byteCount)
-    var copying: Copying?
-    var scrubbing: Scrubbing?
+    var copying: CopyForwardProgress?
+    var scrubbing: ScrubProgress?
     /// The number of the segment that was scrubbed last.
     var scrubbedLast: UInt32 = 0
     var counters = Statistics()
@@ -100,14 +100,14 @@ package final class Journal {
         precondition(!batch.isEmpty, "nothing to write")
         let sectorCount = batch.finish()
         try admit(CatalogPreview(batch.directory, over: catalog), entryCount: batch.entryCount)
-        if batch.entryCount > 0, isReserveBegun {
-            tidyUp(byteCountWritten: 0)  // otherwise only successful writes free segments
-            if isReserveBegun { throw full }
+        if batch.entryCount > 0, isReserveInUse {
+            reclaimSegments(byteCountWritten: 0)  // otherwise only successful writes free segments
+            if isReserveInUse { throw full }
         }
-        try makeRoom(for: sectorCount, holdsEntries: batch.entryCount > 0)
+        try makeSpace(for: sectorCount, holdsEntries: batch.entryCount > 0)
         try put(batch)
         batch.removeAll()
-        tidyUp(byteCountWritten: sectorCount * Sector.byteCount)
+        reclaimSegments(byteCountWritten: sectorCount * Sector.byteCount)
     }
 
     /// Records durably that all earlier batches are complete. Does nothing if nothing was written
@@ -126,7 +126,7 @@ package final class Journal {
             checkpointByteCount = catalog.checkpointByteCountMax
             let needed = checkpointByteCount + preview.checkpointByteCount
             guard needed <= max else {
-                throw entryCount > 0 && !preview.makesGroups
+                throw entryCount > 0 && !preview.createsGroups
                     ? .checkpointFull(byteCount: needed, max: max)
                     : .checkpointTooLarge(byteCount: needed, max: max)
             }
@@ -136,14 +136,14 @@ package final class Journal {
 
     private func checkpointByteCountMax(for preview: CatalogPreview, entryCount: Int) -> Int {
         // New groups get the strictest limit, unless the batch removes at least as much as it adds.
-        if preview.makesGroups && preview.checkpointByteCount > 0 {
+        if preview.createsGroups && preview.checkpointByteCount > 0 {
             return settings.checkpointByteCountMax
         }
         return entryCount > 0
             ? settings.checkpointByteCountWithEntries : settings.checkpointByteCountHeld
     }
 
-    func makeRoom(for sectorCount: Int, holdsEntries: Bool) throws(JournalError) {
+    func makeSpace(for sectorCount: Int, holdsEntries: Bool) throws(JournalError) {
         while true {
             if needsCheckpoint {
                 try writeCheckpoint()
@@ -177,7 +177,7 @@ package final class Journal {
         precondition(tail + sectorCount <= segment.sectorCount)
         sequenceIssued += 1
         batch.stamp(
-            Batch.Place(
+            Batch.BatchPosition(
                 sequence: sequenceIssued, sequenceBefore: sequenceDurable, segment: segment.number,
                 sector: tail, seeds: segment.seeds))
         do {
@@ -189,7 +189,7 @@ package final class Journal {
         try sync(segment.file)
         let outcome = catalog.apply(
             batch.directory,
-            at: Catalog.Placement(
+            at: Catalog.BatchPlacement(
                 segment: segment.number, sector: tail, sequence: sequenceIssued))
         precondition(outcome.damage == nil)
         sequenceDurable = sequenceIssued
@@ -213,7 +213,7 @@ package final class Journal {
     /// trusted from now on, and later batches get higher sequences than the lost one.
     package func disown(through sequence: UInt64) throws(JournalError) {
         try checkUsable()
-        catalog.vouchForNone()
+        catalog.distrustAllGroups()
         sequenceIssued = max(sequenceIssued, sequence)
         try roll(holdsEntries: false)
         try seal()
@@ -235,7 +235,7 @@ package final class Journal {
     }
 
     /// Continues from the end of a replay.
-    func resume(_ replay: Replay) {
+    func resume(_ replay: JournalReplay) {
         catalog = replay.catalog
         tail = replay.tail
         isTailDirty = replay.isTailDirty
@@ -273,7 +273,7 @@ package struct Statistics: Sendable, Equatable {
     package fileprivate(set) var syncDurationLast: Duration = .zero
     package internal(set) var byteCountCopied = 0
     /// Entries that were good when the journal was opened, and were damaged when they were read.
-    package internal(set) var rottenCount = 0
+    package internal(set) var corruptEntryCount = 0
     package fileprivate(set) var segmentCount = 0
     package fileprivate(set) var spareCount = 0
     package fileprivate(set) var segmentCountMax = 0

@@ -36,7 +36,7 @@ package enum JournalError: Error, Equatable, Sendable, CustomStringConvertible {
 
     /// Whether the error is a lack of space. Nothing was written, and the call can be retried once
     /// there is space.
-    package var isOfRoom: Bool {
+    package var isOutOfSpace: Bool {
         switch self {
         case .full, .diskFull, .tooManyEntries, .checkpointFull: true
         default: false

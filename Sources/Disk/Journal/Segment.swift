@@ -24,7 +24,7 @@ struct Segment {
 
 /// A file that is ready to become a segment: it has the full size, and is completely written and
 /// synced.
-struct Spare {
+struct SpareSegment {
     let fileID: UInt32
     let file: any File
     let sectorCount: Int

@@ -32,7 +32,7 @@ package enum CryptoError: Error, Equatable, Sendable, CustomStringConvertible {
 /// OpenSSL keeps its errors in a queue per thread. An error that stays there makes the next call on
 /// the thread, such as a TLS read, look as if it had failed. So every call here ends with an empty
 /// queue.
-enum ErrorQueue {
+enum OpenSSLErrorQueue {
     static func clear() {
         ERR_clear_error()
     }
@@ -63,11 +63,11 @@ enum ErrorQueue {
 func attempt(
     _ what: @autoclosure () -> String, _ call: () -> OpaquePointer?
 ) throws(CryptoError) -> OpaquePointer {
-    ErrorQueue.clear()
+    OpenSSLErrorQueue.clear()
     guard let result = unsafe call() else {
-        throw .failed(what: what(), reason: ErrorQueue.drain())
+        throw .failed(what: what(), reason: OpenSSLErrorQueue.drain())
     }
-    ErrorQueue.clear()
+    OpenSSLErrorQueue.clear()
     return unsafe result
 }
 
@@ -76,10 +76,10 @@ func attempt(
 func attempt(
     _ what: @autoclosure () -> String, _ call: () -> Int32
 ) throws(CryptoError) -> Int32 {
-    ErrorQueue.clear()
+    OpenSSLErrorQueue.clear()
     let result = call()
-    guard result > 0 else { throw .failed(what: what(), reason: ErrorQueue.drain()) }
-    ErrorQueue.clear()
+    guard result > 0 else { throw .failed(what: what(), reason: OpenSSLErrorQueue.drain()) }
+    OpenSSLErrorQueue.clear()
     return result
 }
 
@@ -87,10 +87,10 @@ func attempt(
 func parse(
     _ what: String, _ call: () -> OpaquePointer?
 ) throws(CryptoError) -> OpaquePointer {
-    ErrorQueue.clear()
+    OpenSSLErrorQueue.clear()
     guard let result = unsafe call() else {
-        throw .malformed(what: what, reason: ErrorQueue.drain())
+        throw .malformed(what: what, reason: OpenSSLErrorQueue.drain())
     }
-    ErrorQueue.clear()
+    OpenSSLErrorQueue.clear()
     return unsafe result
 }

@@ -14,10 +14,10 @@ struct StoredRow: Equatable, Sendable {
 /// also writes out batches at any time, but always whole and in order.
 package final class MemoryDevice: Sendable {
     /// Hooks through which the simulator controls time and failures. All are optional.
-    package struct Conditions: Sendable {
+    package struct SimulationHooks: Sendable {
         package var time: @Sendable () -> UInt64 = { 0 }
         /// Returns the earliest time at which a power cut can still happen.
-        package var pastTime: @Sendable () -> UInt64 = { 0 }
+        package var earliestPowerCutTime: @Sendable () -> UInt64 = { 0 }
         /// Called before a flush, to let time pass or to fail the flush.
         package var flush: @Sendable () throws(StoreError) -> Void = { () throws(StoreError) in }
         /// Called before a write, to fail it as a full disk would.
@@ -45,9 +45,9 @@ package final class MemoryDevice: Sendable {
     }
 
     private let state = Mutex(State())
-    private let conditions: Conditions
+    private let conditions: SimulationHooks
 
-    package init(_ conditions: Conditions = Conditions()) {
+    package init(_ conditions: SimulationHooks = SimulationHooks()) {
         self.conditions = conditions
     }
 
@@ -64,7 +64,7 @@ package final class MemoryDevice: Sendable {
     }
 
     /// The kinds of corruption that a row can suffer.
-    package enum Rot: Sendable {
+    package enum CorruptionKind: Sendable {
         /// Reading the row fails.
         case unreadable
         /// A bit of the value flips undetected by any checksum, as in faulty RAM.
@@ -74,7 +74,7 @@ package final class MemoryDevice: Sendable {
     /// Damages one row in `range`; `choose` picks it, given the number of rows. Returns its key, or
     /// nil if the range is empty.
     package func damage(
-        _ rot: Rot, in range: KeyRange = .all, _ choose: (_ count: Int) -> Int
+        _ rot: CorruptionKind, in range: KeyRange = .all, _ choose: (_ count: Int) -> Int
     ) -> [UInt8]? {
         state.withLock { state in
             var rows: [(key: [UInt8], row: StoredRow)] = []
@@ -150,11 +150,11 @@ package final class MemoryDevice: Sendable {
         let endedAt = conditions.time()
         state.withLock { state in
             state.flushes.append(Flush(beganAt: beganAt, endedAt: endedAt))
-            Self.settle(&state, at: conditions.pastTime())
+            Self.settle(&state, at: conditions.earliestPowerCutTime())
         }
     }
 
-    func keepCheckpoint(_ folder: String) throws(StoreError) {
+    func saveCheckpoint(_ folder: String) throws(StoreError) {
         let isNew = state.withLock { state in
             let isNew = state.checkpoints[folder] == nil
             if isNew { state.checkpoints[folder] = Self.current(state) }

@@ -66,7 +66,7 @@ package final class MemoryStore: Store {
 
     package func checkpoint(to folder: String) throws(StoreError) {
         try device.flush()
-        try device.keepCheckpoint(folder)
+        try device.saveCheckpoint(folder)
     }
 
     package func read<Result>(

@@ -15,16 +15,16 @@ package struct PendingWrites: StoreReader {
     package var isEmpty: Bool { changes.isEmpty }
 
     package mutating func put(_ key: [UInt8], _ value: [UInt8]) {
-        makeOwn()
+        ensureUnique()
         changes.put(key, value)
     }
 
     package mutating func remove(_ key: [UInt8]) {
-        makeOwn()
+        ensureUnique()
         changes.remove(key)
     }
 
-    private mutating func makeOwn() {
+    private mutating func ensureUnique() {
         if !isKnownUniquelyReferenced(&changes) { changes = changes.copy() }
     }
 

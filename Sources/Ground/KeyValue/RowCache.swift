@@ -17,15 +17,15 @@ internal import Glibc
 
     /// The hash tables, sharded by the upper bits of the hash. Each table grows separately, in a
     /// fraction of a millisecond.
-    private var tables = [PlaceTable](repeating: PlaceTable(), count: 1 << RowCache.tableBitCount)
+    private var tables = [LocationTable](repeating: LocationTable(), count: 1 << RowCache.tableBitCount)
     /// A ring of blocks: block `n` is at index `n` modulo the count, which is a power of two.
-    private var blocks: [Block?] = [nil, nil]
+    private var blocks: [CacheBlock?] = [nil, nil]
     /// The numbers of the allocated blocks. Rows are written into the last one.
     private var numbers = 0..<0
     /// The write offset in the last block.
     private var end: Int
     /// The offset in the first block up to which rows are evicted (invariant 2).
-    private var forgotten = RowCache.firstOffset
+    private var evictedOffset = RowCache.firstOffset
 
     fileprivate static let tableBitCount = 10
     /// The width of the offset in a row's 32-bit location. A location is a block number, truncated
@@ -41,7 +41,7 @@ internal import Glibc
     package init(byteCountMax: Int) {
         self.byteCountMax = byteCountMax
         // Blocks have 128 KiB, or the size of a huge page if the cache is large enough.
-        offsetBitCount = byteCountMax < 64 * Block.hugeByteCount ? 14 : 18
+        offsetBitCount = byteCountMax < 64 * CacheBlock.hugeByteCount ? 14 : 18
         end = 8 << Int(offsetBitCount)
     }
 
@@ -66,11 +66,11 @@ internal import Glibc
             guard !row(at: place).replace(value) else { return }
             tables[Self.table(hash)].remove(place, hash)
         }
-        let byteCount = Row.byteCount(key.byteCount, value?.byteCount ?? 0)
+        let byteCount = CachedRow.byteCount(key.byteCount, value?.byteCount ?? 0)
         guard byteCount <= Self.rowByteCountMax, byteCountMax >= 2 * blockByteCount else {
             return
         }
-        let (row, place) = makeRoom(byteCount)
+        let (row, place) = makeSpace(byteCount)
         row.write(hash, key, value)
         tables[Self.table(hash)].insert(place, hash)
     }
@@ -98,7 +98,7 @@ internal import Glibc
         tables[Self.table(hash)].first(hash) { row(at: $0).hasKey(key) }
     }
 
-    private func row(at place: UInt32) -> Row {
+    private func row(at place: UInt32) -> CachedRow {
         let number = Int(place >> offsetBitCount) & (blocks.count - 1)
         let offset = Int(place & (1 << offsetBitCount - 1)) * 8
         guard let block = blocks[number] else { preconditionFailure("invalid row location") }
@@ -115,7 +115,7 @@ internal import Glibc
         max(2, min(byteCountMax / blockByteCount, numberCount - 1))
     }
 
-    private mutating func makeRoom(_ byteCount: Int) -> (Row, UInt32) {
+    private mutating func makeSpace(_ byteCount: Int) -> (CachedRow, UInt32) {
         if end + byteCount > blockByteCount { beginBlock() }
         let number = numbers.upperBound - 1
         guard let block = blocks[number & (blocks.count - 1)] else {
@@ -124,43 +124,43 @@ internal import Glibc
         defer {
             end += byteCount
             if end < blockByteCount { block.row(at: end).writeEnd() }
-            if numbers.count >= blockCountMax { forget(upTo: end) }  // Invariant 2: evict old rows.
+            if numbers.count >= blockCountMax { evict(upTo: end) }  // Invariant 2: evict old rows.
         }
         return (block.row(at: end), place(number, end))
     }
 
     private mutating func beginBlock() {
-        var spare: Block?
+        var spare: CacheBlock?
         // Free one block for the new block, and a second one if the cache is over its limit.
         for _ in 0..<2 where numbers.count >= blockCountMax {
-            forget(upTo: blockByteCount)
+            evict(upTo: blockByteCount)
             let place = numbers.lowerBound & (blocks.count - 1)
             spare?.deallocate()
             spare = blocks[place].take()
             numbers = (numbers.lowerBound + 1)..<numbers.upperBound
-            forgotten = Self.firstOffset
+            evictedOffset = Self.firstOffset
         }
         if numbers.count == blocks.count {
-            var wider = [Block?](repeating: nil, count: 2 * blocks.count)
+            var wider = [CacheBlock?](repeating: nil, count: 2 * blocks.count)
             for number in numbers {
                 wider[number & (wider.count - 1)] = blocks[number & (blocks.count - 1)]
             }
             blocks = wider
         }
         blocks[numbers.upperBound & (blocks.count - 1)] =
-            spare ?? Block(byteCount: blockByteCount)
+            spare ?? CacheBlock(byteCount: blockByteCount)
         numbers = numbers.lowerBound..<(numbers.upperBound + 1)
         end = Self.firstOffset
     }
 
     /// Evicts the first block's rows up to `offset`.
-    private mutating func forget(upTo offset: Int) {
-        while forgotten < min(offset, blockByteCount) {
-            let place = place(numbers.lowerBound, forgotten)
+    private mutating func evict(upTo offset: Int) {
+        while evictedOffset < min(offset, blockByteCount) {
+            let place = place(numbers.lowerBound, evictedOffset)
             let row = row(at: place)
-            guard let hash = row.hash else { return forgotten = blockByteCount }
+            guard let hash = row.hash else { return evictedOffset = blockByteCount }
             tables[Self.table(hash)].remove(place, hash)
-            forgotten += row.byteCount
+            evictedOffset += row.byteCount
         }
     }
 
@@ -172,7 +172,7 @@ internal import Glibc
         let age = (numbers.upperBound - 1 - number) & (numberCount - 1)
         guard 2 * age > numbers.count, age < blockCountMax - 1 else { return }
         let old = row(at: place)
-        let (row, new) = makeRoom(old.byteCount)
+        let (row, new) = makeSpace(old.byteCount)
         row.copy(old)
         tables[Self.table(hash)].remove(place, hash)
         tables[Self.table(hash)].insert(new, hash)
@@ -180,7 +180,7 @@ internal import Glibc
 }
 
 /// A piece of memory for rows, valid until it is freed.
-@safe private struct Block {
+@safe private struct CacheBlock {
     private let start: UnsafeMutableRawPointer
 
     /// The size of a huge page, which needs one page table entry. With pages of 4 KiB, half of a
@@ -196,7 +196,7 @@ internal import Glibc
 
     func deallocate() { unsafe start.deallocate() }
 
-    func row(at offset: Int) -> Row { unsafe Row(start: start + offset) }
+    func row(at offset: Int) -> CachedRow { unsafe CachedRow(start: start + offset) }
 }
 
 /// A row in a block:
@@ -204,7 +204,7 @@ internal import Glibc
 ///     hash (4) | key size (2) | value size (2) | key | value | up to seven bytes of padding
 ///
 /// In a block that is not full, eight zero bytes follow the last row.
-@safe private struct Row {
+@safe private struct CachedRow {
     let start: UnsafeMutableRawPointer
 
     private static let headByteCount = 8
@@ -249,7 +249,7 @@ internal import Glibc
         writeValue(value)
     }
 
-    func copy(_ other: Row) {
+    func copy(_ other: CachedRow) {
         unsafe start.copyMemory(from: other.start, byteCount: other.byteCount)
     }
 
@@ -278,19 +278,19 @@ internal import Glibc
 }
 
 /// A hash table of row locations, with linear probing.
-private struct PlaceTable {
+private struct LocationTable {
     /// Each slot has a hash in its upper half and a location in its lower half; 0 means empty. The
     /// count is a power of two, and at most three quarters are in use.
     private var slots: [UInt64] = []
     private var count = 0
 
-    func first(_ hash: UInt32, where isMeant: (UInt32) -> Bool) -> UInt32? {
+    func first(_ hash: UInt32, where isMatch: (UInt32) -> Bool) -> UInt32? {
         guard !slots.isEmpty else { return nil }
         let mask = slots.count - 1
         var next = Int(hash) & mask
         while slots[next] != 0 {
             let place = UInt32(truncatingIfNeeded: slots[next])
-            if slots[next] >> 32 == hash, isMeant(place) { return place }
+            if slots[next] >> 32 == hash, isMatch(place) { return place }
             next = (next + 1) & mask
         }
         return nil

@@ -89,19 +89,19 @@ package struct SortedKeys: Sendable {
             return keys.withKey(number) { key in values.withValue(number) { body(key, $0) } ?? true
             }
         }
-        var goesOn = true
+        var shouldContinue = true
         try base.scan(range, descending: descending) { key, value in
             while let number = next {
                 let difference = keys.compare(number, to: key)
                 if descending ? difference < 0 : difference > 0 { break }
-                goesOn = show(number)
+                shouldContinue = show(number)
                 // A change of the same key replaces the pair from `base`.
-                if !goesOn || difference == 0 { return goesOn }
+                if !shouldContinue || difference == 0 { return shouldContinue }
             }
-            goesOn = body(key, value)
-            return goesOn
+            shouldContinue = body(key, value)
+            return shouldContinue
         }
-        while goesOn, let number = next { goesOn = show(number) }
+        while shouldContinue, let number = next { shouldContinue = show(number) }
     }
 
     /// Returns the first index in sorted order whose key is not less than `key`.

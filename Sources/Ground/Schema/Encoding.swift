@@ -21,16 +21,16 @@ package func decoded<M: Message>(_ type: M.Type, _ bytes: ArraySlice<UInt8>) -> 
 extension Message {
     /// Encodes the message. Throws if a field exceeds its limit.
     package func encoded() throws(SchemaError) -> [UInt8] {
-        let spare = SpareCoder.take()
-        defer { SpareCoder.giveBack(spare) }
+        let spare = PooledCoder.take()
+        defer { PooledCoder.recycle(spare) }
         var bytes: [UInt8] = []
         try spare.coder.encode(self, into: &bytes)
         return bytes
     }
 
     package init(decoding bytes: ArraySlice<UInt8>) throws(SchemaError) {
-        let spare = SpareCoder.take()
-        defer { SpareCoder.giveBack(spare) }
+        let spare = PooledCoder.take()
+        defer { PooledCoder.recycle(spare) }
         self = try unsafe spare.coder.decode(from: bytes.span.bytes)
     }
 
@@ -40,19 +40,19 @@ extension Message {
 }
 
 /// A pooled coder, for callers without their own. Reusing its memory saves allocations.
-/// `@unchecked Sendable`, because a coder has one user from `take` to `giveBack`.
-private final class SpareCoder: @unchecked Sendable {
+/// `@unchecked Sendable`, because a coder has one user from `take` to `recycle`.
+private final class PooledCoder: @unchecked Sendable {
     /// The size of the pool. More coders are needed only if many threads encode at once.
     private static let countMax = 16
-    private static let spares = Mutex<[SpareCoder]>([])
+    private static let spares = Mutex<[PooledCoder]>([])
 
     var coder = Coder()
 
-    static func take() -> SpareCoder {
-        spares.withLock { $0.popLast() } ?? SpareCoder()
+    static func take() -> PooledCoder {
+        spares.withLock { $0.popLast() } ?? PooledCoder()
     }
 
-    static func giveBack(_ spare: SpareCoder) {
+    static func recycle(_ spare: PooledCoder) {
         spares.withLock { spares in
             if spares.count < countMax { spares.append(spare) }
         }

@@ -12,7 +12,7 @@ internal import Synchronization
     package let capacity: Int
     /// The number of filled bytes, counted from the start.
     package private(set) var byteCount = 0
-    /// Bytes at the end that don't count as free: see `withRoom`.
+    /// Bytes at the end that don't count as free: see `withCapacityLimit`.
     private var byteCountWithheld = 0
     private let pool: BufferPool?
 
@@ -34,7 +34,7 @@ internal import Synchronization
 
     deinit {
         if let pool {
-            unsafe pool.giveBack(base, capacity)
+            unsafe pool.recycle(base, capacity)
         } else {
             unsafe base.deallocate()
         }
@@ -44,7 +44,7 @@ internal import Synchronization
 
     /// Lets `body` add at most `room` bytes, for example to read a limited number of bytes from a
     /// file.
-    package func withRoom<Failure: Error>(
+    package func withCapacityLimit<Failure: Error>(
         _ room: Int, _ body: () throws(Failure) -> Void
     ) throws(Failure) {
         byteCountWithheld = max(0, capacity - byteCount - room)
@@ -174,7 +174,7 @@ internal import Synchronization
         return size + AlignedBuffer.alignment
     }
 
-    fileprivate func giveBack(_ base: UnsafeMutableRawPointer, _ capacity: Int) {
+    fileprivate func recycle(_ base: UnsafeMutableRawPointer, _ capacity: Int) {
         let address = UInt(bitPattern: base)
         state.withLock { state in
             state.byteCountUsed -= capacity

@@ -6,18 +6,18 @@
 /// handler synchronously.
 package protocol MessageNetwork: AnyObject, Sendable {
     func connect(
-        to endpoint: Endpoint, expecting expected: PeerName?, settings: LinkSettings,
-        on lane: any Lane, handler: any LinkHandler
-    ) -> any MessageLink
+        to endpoint: Endpoint, expecting expected: PeerName?, settings: ConnectionSettings,
+        on lane: any Lane, handler: any ConnectionHandler
+    ) -> any MessageConnection
 
     func listen(
-        at endpoint: Endpoint, settings: LinkSettings, on lane: any Lane,
-        accept: @escaping @Sendable (any MessageLink) -> (any LinkHandler)?,
+        at endpoint: Endpoint, settings: ConnectionSettings, on lane: any Lane,
+        accept: @escaping @Sendable (any MessageConnection) -> (any ConnectionHandler)?,
         refused: @escaping @Sendable (_ remote: Endpoint, NetworkError) -> Void
     ) throws(NetworkError) -> any Listener
 }
 
-package struct LinkSettings: Sendable {
+package struct ConnectionSettings: Sendable {
     package var stream = StreamSettings()
     /// The size limit of a message. The sender rejects a longer message, and the receiver closes
     /// the connection.
@@ -26,7 +26,7 @@ package struct LinkSettings: Sendable {
     package init() {}
 }
 
-package protocol MessageLink: AnyObject, Sendable {
+package protocol MessageConnection: AnyObject, Sendable {
     var peer: PeerName { get }
     /// The SHA-256 of the peer's authenticated public key. Empty if the transport has no keys.
     var peerKey: [UInt8] { get }
@@ -38,21 +38,21 @@ package protocol MessageLink: AnyObject, Sendable {
     /// Copies and queues a message. The message is passed in two parts, so that the caller needn't
     /// copy to add a header. A message longer than `byteCountMessageMax` is refused.
     func send(_ head: RawSpan, _ body: RawSpan) -> WriteOutcome
-    /// Sends the queued messages, then closes the connection. `linkClosed` follows.
+    /// Sends the queued messages, then closes the connection. `connectionClosed` follows.
     func close()
     func abort()
 }
 
-package protocol LinkHandler: AnyObject, Sendable {
+package protocol ConnectionHandler: AnyObject, Sendable {
     /// Called when an outgoing connection has opened. Not called for accepted connections.
-    func linkOpened(_ link: any MessageLink)
-    func link(_ link: any MessageLink, received message: RawSpan)
-    func linkDrained(_ link: any MessageLink)
+    func connectionOpened(_ link: any MessageConnection)
+    func link(_ link: any MessageConnection, received message: RawSpan)
+    func connectionDrained(_ link: any MessageConnection)
     /// The last callback for a connection, and the only callback if connecting failed.
-    func linkClosed(_ link: any MessageLink, reason: NetworkError)
+    func connectionClosed(_ link: any MessageConnection, reason: NetworkError)
 }
 
-extension MessageLink {
+extension MessageConnection {
     package var peerKey: [UInt8] { [] }
     package var roundTrip: Duration? { nil }
 }

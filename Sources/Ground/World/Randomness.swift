@@ -4,7 +4,7 @@ package protocol RandomSource: AnyObject, Sendable {
 }
 
 /// Adapts a `RandomSource` to the standard library's `RandomNumberGenerator`.
-package struct RandomDraws: RandomNumberGenerator {
+package struct RandomSourceGenerator: RandomNumberGenerator {
     private let source: any RandomSource
 
     package init(_ source: any RandomSource) {

@@ -63,8 +63,8 @@ package struct StreamSettings: Sendable {
     package var closeTimeout: Duration = .seconds(5)
     /// The high watermark: with this many bytes unsent, `write` asks the caller to pause.
     /// `streamDrained` ends the pause below the low watermark.
-    package var byteCountHighMark = 1 << 20
-    package var byteCountLowMark = 256 << 10
+    package var highWatermark = 1 << 20
+    package var lowWatermark = 256 << 10
     /// A write is refused if it would leave more than this many bytes unsent.
     package var byteCountUnsentMax = 8 << 20
     /// The limit on bytes that the handler hasn't consumed. At the limit, the socket isn't read
@@ -107,7 +107,7 @@ package protocol ByteStream: AnyObject, Sendable {
 
     /// Whether a write of this size would be accepted now. If not, and the stream is open,
     /// `streamDrained` signals when to try again.
-    func hasRoom(for byteCount: Int) -> Bool
+    func hasSpace(for byteCount: Int) -> Bool
     /// Accepts all of the bytes or none. A write larger than `byteCountUnsentMax` always fails.
     func write(_ bytes: RawSpan) -> WriteOutcome
     /// Stops reading the socket, which slows the peer down. A hang-up isn't noticed while paused.

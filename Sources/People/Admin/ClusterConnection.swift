@@ -52,7 +52,7 @@ enum ClusterKeys {
     private static func tokenText(_ settings: Settings) throws -> String {
         guard let folder = folder(insteadOf: token, settings) else {
             if let text = settings[token] { return text }
-            throw WrongUsage(
+            throw UsageError(
                 description: "an admin token is missing; use --data FOLDER on the machine of the "
                     + "first node, or set --admin-token or CAIRN_ADMIN_TOKEN")
         }
@@ -72,10 +72,10 @@ enum ClusterKeys {
         let text = try tokenText(settings)
         let token: AccessToken
         do { token = try AccessToken(parsing: text) } catch {
-            throw WrongUsage(description: "--admin-token: \(error)")
+            throw UsageError(description: "--admin-token: \(error)")
         }
         guard token.kind == .admin else {
-            throw WrongUsage(
+            throw UsageError(
                 description:
                     "--admin-token: this is a join token; use the admin token that `cairn init` "
                     + "printed")
@@ -91,12 +91,12 @@ private struct Route: Hashable {
 
 /// A pool of idle clients. Without it, commands that poll would cost each node a TLS handshake
 /// every time, which delays user requests.
-private final class IdleClients: Sendable {
+private final class IdleClientPool: Sendable {
     let clients = Mutex<[Route: ClusterClient]>([:])
 }
 
 /// A command's connection to the cluster.
-final class ClusterConnection: ControlAsking {
+final class ClusterConnection: ControlClient {
     let client: ClusterClient
     private let loop: EventLoop
     private let addresses: [Endpoint]
@@ -106,19 +106,19 @@ final class ClusterConnection: ControlAsking {
     /// Whether each node answers from its local data, because there may be no quorum.
     private let isAlone: Bool
     private let connections = Mutex<[Endpoint: ClusterClient]>([:])
-    private let idle: IdleClients
+    private let idle: IdleClientPool
 
     init(_ settings: Settings) throws {
         token = try ClusterKeys.administratorToken(settings)
         do {
             trace = try settings[ClusterKeys.traceparent].flatMap(RequestTrace.parsing)
         } catch {
-            throw WrongUsage(description: "--traceparent: \(error)")
+            throw UsageError(description: "--traceparent: \(error)")
         }
         addresses = ClusterKeys.addresses(settings)
         timeout = settings[ClusterKeys.timeout]
         isAlone = false
-        idle = IdleClients()
+        idle = IdleClientPool()
         loop = try EventLoop(name: "client", mayBlock: true)
         client = try ClusterClient(addresses, token: token, timeout: timeout, on: loop)
     }
@@ -130,7 +130,7 @@ final class ClusterConnection: ControlAsking {
         addresses = ClusterKeys.addresses(settings)
         timeout = settings[ClusterKeys.timeout]
         isAlone = false
-        idle = IdleClients()
+        idle = IdleClientPool()
         loop = try EventLoop(name: "client", mayBlock: true)
         client = try ClusterClient(
             addresses, token: token, expecting: owner.node, timeout: timeout, on: loop)
@@ -163,7 +163,7 @@ final class ClusterConnection: ControlAsking {
 
     /// For read-only commands. Returns this connection or, without a quorum, one that reads each
     /// node's local data. The latter comes with a caveat to print.
-    func orAlone() async throws -> (ClusterConnection, caveat: String?) {
+    func withLocalFallback() async throws -> (ClusterConnection, caveat: String?) {
         do {
             // The timeout is longer than an election, but short: a lost quorum isn't worth waiting
             // for.
@@ -240,7 +240,7 @@ final class ClusterConnection: ControlAsking {
     }
 
     /// Asks a single node during recovery, when it may have lost its cluster.
-    func askAlone(
+    func requestWithoutQuorum(
         _ endpoint: Endpoint, _ body: ClientRequestBody
     ) async throws -> ClientAnswerBody {
         try await ask([endpoint], body, isAlone: true, timeout: .seconds(5))
@@ -302,8 +302,8 @@ final class ClusterConnection: ControlAsking {
         return try ClientMarked(decoding: done.answer).time
     }
 
-    func moves() async throws -> [MoveItem] {
-        var moves: [MoveItem] = []
+    func moves() async throws -> [SlotMoveInfo] {
+        var moves: [SlotMoveInfo] = []
         while true {
             let query = MovesQuery(after: moves.last?.move ?? 0, countMax: 1000, isActive: false)
             guard case .moves(let page) = try await control(.moves(query)) else { return moves }
@@ -313,7 +313,7 @@ final class ClusterConnection: ControlAsking {
     }
 
     /// Cancels the moves and returns how many were cancelled. The rest have progressed too far.
-    func giveUp(_ moves: [MoveItem]) async throws -> Int {
+    func giveUp(_ moves: [SlotMoveInfo]) async throws -> Int {
         var count = 0
         for item in moves {
             do {
@@ -325,14 +325,14 @@ final class ClusterConnection: ControlAsking {
     }
 
     /// Returns audit log entries, newest first.
-    func audit(countMax: UInt32, before: UInt64?) async throws -> [AuditItem] {
+    func audit(countMax: UInt32, before: UInt64?) async throws -> [AuditRowInfo] {
         let query = AuditQuery(before: before, countMax: countMax)
         guard case .audit(let page) = try await control(.audit(query)) else { return [] }
         return page.changes
     }
 
     /// Finds a node by number or by name.
-    func node(_ word: String) async throws -> ClusterNodeItem {
+    func node(_ word: String) async throws -> ClusterNodeInfo {
         let query =
             UInt64(word).map { NodeQuery(node: $0) } ?? NodeQuery(name: word)
         guard case .nodes(let page) = try await control(.node(query)), let node = page.nodes.first

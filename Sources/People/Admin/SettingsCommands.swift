@@ -56,7 +56,7 @@ struct SettingsCommands {
         }
     }
 
-    private func all() async throws -> [SettingItem] {
+    private func all() async throws -> [SettingInfo] {
         guard
             case .settings(let answer) = try await admin.cluster.control(
                 .settings(SettingsQuery()))
@@ -64,7 +64,7 @@ struct SettingsCommands {
         return answer.settings
     }
 
-    private func item(_ name: String) async throws -> (SettingItem, Setting) {
+    private func item(_ name: String) async throws -> (SettingInfo, Setting) {
         let setting = Setting.named(name)
         guard let item = try await all().first(where: { $0.name == name }), let setting else {
             throw AdminCommands.Refused(
@@ -94,7 +94,7 @@ struct SettingsCommands {
         admin.say(table.text, JSONValue(.array(items)))
     }
 
-    private static func json(_ item: SettingItem, _ setting: Setting) -> JSONValue {
+    private static func json(_ item: SettingInfo, _ setting: Setting) -> JSONValue {
         object([
             ("name", .string(item.name)), ("value", .string(setting.text(item.value))),
             ("default", .string(setting.text(setting.defaultValue))),
@@ -120,7 +120,7 @@ struct SettingsCommands {
     }
 
     private func change(
-        _ item: SettingItem, _ setting: Setting, to value: SettingValue,
+        _ item: SettingInfo, _ setting: Setting, to value: SettingValue,
         by command: ControlCommandBody
     ) async throws {
         let (before, after) = (setting.text(item.value), setting.text(value))
@@ -175,7 +175,7 @@ extension Setting {
                 return SettingValue(text: text)
             }
         } catch let refusal as Refusal {
-            throw WrongUsage(description: "\(name) \(text): \(refusal.reason)")
+            throw UsageError(description: "\(name) \(text): \(refusal.reason)")
         }
     }
 

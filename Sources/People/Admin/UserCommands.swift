@@ -22,7 +22,7 @@ struct UserCommands {
     private static let administrator = Key(
         optional: "administrator", .boolean, help: "Whether the account is an administrator.",
         reach: .flag)
-    private static let withoutSecondFactor = Key(
+    private static let disableTwoFactor = Key(
         "disable-two-factor", .boolean, default: false,
         help: "Turn off two-factor authentication, for a user who has lost the authenticator app "
             + "and the recovery codes.",
@@ -68,7 +68,7 @@ struct UserCommands {
                 Command(
                     "set", summary: "Change an account.", arguments: [user],
                     sections: [
-                        about, Section("Login", [withoutSecondFactor]), ClusterKeys.section,
+                        about, Section("Login", [disableTwoFactor]), ClusterKeys.section,
                     ], action: .userSet),
                 one("disable", "Disable an account, and end its sessions.", .userDisable),
                 one("enable", "Enable a disabled account.", .userEnable),
@@ -160,8 +160,8 @@ struct UserCommands {
     }
 
     /// All accounts, or the members of a group.
-    func accounts(in group: UInt64? = nil) async throws -> [AccountItem] {
-        var accounts: [AccountItem] = []
+    func accounts(in group: UInt64? = nil) async throws -> [AccountInfo] {
+        var accounts: [AccountInfo] = []
         while true {
             let last = accounts.last?.account ?? 0
             let question: ControlQueryQuestion =
@@ -248,7 +248,7 @@ struct UserCommands {
             return page.hasSuffix("/") ? String(page.dropLast()) : page
         }
         return try await admin.cluster.nodes().first { $0.row.state == .active }
-            .flatMap(\.row.addressForPeople).map { "https://\($0)" }
+            .flatMap(\.row.httpAddress).map { "https://\($0)" }
     }
 
     private func resetPassword() async throws {
@@ -265,7 +265,7 @@ struct UserCommands {
 
     private func set() async throws {
         let found = try await named().account
-        if settings[Self.withoutSecondFactor] {
+        if settings[Self.disableTwoFactor] {
             let remove = SetSecondFactor(account: found.account, revision: found.row.revision)
             return try await change(
                 found, by: .setSecondFactor(remove), "no longer uses two-factor authentication")
@@ -329,7 +329,7 @@ struct UserCommands {
     }
 
     private func change(
-        _ account: AccountItem, by command: ControlCommandBody, _ text: String
+        _ account: AccountInfo, by command: ControlCommandBody, _ text: String
     ) async throws {
         let fact = "\(account.account) (\(account.row.name)) \(text)"
         guard let answer = try await admin.change(command, "account \(fact)") else { return }
@@ -355,7 +355,7 @@ struct UserCommands {
         try await makeToken(for: account)
     }
 
-    private func makeToken(for found: AccountItem) async throws {
+    private func makeToken(for found: AccountInfo) async throws {
         guard found.row.status == .active else {
             throw AdminCommands.Refused(
                 description:
@@ -384,7 +384,7 @@ struct UserCommands {
     }
 }
 
-extension AccountItem {
+extension AccountInfo {
     fileprivate var json: JSONValue {
         object([
             ("account", number(account)), ("name", .string(row.name)),

@@ -13,15 +13,15 @@ package actor ClientPool {
         self.connectionCount = connectionCount
         isUploadOnly = login.link?.isUploadOnly == true
         for number in 0..<connectionCount {
-            let client = try CloudClient(login, progress: progress)
-            if number == 0 { client.learnGateways() }
+            let client = try APIClient(login, progress: progress)
+            if number == 0 { client.refreshGateways() }
             let loop = try EventLoop(name: "transfer-\(number)", mayBlock: true)
             free.append(Worker(client, on: loop))
         }
     }
 
     package func run<Result: Sendable>(
-        _ work: @escaping @Sendable (CloudClient) throws -> Result
+        _ work: @escaping @Sendable (APIClient) throws -> Result
     ) async throws -> Result {
         let worker = await take()
         defer { give(worker) }
@@ -42,20 +42,20 @@ package actor ClientPool {
     }
 
     private actor Worker {
-        private let client: CloudClient
+        private let client: APIClient
         private let loop: EventLoop
 
         nonisolated var unownedExecutor: UnownedSerialExecutor {
             unsafe loop.asUnownedSerialExecutor()
         }
 
-        init(_ client: CloudClient, on loop: EventLoop) {
+        init(_ client: APIClient, on loop: EventLoop) {
             self.client = client
             self.loop = loop
         }
 
         func run<Result: Sendable>(
-            _ work: @Sendable (CloudClient) throws -> Result
+            _ work: @Sendable (APIClient) throws -> Result
         ) throws -> Result { try work(client) }
     }
 }

@@ -6,7 +6,7 @@ internal import JSON
 ///     ca-FINGERPRINT.crt       the CA's certificate
 package struct KnownServers {
     private static let fileName = "known-servers.json"
-    private let folder = PersonalFolder()
+    private let folder = UserConfigFolder()
 
     package struct Entry {
         /// The URL for which the user accepted the CA.

@@ -36,7 +36,7 @@ struct LinkAccess: Sendable {
 extension Login {
     /// Whether the gateway belongs to this login's cluster, as far as the client knows.
     package func isSameCluster(as other: String) -> Bool {
-        other == gateway || PersonalFolder().gateways(knownTo: gateway).list.contains(other)
+        other == gateway || UserConfigFolder().gateways(knownTo: gateway).list.contains(other)
     }
 
     /// Returns a login that acts as a guest of the link. It keeps the trusted authority, but the
@@ -44,7 +44,7 @@ extension Login {
     package func opening(_ address: LinkAddress, password: () throws -> String) throws -> Login {
         var guest = self
         (guest.gateway, guest.token, guest.name) = (address.gateway, "", nil)
-        let client = try CloudClient(guest)
+        let client = try APIClient(guest)
         let path = "links/\(address.code)"
         var keyHeader: [String] = []
         var answer = try client.ask("GET", path)
@@ -52,9 +52,9 @@ extension Login {
             let body = object([("password", .string(try password()))])
             guard let key = try client.ask("POST", path + "/open", body)["key"]?.string,
                 LinkAddress.isToken(key)
-            else { throw CloudClient.Refused.malformed }
+            else { throw APIClient.Refused.malformed }
             keyHeader = ["Cairn-Link-Key: \(key)"]
-            answer = try CloudClient.value(of: client.send("GET", path, .none, keyHeader))
+            answer = try APIClient.value(of: client.send("GET", path, .none, keyHeader))
         }
         guest.link = LinkAccess(
             address: address, headers: ["Cairn-Link: \(address.code)"] + keyHeader,

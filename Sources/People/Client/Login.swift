@@ -27,7 +27,7 @@ package struct Login: Sendable {
         package let description: String
     }
 
-    package static func read(from folder: PersonalFolder) throws -> Login {
+    package static func read(from folder: UserConfigFolder) throws -> Login {
         let path = folder.path("login.json")
         guard let text = try? SmallFile.text(at: path) else {
             throw Missing(description: "you are not logged in; run `cairn login URL`")
@@ -42,7 +42,7 @@ package struct Login: Sendable {
             authority: value["authority"]?.string)
     }
 
-    package func write(to folder: PersonalFolder) throws {
+    package func write(to folder: UserConfigFolder) throws {
         let value = object([
             ("gateway", .string(gateway)), ("name", name.map { .string($0) } ?? .null),
             ("token", .string(token)),
@@ -53,7 +53,7 @@ package struct Login: Sendable {
 }
 
 /// The user's configuration directory, `~/.config/cairn`.
-package struct PersonalFolder: Sendable {
+package struct UserConfigFolder: Sendable {
     private let root: String
 
     package init() {

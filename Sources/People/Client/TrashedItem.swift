@@ -9,7 +9,7 @@ package struct TrashedItem: Sendable {
     package let deleted: String
 }
 
-extension CloudClient {
+extension APIClient {
     /// The items in the user's trash.
     package func trashedItems() throws -> [TrashedItem] {
         let trashed = try items(of: "trash")
@@ -19,7 +19,7 @@ extension CloudClient {
             if let path = known[id] { return path }
             // Also ends a cycle.
             known.updateValue(nil, forKey: id)
-            guard let folder = try itemIfThere(at: "id:\(id)") else { return nil }
+            guard let folder = try itemIfExists(at: "id:\(id)") else { return nil }
             let parent =
                 folder.json["trashed_from"]?.string ?? folder.json["parent_folder_id"]?.string
             var found: RemotePath? = RemotePath("/")

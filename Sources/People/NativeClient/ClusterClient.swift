@@ -14,7 +14,7 @@ package import World
 ///    retried until the request's deadline.
 /// 3. The client switches nodes if an answer is due and the node is silent for `silenceMax`.
 package actor ClusterClient {
-    private struct Race {
+    private struct ConnectAttempts {
         /// How many of the addresses were tried, starting at `place`.
         var triedCount = 0
         var runners: [Connection] = []
@@ -22,7 +22,7 @@ package actor ClusterClient {
     }
 
     private let loop: EventLoop
-    private let network: LinkNetwork
+    private let network: FramedNetwork
     private let addresses: [Endpoint]
     private let secret: AccountSecret?
     private let expected: PeerName?
@@ -47,9 +47,9 @@ package actor ClusterClient {
     private var place = 0
     /// The open connection, if any.
     private var connection: Connection?
-    private var race: Race?
+    private var race: ConnectAttempts?
     /// The reason why there is no connection.
-    private var shutOut: ClientError?
+    private var connectError: ClientError?
     private var wasOpen = false
     private var silenceTimer: (any LaneTimer)?
     private var raceTimer: (any LaneTimer)?
@@ -76,7 +76,7 @@ package actor ClusterClient {
         self.silenceMax = silenceMax
         self.isRecovering = isRecovering
         self.loop = loop
-        network = LinkNetwork(over: SystemStreams(tls: try TLS(pinning: token.authority)))
+        network = FramedNetwork(over: SystemStreams(tls: try TLS(pinning: token.authority)))
         secret = token.accountSecret
         var settings = GroupClient.Settings()
         settings.needsLinks = true
@@ -160,7 +160,7 @@ package actor ClusterClient {
         }
         guard case .refused(let failure) = answer else { return answer }
         try Task.checkCancellation()
-        if let shutOut, failure.outcome == .notDone { throw shutOut }
+        if let connectError, failure.outcome == .notDone { throw connectError }
         throw now < deadline
             ? ClientError.refused(failure) : ClientError.timedOut(after: timeout, last: failure)
     }
@@ -204,12 +204,12 @@ package actor ClusterClient {
     private func beginRace() {
         if silenceTimer == nil {
             silenceTimer = loop.makeTimer { [weak self] in
-                self?.assumeIsolated { $0.lookForSilence() }
+                self?.assumeIsolated { $0.checkForSilence() }
             }
             raceTimer = loop.makeTimer { [weak self] in self?.assumeIsolated { $0.tryNext() } }
             silenceTimer?.arm(after: silenceMax / 8)
         }
-        race = Race()
+        race = ConnectAttempts()
         tryNext()
     }
 
@@ -243,7 +243,7 @@ package actor ClusterClient {
             cluster = accepted.cluster
             connection = runner
             wasOpen = true
-            shutOut = nil
+            connectError = nil
             place = addresses.firstIndex(of: runner.endpoint) ?? place
             endRace()
             step(.linked(node: 0))
@@ -266,7 +266,7 @@ package actor ClusterClient {
     }
 
     private func fail(_ error: ClientError, isFinal: Bool) {
-        shutOut = error
+        connectError = error
         endRace()
         step(.notLinked(node: 0, .notDone(isFinal ? .unreachable : .notNow, "\(error)")))
     }
@@ -289,7 +289,7 @@ package actor ClusterClient {
     }
 
     /// Disconnects from a node that has been silent for too long (invariant 3).
-    private func lookForSilence() {
+    private func checkForSilence() {
         let now = loop.clock.now()
         if let connection, let owed = requests.owedSince {
             let since = max(Instant(nanoseconds: 0) + owed, connection.heard)

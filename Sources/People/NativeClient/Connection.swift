@@ -6,7 +6,7 @@ internal import World
 /// frame. Calls its owner back on the loop.
 ///
 /// `@unchecked Sendable`: used on the loop only.
-final class Connection: LinkHandler, @unchecked Sendable {
+final class Connection: ConnectionHandler, @unchecked Sendable {
     static let version: UInt32 = 1
     private static let byteCountFrameMax = 1 << 20
     /// How long sent data may stay unacknowledged: about five lost packets in a row. Pending
@@ -22,7 +22,7 @@ final class Connection: LinkHandler, @unchecked Sendable {
     private let ended: (Connection, String) -> Void
     private let opened: (Connection, Result<ClientAccepted, ClientError>) -> Void
     private let answered: (ClientAnswer) -> Void
-    private var link: (any MessageLink)?
+    private var link: (any MessageConnection)?
     private var isOpen = false
     /// When the node last sent data.
     private(set) var heard: Instant
@@ -35,7 +35,7 @@ final class Connection: LinkHandler, @unchecked Sendable {
     private var frame: [UInt8] = []
 
     init(
-        to endpoint: Endpoint, expecting expected: PeerName?, over network: LinkNetwork,
+        to endpoint: Endpoint, expecting expected: PeerName?, over network: FramedNetwork,
         secret: AccountSecret?, isRecovering: Bool, deadline: Instant, on loop: EventLoop,
         opened: @escaping (Connection, Result<ClientAccepted, ClientError>) -> Void,
         answered: @escaping (ClientAnswer) -> Void,
@@ -50,7 +50,7 @@ final class Connection: LinkHandler, @unchecked Sendable {
         self.answered = answered
         self.ended = ended
         heard = loop.clock.now()
-        var settings = LinkSettings()
+        var settings = ConnectionSettings()
         settings.stream.unacknowledgedMax = Self.unacknowledgedMax
         settings.stream.keepsBuffers = true
         settings.byteCountMessageMax = ClusterClient.byteCountMessageMax
@@ -71,7 +71,7 @@ final class Connection: LinkHandler, @unchecked Sendable {
     /// Requests sent in one turn of the loop share a frame.
     func send(_ request: ClientRequest) {
         outgoing.append(request)
-        byteCountOutgoing += request.byteCountAbout
+        byteCountOutgoing += request.estimatedByteCount
         if byteCountOutgoing >= Self.byteCountFrameMax || outgoing.count == 4096 { return flush() }
         guard !isFlushDue else { return }
         isFlushDue = true
@@ -97,18 +97,18 @@ final class Connection: LinkHandler, @unchecked Sendable {
 
     // MARK: The connection
 
-    func linkOpened(_ link: any MessageLink) {
+    func connectionOpened(_ link: any MessageConnection) {
         send(
             message: ClientHello(
                 versionMin: Self.version, versionMax: Self.version, secret: secret,
                 software: "cairn", isRecovering: isRecovering ? true : nil))
     }
 
-    func link(_ link: any MessageLink, received message: RawSpan) {
+    func link(_ link: any MessageConnection, received message: RawSpan) {
         heard = loop.clock.now()
         do throws(SchemaError) {
             guard isOpen else {
-                return welcome(try coder.decode(ClientWelcome.self, from: message))
+                return welcome(try coder.decode(ClientHelloReply.self, from: message))
             }
             for answer in try coder.decode(ClientAnswers.self, from: message).answers {
                 answered(answer)
@@ -119,7 +119,7 @@ final class Connection: LinkHandler, @unchecked Sendable {
         }
     }
 
-    private func welcome(_ welcome: ClientWelcome) {
+    private func welcome(_ welcome: ClientHelloReply) {
         switch welcome.answer {
         case .accepted(let accepted):
             isOpen = true
@@ -131,9 +131,9 @@ final class Connection: LinkHandler, @unchecked Sendable {
         }
     }
 
-    func linkDrained(_ link: any MessageLink) {}
+    func connectionDrained(_ link: any MessageConnection) {}
 
-    func linkClosed(_ link: any MessageLink, reason: NetworkError) {
+    func connectionClosed(_ link: any MessageConnection, reason: NetworkError) {
         isOpen = false
         self.link = nil
         ended(self, "\(failure ?? reason)")
@@ -141,7 +141,7 @@ final class Connection: LinkHandler, @unchecked Sendable {
 }
 
 extension ClientRequest {
-    fileprivate var byteCountAbout: Int {
+    fileprivate var estimatedByteCount: Int {
         switch body {
         case .command(let command): 64 + command.operation.count
         case .read(let read): 64 + read.query.count

@@ -26,7 +26,7 @@ package final class NodeServer: Sendable {
         /// The collector for spans. Nil turns tracing off.
         package var traces: SpanExporter.Settings?
         /// The lifetime of the certificates that this node signs.
-        package var certificateLife = Authority.nodeLife
+        package var certificateLife = ClusterAuthority.nodeLife
         /// The format versions that the node announces.
         package var versions = FormatVersions.program
         /// The program's name and version, for display.
@@ -98,19 +98,19 @@ package final class NodeServer: Sendable {
                 logger: log.logger(for: "traces"), on: loop)
         }
         self.spans = spans
-        let slow = SlowCommands(
+        let slow = SlowCommandLog(
             log.logger(for: "commands"), threshold: settings.slowAfter, registry)
         let metrics = NodeMetrics(registry, slow: slow, spans: spans)
         self.metrics = metrics
         node = record.node.rawValue
-        if let former = try folder.goBack(record) {
+        if let former = try folder.restoreFormerIncarnation(record) {
             record = former
             logger.warning(
                 "the missing disk is back; the node continues with the data on it",
                 ["node": .text("\(record.node)"), "folder": .text(folder.replicas)])
         }
         if try folder.hasLostReplicas(of: record) {
-            record = try folder.beginAnew(record)
+            record = try folder.startNewIncarnation(record)
             logger.warning(
                 """
                 the node's replica data is gone; it is fetched from other nodes; if the \
@@ -134,7 +134,7 @@ package final class NodeServer: Sendable {
         nodeEndpoint = await replicas.look { $0.endpoint } ?? settings.nodeListen
         let readiness = Readiness()
         self.readiness = readiness
-        let admission = try Admission(
+        let admission = try NodeAdmission(
             certificates, of: record.cluster, replicas, life: settings.certificateLife)
         let refusals = log.logger(for: "native")
         storage = try await NodeStorage.start(
@@ -161,10 +161,10 @@ package final class NodeServer: Sendable {
         maintenance = try NodeMaintenance(
             folder, record, certificates, replicas,
             versions: settings.versions,
-            in: NodeMaintenance.Surroundings(
+            in: NodeMaintenance.Environment(
                 admission: admission, storage: storage, readiness: readiness, loop: loop,
                 whenReady: whenReady,
-                recheckLinks: { await native.recheck() }, reload: reload,
+                recheckConnections: { await native.recheck() }, reload: reload,
                 whenRemoved: {
                     whenFailed(
                         NodeFailure(
@@ -178,8 +178,8 @@ package final class NodeServer: Sendable {
     }
 
     /// Starts taking part in the cluster, and announces `endpoint` as the node's HTTP address.
-    package func begin(servingPeopleAt endpoint: Endpoint) async {
-        await storage.disk.tellProblems { [weak self] in
+    package func begin(servingHTTPAt endpoint: Endpoint) async {
+        await storage.disk.setProblemSource { [weak self] in
             await self?.problems() ?? NodeProblems()
         }
         await maintenance.begin(addresses + [advertised(endpoint)])
@@ -189,7 +189,7 @@ package final class NodeServer: Sendable {
     package func gateways() async -> [String] {
         let nodes = await replicas.tasks.reconciler?.map?.nodes ?? []
         return nodes.filter { $0.row.state == .active && $0.row.roles.gateway }
-            .compactMap { $0.row.addressForPeople.map { "\($0)" } }
+            .compactMap { $0.row.httpAddress.map { "\($0)" } }
     }
 
     /// Updates the gauges.
@@ -206,15 +206,15 @@ package final class NodeServer: Sendable {
     private static func look(
         _ node: UInt64, _ readiness: Readiness, _ replicas: Replicas, _ storage: NodeStorage,
         _ folder: DataFolder
-    ) async -> NodeLook {
+    ) async -> NodeSnapshot {
         await withTaskExecutorPreference(globalConcurrentExecutor) { @concurrent in
-            var look = NodeLook(node: node, obstacle: readiness.obstacle)
-            look.host = await replicas.look { $0.figures }
-            look.tasks = await replicas.tasks.figures
-            look.store = replicas.storeFigures
-            look.process = ProcessFigures()
-            look.room = FolderRoom(of: folder.path)
-            look.chunkRoom = FolderRoom(of: folder.path + "/chunks")
+            var look = NodeSnapshot(node: node, obstacle: readiness.obstacle)
+            look.host = await replicas.look { $0.statistics }
+            look.tasks = await replicas.tasks.statistics
+            look.store = replicas.storeStatistics
+            look.process = ProcessStatistics()
+            look.room = DiskSpace(of: folder.path)
+            look.chunkSpace = DiskSpace(of: folder.path + "/chunks")
             look.chunkDiskFailure = await storage.disk.diskFailure
             look.certificateTime = try? folder.readCertificates().timeLeft(
                 at: SystemClock.shared.wallTime())
@@ -247,7 +247,7 @@ package final class NodeServer: Sendable {
 }
 
 extension Logger {
-    fileprivate func note(_ notice: NodeNotice) {
+    fileprivate func note(_ notice: NodeEvent) {
         switch notice {
         case .linkRefused(let remote, let reason):
             warning(

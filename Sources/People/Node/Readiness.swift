@@ -9,12 +9,12 @@ package import World
 package final class Readiness: Sendable {
     private struct State {
         var obstacle: String? = "the node is starting; wait a moment"
-        var lookedAt: Instant
+        var checkedAt: Instant
     }
 
     /// The maximum age of a readiness check: several check intervals. An older result is stale,
     /// because the process may have been paused since.
-    package static let lookTimeMax: Duration = .seconds(2)
+    package static let checkAgeMax: Duration = .seconds(2)
 
     /// The not-ready reason that a drained node reports.
     package static let drained =
@@ -27,7 +27,7 @@ package final class Readiness: Sendable {
     package var obstacle: String? {
         let now = clock.now()
         return state.withLock { state in
-            guard state.obstacle == nil, now - state.lookedAt > Self.lookTimeMax else {
+            guard state.obstacle == nil, now - state.checkedAt > Self.checkAgeMax else {
                 return state.obstacle
             }
             return "the node was paused, and is checking its status; wait a moment"
@@ -36,14 +36,14 @@ package final class Readiness: Sendable {
 
     package init(by clock: any Clock = SystemClock.shared) {
         self.clock = clock
-        state = Mutex(State(lookedAt: clock.now()))
+        state = Mutex(State(checkedAt: clock.now()))
     }
 
     /// Records the result of a check. Returns whether the node changed between ready and not ready.
     package func set(_ obstacle: String?) -> Bool {
         let now = clock.now()
         return state.withLock { state in
-            defer { state = State(obstacle: obstacle, lookedAt: now) }
+            defer { state = State(obstacle: obstacle, checkedAt: now) }
             return (state.obstacle == nil) != (obstacle == nil)
         }
     }

@@ -43,7 +43,7 @@ struct EnumType {
 
 /// One field of an encoded message. The descriptor set is a protobuf message itself; it is parsed
 /// by hand, because this program generates the regular decoder.
-private struct Part {
+private struct WireField {
     var number: UInt64 = 0
     var value: UInt64 = 0
     var bytes: ArraySlice<UInt8> = []
@@ -51,12 +51,12 @@ private struct Part {
     var text: String { String(decoding: bytes, as: UTF8.self) }
     var typeName: String { String(text.dropFirst(".cairn.".count)) }
 
-    static func parts(of message: ArraySlice<UInt8>) -> [Part] {
+    static func parts(of message: ArraySlice<UInt8>) -> [WireField] {
         var rest = message
-        var parts: [Part] = []
+        var parts: [WireField] = []
         while !rest.isEmpty {
             let tag = varint(&rest)
-            var part = Part(number: tag >> 3)
+            var part = WireField(number: tag >> 3)
             switch tag & 7 {
             case 0:
                 part.value = varint(&rest)
@@ -88,18 +88,18 @@ private typealias Comments = [[UInt64]: String]
 
 extension SchemaFile {
     static func files(in descriptorSet: [UInt8]) -> [SchemaFile] {
-        Part.parts(of: descriptorSet[...]).map { SchemaFile(Part.parts(of: $0.bytes)) }
+        WireField.parts(of: descriptorSet[...]).map { SchemaFile(WireField.parts(of: $0.bytes)) }
     }
 
-    private init(_ parts: [Part]) {
+    private init(_ parts: [WireField]) {
         var comments: Comments = [:]
         for info in parts where info.number == 9 {
-            for location in Part.parts(of: info.bytes) {
+            for location in WireField.parts(of: info.bytes) {
                 var path: [UInt64] = []
-                for part in Part.parts(of: location.bytes) {
+                for part in WireField.parts(of: location.bytes) {
                     if part.number == 1 {
                         var rest = part.bytes
-                        while !rest.isEmpty { path.append(Part.varint(&rest)) }
+                        while !rest.isEmpty { path.append(WireField.varint(&rest)) }
                     } else if part.number == 3 {
                         comments[path] = part.text
                     }
@@ -111,10 +111,10 @@ extension SchemaFile {
             case 1: name = part.text
             case 4:
                 let path: [UInt64] = [4, UInt64(messages.count)]
-                messages.append(MessageType(Part.parts(of: part.bytes), path, comments))
+                messages.append(MessageType(WireField.parts(of: part.bytes), path, comments))
             case 5:
                 let path: [UInt64] = [5, UInt64(enums.count)]
-                enums.append(EnumType(Part.parts(of: part.bytes), path, comments))
+                enums.append(EnumType(WireField.parts(of: part.bytes), path, comments))
             default: break
             }
         }
@@ -122,18 +122,18 @@ extension SchemaFile {
 }
 
 extension MessageType {
-    fileprivate init(_ parts: [Part], _ path: [UInt64], _ comments: Comments) {
+    fileprivate init(_ parts: [WireField], _ path: [UInt64], _ comments: Comments) {
         comment = comments[path] ?? ""
         for part in parts {
             switch part.number {
             case 1: name = part.text
             case 2:
-                var field = Field(Part.parts(of: part.bytes))
+                var field = Field(WireField.parts(of: part.bytes))
                 field.comment = comments[path + [2, UInt64(fields.count)]] ?? ""
                 fields.append(field)
             case 3, 4: hasNestedTypes = true
             case 8:
-                for name in Part.parts(of: part.bytes) where name.number == 1 {
+                for name in WireField.parts(of: part.bytes) where name.number == 1 {
                     oneofs.append(name.text)
                 }
             default: break
@@ -143,7 +143,7 @@ extension MessageType {
 }
 
 extension Field {
-    fileprivate init(_ parts: [Part]) {
+    fileprivate init(_ parts: [WireField]) {
         for part in parts {
             switch part.number {
             case 1: name = part.text
@@ -160,13 +160,13 @@ extension Field {
 }
 
 extension EnumType {
-    fileprivate init(_ parts: [Part], _ path: [UInt64], _ comments: Comments) {
+    fileprivate init(_ parts: [WireField], _ path: [UInt64], _ comments: Comments) {
         comment = comments[path] ?? ""
         for part in parts {
             if part.number == 1 { name = part.text }
             if part.number == 2 {
                 var value = Value(comment: comments[path + [2, UInt64(values.count)]] ?? "")
-                for part in Part.parts(of: part.bytes) {
+                for part in WireField.parts(of: part.bytes) {
                     if part.number == 1 { value.name = part.text }
                     if part.number == 2 { value.number = part.value }
                 }

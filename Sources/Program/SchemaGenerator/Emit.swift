@@ -2,7 +2,7 @@
 struct Emitter {
     private(set) var text = ""
 
-    init(_ file: SchemaFile, shapes: [Shape]) {
+    init(_ file: SchemaFile, shapes: [MessageModel]) {
         line("// Made from \(file.name) by `make schema`. Change that file instead of this one.")
         line("")
         line("internal import CProtobufC")
@@ -37,7 +37,7 @@ struct Emitter {
         line("}")
     }
 
-    private mutating func emit(_ shape: Shape) {
+    private mutating func emit(_ shape: MessageModel) {
         for choice in shape.choices {
             line("")
             line("package enum \(choice.typeName): Equatable, Sendable {")
@@ -73,7 +73,7 @@ struct Emitter {
         line("}")
     }
 
-    private mutating func emitRead(_ shape: Shape) {
+    private mutating func emitRead(_ shape: MessageModel) {
         line("")
         line("package init(_ native: Native) throws(SchemaError) {")
         if !shape.message.fields.isEmpty {
@@ -96,7 +96,7 @@ struct Emitter {
         line("}")
     }
 
-    private mutating func emitFill(_ shape: Shape) {
+    private mutating func emitFill(_ shape: MessageModel) {
         line("")
         line("package func fill(_ arena: Arena) throws(SchemaError) -> Native {")
         line(
@@ -135,11 +135,11 @@ struct Emitter {
     }
 }
 
-extension Shape {
+extension MessageModel {
     fileprivate var initialiser: String { "cairn__\(snakeCase(message.name))__init" }
 }
 
-extension Choice {
+extension OneofModel {
     fileprivate var cName: String { snakeCase(name) }
 }
 

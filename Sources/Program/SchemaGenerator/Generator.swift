@@ -10,11 +10,11 @@ internal import Foundation
         }
         let set = try Data(contentsOf: URL(filePath: CommandLine.arguments[1]))
         let folder = URL(filePath: CommandLine.arguments[2])
-        do throws(Refused) {
-            let files = try SchemaFile.files(in: [UInt8](set)).map { file throws(Refused) in
-                (file, try file.messages.map { message throws(Refused) in try Shape(message) })
+        do throws(RuleViolation) {
+            let files = try SchemaFile.files(in: [UInt8](set)).map { file throws(RuleViolation) in
+                (file, try file.messages.map { message throws(RuleViolation) in try MessageModel(message) })
             }
-            try Shape.refuseRecursion(files.flatMap(\.1))
+            try MessageModel.refuseRecursion(files.flatMap(\.1))
             for (file, shapes) in files {
                 let name = pascalCase(file.name.replacing(".proto", with: "")) + ".swift"
                 write(Emitter(file, shapes: shapes).text, to: folder.appending(path: name))

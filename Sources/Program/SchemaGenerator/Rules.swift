@@ -1,6 +1,6 @@
 /// A violation of a schema rule in a `.proto` file. The rules are documented at `Message` in module
 /// Schema.
-struct Refused: Error, CustomStringConvertible {
+struct RuleViolation: Error, CustomStringConvertible {
     let description: String
 }
 
@@ -25,16 +25,16 @@ struct Property {
 
     var isOptional: Bool { field.label == .optional }
 
-    init(_ field: Field, in message: MessageType) throws(Refused) {
+    init(_ field: Field, in message: MessageType) throws(RuleViolation) {
         self.field = field
         path = "\(message.name).\(field.name)"
-        if field.hasDefault { throw Refused(description: "\(path): defaults are not supported") }
+        if field.hasDefault { throw RuleViolation(description: "\(path): defaults are not supported") }
         let limits = field.comment.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         kind = try Self.kind(of: field, path, limits)
         if field.label == .repeated {
             switch kind {
             case .number, .boolean, .enumeration, .fixedBytes:
-                throw Refused(
+                throw RuleViolation(
                     description: "\(path): only texts, bytes of any length and messages repeat")
             default: break
             }
@@ -48,7 +48,7 @@ struct Property {
 
     private static func kind(
         of field: Field, _ path: String, _ limits: String
-    ) throws(Refused) -> Kind {
+    ) throws(RuleViolation) -> Kind {
         let most = limits.firstMatch(of: /[Aa]t most (\d+) (bytes|KiB|MiB)/)?.output
         switch field.type {
         case 3, 16, 18: return .number(swift: "Int64")
@@ -66,15 +66,15 @@ struct Property {
             return .bytes(max: try limit(most, path, "At most 4 MiB' or 'Exactly 16 bytes"))
         case 11: return .message(field.typeName)
         case 14: return .enumeration(field.typeName)
-        default: throw Refused(description: "\(path): floating point and groups are not supported")
+        default: throw RuleViolation(description: "\(path): floating point and groups are not supported")
         }
     }
 
     private static func limit(
         _ match: (Substring, Substring, Substring?)?, _ path: String, _ example: String
-    ) throws(Refused) -> Int {
+    ) throws(RuleViolation) -> Int {
         guard let match, let number = Int(match.1) else {
-            throw Refused(description: "\(path): state its limit in its comment: '\(example)'")
+            throw RuleViolation(description: "\(path): state its limit in its comment: '\(example)'")
         }
         switch match.2 {
         case "KiB": return number << 10
@@ -85,28 +85,28 @@ struct Property {
 
     private static func limit(
         _ match: (Substring, Substring, Substring)?, _ path: String, _ example: String
-    ) throws(Refused) -> Int {
+    ) throws(RuleViolation) -> Int {
         try limit(match.map { ($0.0, $0.1, Optional($0.2)) }, path, example)
     }
 }
 
 /// A oneof becomes an enum, named after the message and the oneof.
-struct Choice {
+struct OneofModel {
     let name: String
     let typeName: String
     let path: String
     let cases: [Property]
 }
 
-struct Shape {
+struct MessageModel {
     let message: MessageType
     var properties: [Property] = []
-    var choices: [Choice] = []
+    var choices: [OneofModel] = []
 
-    init(_ message: MessageType) throws(Refused) {
+    init(_ message: MessageType) throws(RuleViolation) {
         self.message = message
         if message.hasNestedTypes {
-            throw Refused(description: "\(message.name): declare nested types at the top, no maps")
+            throw RuleViolation(description: "\(message.name): declare nested types at the top, no maps")
         }
         for field in message.fields where field.oneof == nil {
             properties.append(try Property(field, in: message))
@@ -116,12 +116,12 @@ struct Shape {
             for field in message.fields where field.oneof == index {
                 let property = try Property(field, in: message)
                 guard case .message = property.kind else {
-                    throw Refused(description: "\(property.path): in a oneof, only messages")
+                    throw RuleViolation(description: "\(property.path): in a oneof, only messages")
                 }
                 cases.append(property)
             }
             choices.append(
-                Choice(
+                OneofModel(
                     name: camelCase(name), typeName: message.name + pascalCase(name),
                     path: "\(message.name).\(name)", cases: cases))
         }
@@ -134,13 +134,13 @@ struct Shape {
     }
 
     /// Throws if a message contains itself, even indirectly (schema rule 6).
-    static func refuseRecursion(_ shapes: [Shape]) throws(Refused) {
+    static func refuseRecursion(_ shapes: [MessageModel]) throws(RuleViolation) {
         let parts = Dictionary(uniqueKeysWithValues: shapes.map { ($0.message.name, $0.parts) })
         for start in parts.keys.sorted() {
             var reached: Set<String> = []
             var waiting = parts[start] ?? []
             while let name = waiting.popLast() {
-                if name == start { throw Refused(description: "\(start): contains itself") }
+                if name == start { throw RuleViolation(description: "\(start): contains itself") }
                 if reached.insert(name).inserted { waiting += parts[name] ?? [] }
             }
         }

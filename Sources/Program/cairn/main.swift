@@ -16,10 +16,10 @@ do {
         try await job.run(settings)
     }
     Terminal.exit(.done)
-} catch let error as WrongUsage {
+} catch let error as UsageError {
     Terminal.say("\(settings.command): \(error)\n")
     Terminal.exit(.wrongUsage)
-} catch let error as DataFolder.Unfit where error.isForGood {
+} catch let error as DataFolder.UnusableFolder where error.isPermanent {
     Terminal.say("\(settings.command): \(error)\n")
     Terminal.exit(.wrongUsage)
 } catch {

@@ -33,7 +33,7 @@ package struct Control: Sendable {
         _ command: ArraySlice<UInt8>, time: UInt64, to state: inout some OrderedState
     ) throws(StoreError) -> [UInt8] {
         guard let command = decoded(ControlCommand.self, command) else { return Self.malformed }
-        let (answer, changes) = try carriedOut(command, time: time, on: state)
+        let (answer, changes) = try executed(command, time: time, on: state)
         // An answer that exceeds its limits is a bug. It fails the command instead of crashing the
         // cluster.
         guard let bytes = try? answer.encoded() else { return Self.malformed }
@@ -46,14 +46,14 @@ package struct Control: Sendable {
     package func apply(
         _ command: ControlCommand, time: UInt64, to state: inout some OrderedState
     ) throws(StoreError) -> ControlAnswer {
-        let (answer, changes) = try carriedOut(command, time: time, on: state)
+        let (answer, changes) = try executed(command, time: time, on: state)
         // The only place where rows change.
         try changes?.add(to: &state)
         return answer
     }
 
     /// Runs a command, and returns its answer and its changes.
-    private func carriedOut(
+    private func executed(
         _ command: ControlCommand, time: UInt64, on state: any StoreReader
     ) throws(StoreError) -> (ControlAnswer, ChangedRows?) {
         do throws(Failure) {
@@ -61,7 +61,7 @@ package struct Control: Sendable {
             if let request = command.request, let known = try transaction.answer(to: request) {
                 return (known, nil)
             }
-            var answer = try transaction.carryOut(command.body)
+            var answer = try transaction.execute(command.body)
             if let request = command.request {
                 answer.memo = request.memo
                 try transaction.keep(answer, to: request)
@@ -116,7 +116,7 @@ package struct Control: Sendable {
 }
 
 extension Transaction {
-    fileprivate func carryOut(_ body: ControlCommandBody) throws(Failure) -> ControlAnswer {
+    fileprivate func execute(_ body: ControlCommandBody) throws(Failure) -> ControlAnswer {
         switch body {
         case .initCluster(let command): try initCluster(command)
         case .restoreCluster(let command): try restoreCluster(command)
@@ -174,7 +174,7 @@ extension Transaction {
         var answer = ControlAnswer()
         for part in change.parts {
             beginPart()
-            answer = try carryOut(part)
+            answer = try execute(part)
         }
         return answer
     }
@@ -211,7 +211,7 @@ extension Transaction {
 
     private func attempt(_ body: ControlCommandBody) throws(Failure) -> ControlAnswer {
         if case .initCluster = body { throw refusal(.clusterExists) }
-        return try carryOut(body)
+        return try execute(body)
     }
 }
 

@@ -29,10 +29,10 @@ package struct Drive: Sendable {
     /// Takes an encoded `DriveCommand`, and answers with an encoded `DriveAnswer`.
     package func apply(
         _ command: ArraySlice<UInt8>, time: UInt64, to state: inout some OrderedState,
-        _ ancestors: Ancestors? = nil
+        _ ancestors: AncestorCache? = nil
     ) throws(StoreError) -> [UInt8] {
         guard let command = decoded(DriveCommand.self, command) else { return Self.malformed }
-        let (answer, changes) = try carriedOut(command, time: time, on: state, ancestors)
+        let (answer, changes) = try executed(command, time: time, on: state, ancestors)
         // An answer that exceeds its limits is a bug. It fails the command instead of crashing the
         // cluster.
         guard let bytes = try? answer.encoded() else { return Self.malformed }
@@ -42,16 +42,16 @@ package struct Drive: Sendable {
 
     package func apply(
         _ command: DriveCommand, time: UInt64, to state: inout some OrderedState,
-        _ ancestors: Ancestors? = nil
+        _ ancestors: AncestorCache? = nil
     ) throws(StoreError) -> DriveAnswer {
-        let (answer, changes) = try carriedOut(command, time: time, on: state, ancestors)
+        let (answer, changes) = try executed(command, time: time, on: state, ancestors)
         try changes?.add(to: &state)
         return answer
     }
 
     /// Runs a command, and returns its answer and its changes.
-    private func carriedOut(
-        _ command: DriveCommand, time: UInt64, on state: any StoreReader, _ ancestors: Ancestors?
+    private func executed(
+        _ command: DriveCommand, time: UInt64, on state: any StoreReader, _ ancestors: AncestorCache?
     ) throws(StoreError) -> (DriveAnswer, Transaction.Changes?) {
         do throws(Failure) {
             return switch command.body {
@@ -91,7 +91,7 @@ package struct Drive: Sendable {
 
     private func run(
         _ command: DriveTransaction, time: UInt64, on state: any StoreReader,
-        _ ancestors: Ancestors?
+        _ ancestors: AncestorCache?
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes?) {
         let transaction = try Transaction(
             drive: command.drive, actor: command.actor, time: time, limits, on: state, ancestors)
@@ -103,13 +103,13 @@ package struct Drive: Sendable {
         transaction.checked = command.checked
         let results: [DriveResult]
         if command.isIndependent == true {
-            results = try transaction.carryOutEach(command.operations)
+            results = try transaction.executeEach(command.operations)
             // As with any refusal, nothing is stored: the actor may have no access to the drive.
             if results.allSatisfy({ $0.refused != nil }) {
                 return (DriveAnswer(results: results), nil)
             }
         } else {
-            results = try transaction.carryOutAll(command.operations)
+            results = try transaction.executeAll(command.operations)
         }
         let answer = DriveAnswer(
             results: results, changeLast: transaction.drive.changeNext - 1, memo: command.memo)
@@ -120,28 +120,28 @@ package struct Drive: Sendable {
     }
 
     private func create(
-        _ create: CreateDrive, time: UInt64, on state: any StoreReader, _ ancestors: Ancestors?
+        _ create: CreateDrive, time: UInt64, on state: any StoreReader, _ ancestors: AncestorCache?
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes) {
         // User 0 stands for actors without an account.
         guard create.owner != 0 else { throw refusal(.principalMalformed) }
         let transaction = try Transaction(
             making: DriveRow(
-                owner: create.owner, created: time, numberNext: WellKnown.firstNumber,
+                owner: create.owner, created: time, numberNext: WellKnownItem.firstNumber,
                 changeNext: 1, changeFirst: 1, byteCountMax: create.byteCountMax,
-                byteCountUsed: 0, byteCountReserved: 0, nodeCount: 0, uploadCount: 0),
+                byteCountUsed: 0, byteCountReserved: 0, itemCount: 0, uploadCount: 0),
             drive: create.drive, time: time, limits, on: state, ancestors)
         guard try transaction.bytes(at: transaction.keys.drive) == nil else {
             throw refusal(.driveExists)
         }
-        try transaction.makeWellKnown()
-        try transaction.takeEarly()
+        try transaction.createWellKnownItems()
+        try transaction.acceptEarlyDeliveries()
         return (DriveAnswer(), try transaction.finish())
     }
 
     /// Changes a drive without an actor.
     private func change(
-        _ drive: UInt64, time: UInt64, on state: any StoreReader, _ ancestors: Ancestors?,
-        even others: Transaction.Unusual = [], _ body: (Transaction) throws(Failure) -> Void
+        _ drive: UInt64, time: UInt64, on state: any StoreReader, _ ancestors: AncestorCache?,
+        even others: Transaction.UnusualStates = [], _ body: (Transaction) throws(Failure) -> Void
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes) {
         let transaction = try Transaction(
             drive: drive, actor: Actor(user: 0), time: time, limits, on: state, ancestors,
@@ -152,7 +152,7 @@ package struct Drive: Sendable {
 
     /// Sweeps the drive that has waited longest.
     private func sweep(
-        time: UInt64, on state: any StoreReader, _ ancestors: Ancestors?
+        time: UInt64, on state: any StoreReader, _ ancestors: AncestorCache?
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes?) {
         guard let (due, drive) = try nextSweep(in: state), due <= time else {
             return (DriveAnswer(), nil)
@@ -197,7 +197,7 @@ package struct Drive: Sendable {
 
     /// Takes an encoded `ShardQuery`, and answers with an encoded `ShardQueryAnswer`.
     package func answer(
-        _ query: [UInt8], from state: some StoreReader, _ ancestors: Ancestors? = nil
+        _ query: [UInt8], from state: some StoreReader, _ ancestors: AncestorCache? = nil
     ) throws(StoreError) -> [UInt8] {
         guard let query = decoded(ShardQuery.self, query) else { return Self.malformedQuery }
         let answer = ShardQueryAnswer(answer: try answer(query, from: state, ancestors))
@@ -208,13 +208,13 @@ package struct Drive: Sendable {
 
     /// The actor's role on an item; nil if the actor has no access or the item doesn't exist.
     package func role(
-        of actor: Actor, on node: UInt64, in drive: UInt64, time: UInt64,
-        from state: some StoreReader, _ ancestors: Ancestors? = nil
+        of actor: Actor, on item: UInt64, in drive: UInt64, time: UInt64,
+        from state: some StoreReader, _ ancestors: AncestorCache? = nil
     ) throws(StoreError) -> AccessRole? {
         do throws(Failure) {
             let transaction = try Transaction(
                 drive: drive, actor: actor, time: time, limits, on: state, ancestors)
-            return try transaction.role(on: transaction.walk(from: node))
+            return try transaction.role(on: transaction.walk(from: item))
         } catch {
             guard case .store(let error) = error else { return nil }
             throw error
@@ -222,7 +222,7 @@ package struct Drive: Sendable {
     }
 
     package func answer(
-        _ query: ShardQuery, from state: some StoreReader, _ ancestors: Ancestors? = nil
+        _ query: ShardQuery, from state: some StoreReader, _ ancestors: AncestorCache? = nil
     ) throws(StoreError) -> ShardQueryAnswerAnswer {
         do throws(Failure) {
             switch query.question {
@@ -295,7 +295,7 @@ package struct Drive: Sendable {
     }
 
     private func answer(
-        _ query: DriveQuery, from state: some StoreReader, _ ancestors: Ancestors?
+        _ query: DriveQuery, from state: some StoreReader, _ ancestors: AncestorCache?
     ) throws(Failure) -> DriveQueryAnswer {
         do throws(Failure) {
             let isAboutShares = if case .shared = query.question { true } else { false }
@@ -312,13 +312,13 @@ package struct Drive: Sendable {
 }
 
 extension Transaction {
-    fileprivate func carryOutAll(_ operations: [DriveOperation]) throws(Failure) -> [DriveResult] {
+    fileprivate func executeAll(_ operations: [DriveOperation]) throws(Failure) -> [DriveResult] {
         var results: [DriveResult] = []
         for (place, operation) in operations.enumerated() {
             do throws(Failure) {
-                let result = try carryOut(operation)
+                let result = try execute(operation)
                 results.append(result)
-                made.append(result.node)
+                made.append(result.item)
             } catch {
                 guard case .refused(var reason) = error else { throw error }
                 reason.operation = UInt32(place)
@@ -331,7 +331,7 @@ extension Transaction {
     /// Applies operations that fail independently. Most refusals come before the first changed row.
     /// After a later refusal, the transaction restarts without that operation. Discarded rows have
     /// a budget too. Once it is spent, the remaining operations are refused without an attempt.
-    fileprivate func carryOutEach(_ operations: [DriveOperation]) throws(Failure) -> [DriveResult] {
+    fileprivate func executeEach(_ operations: [DriveOperation]) throws(Failure) -> [DriveResult] {
         var refusals: [Int: DriveError] = [:]
         var discardedRowCount = 0
         var results: [DriveResult] = []
@@ -340,9 +340,9 @@ extension Transaction {
             let before = (drive: drive, changedRowCount: changedRowCount)
             do throws(Failure) {
                 var result = DriveResult(refused: refusals[place])
-                if result.refused == nil { result = try carryOut(operations[place]) }
+                if result.refused == nil { result = try execute(operations[place]) }
                 results.append(result)
-                made.append(result.node)
+                made.append(result.item)
             } catch {
                 guard case .refused(var reason) = error else { throw error }
                 // The answer has to stay small enough to be stored for retries.
@@ -365,16 +365,16 @@ extension Transaction {
         return results
     }
 
-    private func carryOut(_ operation: DriveOperation) throws(Failure) -> DriveResult {
+    private func execute(_ operation: DriveOperation) throws(Failure) -> DriveResult {
         for expectation in operation.expectations { try check(expectation) }
-        var result = try carryOut(operation.action)
+        var result = try execute(operation.action)
         if operation.wantsOutcome == true {
             result.outcome = try outcome(of: operation.action, result)
         }
         return result
     }
 
-    private func carryOut(_ action: DriveOperationAction) throws(Failure) -> DriveResult {
+    private func execute(_ action: DriveOperationAction) throws(Failure) -> DriveResult {
         switch action {
         case .create(let create): try self.create(create)
         case .move(let move): try self.move(move)
@@ -393,7 +393,7 @@ extension Transaction {
         case .deleteVersion(let delete): try self.delete(delete)
         case .trash(let trash): try self.trash(trash)
         case .restore(let restore): try self.restore(restore)
-        case .deleteNode(let delete): try self.delete(delete)
+        case .deleteItem(let delete): try self.delete(delete)
         case .emptyTrash: try emptyTrash()
         case .grantAccess(let grant): try self.grant(grant)
         case .revokeAccess(let revoke): try self.revoke(revoke)
@@ -410,16 +410,16 @@ extension Transaction {
     }
 
     private func check(_ expectation: Expectation) throws(Failure) {
-        let walk = try visible(expectation.node)
+        let walk = try visible(expectation.item)
         let entry = try entry(of: walk)
         func check(_ expected: UInt64?, _ found: UInt64) throws(Failure) {
             guard let expected, expected != found else { return }
-            throw refusal(.changed, node: walk.number, value: found, limit: expected)
+            throw refusal(.changed, item: walk.number, value: found, limit: expected)
         }
         try check(expectation.revision, entry.revision)
         try check(expectation.version, entry.version ?? 0)
         guard expectation.conditions.allSatisfy({ $0.holds(for: entry) }) else {
-            throw refusal(.changed, node: walk.number, name: walk.node.name)
+            throw refusal(.changed, item: walk.number, name: walk.item.name)
         }
     }
 
@@ -459,23 +459,23 @@ extension Transaction {
 
     /// The root, the trash and the folder of deleted items have entries like other items, but no
     /// parent.
-    fileprivate func makeWellKnown() throws(Failure) {
+    fileprivate func createWellKnownItems() throws(Failure) {
         for (number, name) in [
-            (WellKnown.root, "root"), (WellKnown.trash, "trash"),
-            (WellKnown.doomed, "doomed"),
+            (WellKnownItem.root, "root"), (WellKnownItem.trash, "trash"),
+            (WellKnownItem.doomed, "doomed"),
         ] {
-            try putNode(NodeRow(parent: 0, name: name), number)
+            try putItem(ItemRow(parent: 0, name: name), number)
             try putEntry(
                 EntryRow(
-                    node: number, kind: .folder, created: time, modified: time, user: drive.owner,
-                    revision: 0, folder: .empty), NodeRow(parent: 0, name: name))
+                    item: number, kind: .folder, created: time, modified: time, user: drive.owner,
+                    revision: 0, folder: .empty), ItemRow(parent: 0, name: name))
         }
     }
 }
 
 extension Drive {
     private func openSlots(
-        _ open: OpenSlots, on state: any StoreReader, _ ancestors: Ancestors?
+        _ open: OpenSlots, on state: any StoreReader, _ ancestors: AncestorCache?
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes) {
         guard open.first < Slots.count, open.slotCount <= Slots.count - open.first,
             open.slotCount > 0
@@ -499,7 +499,7 @@ extension Drive {
     }
 
     private func take(
-        _ step: StepSlot, on state: any StoreReader, _ ancestors: Ancestors?
+        _ step: StepSlot, on state: any StoreReader, _ ancestors: AncestorCache?
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes) {
         let slot = try SlotTransaction(step.slot, limits, on: state, ancestors)
         try slot.take(step)
@@ -507,7 +507,7 @@ extension Drive {
     }
 
     private func take(
-        _ piece: ImportRows, on state: any StoreReader, _ ancestors: Ancestors?
+        _ piece: ImportRows, on state: any StoreReader, _ ancestors: AncestorCache?
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes) {
         let slot = try SlotTransaction(piece.slot, limits, on: state, ancestors)
         try slot.take(piece)

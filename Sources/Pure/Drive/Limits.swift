@@ -21,7 +21,7 @@ package struct Limits: Sendable {
     /// Children of one folder. `folderFull`.
     package var childCountMax: UInt32 = 4_000_000
     /// Files and folders of one drive. `driveFull`.
-    package var nodeCountMax: UInt64 = 1_000_000_000
+    package var itemCountMax: UInt64 = 1_000_000_000
     /// Files and folders that one operation copies, including those that its caller may not see.
     /// `copyTooLarge`.
     package var copiedCountMax = 1_000
@@ -123,7 +123,7 @@ package struct Limits: Sendable {
     /// The limits of one sweep: uploads, files with old versions, items and pages of manifests.
     package var sweptUploadCount = 50
     package var sweptFileCount = 50
-    package var sweptNodeCount = 500
+    package var sweptItemCount = 500
     package var sweptPageCount = 4
     /// A sweep stops after this many changed rows. Its largest step removes a file with a full
     /// batch of versions, grants, comments and stars. That is about ten thousand rows, including

@@ -15,7 +15,7 @@ package struct PlacementChange: Equatable, Sendable {
         var held: [UInt64: Int] = [:]
         for (member, load) in zip(old.members, old.loads) { held[member.node] = load }
         let loads = new.members.map { held[$0.node] ?? 0 }
-        let lacking = zip(Shares(of: new.members, holding: loads).ideal, loads).map {
+        let lacking = zip(PartitionQuotas(of: new.members, holding: loads).ideal, loads).map {
             max(0, $0 - Double($1))
         }
         moveCountLeast = Int(lacking.reduce(0, +).rounded(.up))
@@ -25,7 +25,7 @@ package struct PlacementChange: Equatable, Sendable {
 extension PlacementTable {
     /// The fraction by which each member exceeds its weighted share: 0.01 is 1 %.
     package var excesses: [Double] {
-        zip(loads, Shares(of: members, holding: loads).ideal).map { Double($0) / $1 - 1 }
+        zip(loads, PartitionQuotas(of: members, holding: loads).ideal).map { Double($0) / $1 - 1 }
     }
 
     /// How many partitions each other member takes over when this node is lost, in the order of

@@ -15,20 +15,20 @@ extension PlacementTable {
 /// The working state while a table is adapted to a new set of members.
 private struct Assignment {
     private static let width = PlacementTable.copyCountMax
-    private static let nobody = PlacementTable.nobody
+    private static let noOwner = PlacementTable.noOwner
 
     private(set) var places: [UInt16]
-    private let shares: Shares
+    private let shares: PartitionQuotas
     private let copyCount: Int
     private var loads: [Int]
     /// Members that lack partitions, grouped by zone to keep searches short.
     private var wanting: [[Int]]
     /// A fixed random sequence, so that equal members get equal tables.
-    private var draws = Draws()
+    private var draws = SplitMix64()
 
     init(_ members: [PlacementMember], after previous: PlacementTable?) {
         copyCount = min(members.count, Self.width)
-        places = .init(repeating: Self.nobody, count: PlacementTable.partitionCount * Self.width)
+        places = .init(repeating: Self.noOwner, count: PlacementTable.partitionCount * Self.width)
         loads = .init(repeating: 0, count: members.count)
         if let previous {
             var kept: [UInt64: Int] = [:]
@@ -37,14 +37,14 @@ private struct Assignment {
             for first in stride(from: 0, to: places.count, by: Self.width) {
                 var slot = first
                 for place in previous.places[first..<first + Self.width] {
-                    guard place != Self.nobody, let place = translated[Int(place)] else { continue }
+                    guard place != Self.noOwner, let place = translated[Int(place)] else { continue }
                     places[slot] = place
                     slot += 1
                 }
             }
         }
-        for place in places where place != Self.nobody { loads[Int(place)] += 1 }
-        shares = Shares(of: members, holding: loads)
+        for place in places where place != Self.noOwner { loads[Int(place)] += 1 }
+        shares = PartitionQuotas(of: members, holding: loads)
         wanting = .init(repeating: [], count: shares.zoneCount)
     }
 
@@ -61,7 +61,7 @@ private struct Assignment {
         var left: [Int] = []
         for partition in partitions {
             for slot in slots(of: partition) where hasToMove(slot) {
-                if let taker = wantingMember(for: slot) {
+                if let taker = underloadedMember(for: slot) {
                     give(slot, to: taker)
                 } else {
                     left.append(slot)
@@ -79,17 +79,17 @@ private struct Assignment {
     /// Whether the slot is empty, or its member holds more than its quota.
     private func hasToMove(_ slot: Int) -> Bool {
         let place = places[slot]
-        return place == Self.nobody || loads[Int(place)] > shares.quotas[Int(place)]
+        return place == Self.noOwner || loads[Int(place)] > shares.quotas[Int(place)]
     }
 
     /// Separates replicas that share a zone, because members may have changed zones or zones were
     /// added.
     private mutating func separateZones() {
         for partition in 0..<PlacementTable.partitionCount {
-            for slot in slots(of: partition) where places[slot] != Self.nobody {
+            for slot in slots(of: partition) where places[slot] != Self.noOwner {
                 let place = Int(places[slot])
                 if count(inZone: shares.zones[place], besides: slot) >= shares.copyCountPerZone {
-                    places[slot] = Self.nobody
+                    places[slot] = Self.noOwner
                     loads[place] -= 1
                 }
             }
@@ -101,7 +101,7 @@ private struct Assignment {
         var count = 0
         for other in slots(of: slot / Self.width) where other != slot {
             let place = places[other]
-            if place != Self.nobody, shares.zones[Int(place)] == zone { count += 1 }
+            if place != Self.noOwner, shares.zones[Int(place)] == zone { count += 1 }
         }
         return count
     }
@@ -115,7 +115,7 @@ private struct Assignment {
 
     /// Picks a member at random, weighted by its missing partitions, so that all members fill up
     /// together.
-    private mutating func wantingMember(for slot: Int) -> Int? {
+    private mutating func underloadedMember(for slot: Int) -> Int? {
         var total = 0
         var allowed: [(member: Int, upTo: Int)] = []
         for members in wanting where !members.isEmpty {
@@ -131,7 +131,7 @@ private struct Assignment {
 
     private mutating func give(_ slot: Int, to member: Int) {
         let former = places[slot]
-        if former != Self.nobody { loads[Int(former)] -= 1 }
+        if former != Self.noOwner { loads[Int(former)] -= 1 }
         places[slot] = UInt16(member)
         loads[member] += 1
         if loads[member] == shares.quotas[member] {
@@ -143,7 +143,7 @@ private struct Assignment {
     /// chain ends at a member that lacks a partition.
     private mutating func moveOverOthers(_ slot: Int) {
         var held = [[Int]](repeating: [], count: loads.count)
-        for (slot, place) in places.enumerated() where place != Self.nobody {
+        for (slot, place) in places.enumerated() where place != Self.noOwner {
             held[Int(place)].append(slot)
         }
         // The slot that each member would take.
@@ -176,7 +176,7 @@ private struct Assignment {
 }
 
 /// A SplitMix64 random generator with a fixed seed.
-private struct Draws: RandomNumberGenerator {
+private struct SplitMix64: RandomNumberGenerator {
     private var state: UInt64 = 0
 
     mutating func next() -> UInt64 {

@@ -15,11 +15,11 @@
 package struct PlacementTable: Equatable, Sendable {
     package static let partitionCount = 4096
     package static let copyCountMax = 3
-    static let nobody = UInt16.max
+    static let noOwner = UInt16.max
 
     /// The members, sorted by node. Each node appears once, and has a weight above 0.
     package let members: [PlacementMember]
-    /// Indexes into `members`, three for each partition. Missing owners come last, as `nobody`.
+    /// Indexes into `members`, three for each partition. Missing owners come last, as `noOwner`.
     private(set) var places: [UInt16]
 
     init(members: [PlacementMember], places: [UInt16]) {
@@ -62,7 +62,7 @@ package struct PlacementTable: Equatable, Sendable {
     /// How many partition replicas each member holds, in the order of `members`.
     package var loads: [Int] {
         var loads = [Int](repeating: 0, count: members.count)
-        for place in places where place != Self.nobody { loads[Int(place)] += 1 }
+        for place in places where place != Self.noOwner { loads[Int(place)] += 1 }
         return loads
     }
 
@@ -77,7 +77,7 @@ package struct PlacementTable: Equatable, Sendable {
             let owners = places[first..<first + copyCount]
             return owners.allSatisfy { $0 < members.count } && Set(owners).count == copyCount
                 && places[first + copyCount..<first + Self.copyCountMax].allSatisfy {
-                    $0 == Self.nobody
+                    $0 == Self.noOwner
                 }
         }
     }

@@ -13,7 +13,7 @@ package struct CommandSession: Equatable, Sendable {
     private var first: UInt64 = 1
     private var next: UInt64 = 1
     /// Bit n is set when the command `first + n` has finished.
-    private var isOver: UInt64 = 0
+    private var finishedMask: UInt64 = 0
 
     package init(name: UInt64, at now: Duration) {
         self.name = name
@@ -30,9 +30,9 @@ package struct CommandSession: Equatable, Sendable {
 
     /// Marks a sequence number as finished. No request is sent with it again.
     package mutating func end(_ number: UInt64) {
-        isOver |= 1 << (number - first)
-        while isOver & 1 == 1 {
-            isOver >>= 1
+        finishedMask |= 1 << (number - first)
+        while finishedMask & 1 == 1 {
+            finishedMask >>= 1
             first += 1
         }
     }

@@ -20,7 +20,7 @@ extension GroupClient {
             take(failure, for: caller, into: &effects)
         } else {
             if groups[pending.group]?.recover(at: now) == true {
-                troubled.removeAll { $0 == pending.group }
+                groupsInBackoff.removeAll { $0 == pending.group }
             }
             if case .drive(let drive) = pending.request.target, case .done(let done) = answer,
                 let refusal = slotRefusal(in: done.answer, isCommand: pending.isCommand)
@@ -40,12 +40,12 @@ extension GroupClient {
         requests[caller]?.failure = failure
         switch failure.remedy {
         case .wait:
-            guard let trouble = groups[pending.group]?.trouble else {
+            guard let backoff = groups[pending.group]?.backoff else {
                 hold(pending.group, failure)
                 break
             }
-            groups[pending.group]?.trouble?.failure = failure
-            if failure.reason == .noLeader, now - trouble.since >= Self.leaderlessMax {
+            groups[pending.group]?.backoff?.failure = failure
+            if failure.reason == .noLeader, now - backoff.since >= Self.leaderlessMax {
                 leave(pending, failure, into: &effects)
             }
         case .askAnotherNode: leave(pending, failure, into: &effects)
@@ -61,7 +61,7 @@ extension GroupClient {
             if failure.reason == .sessionExpired, pending.command.number > 0 {
                 groups[pending.group]?.sessions.removeAll { $0.name == pending.command.session }
                 if !pending.mayBeDone {
-                    requests[caller]?.command = CommandName(session: 0, number: 0)
+                    requests[caller]?.command = CommandID(session: 0, number: 0)
                     break
                 }
             }
@@ -83,7 +83,7 @@ extension GroupClient {
         guard let pending = requests[caller] else { return }
         // Whatever happened to earlier attempts, nothing was done under this number.
         groups[pending.group]?.end(pending.command)
-        requests[caller]?.command = CommandName(session: 0, number: 0)
+        requests[caller]?.command = CommandID(session: 0, number: 0)
         requests[caller]?.mayBeDone = false
         let failure = Failure.notDone(
             .moving, "the drive is being moved to another shard; try again in a moment")

@@ -35,7 +35,7 @@ extension GroupClient {
 
     /// Remembers a command whose outcome is unknown. Rule 7: it can be resubmitted under its id.
     private mutating func remember(
-        _ id: UInt128, _ pending: Pending, _ answer: ClientAnswerBody
+        _ id: UInt128, _ pending: PendingRequest, _ answer: ClientAnswerBody
     ) {
         commands[id] = nil
         guard case .refused(let failure) = answer, failure.outcome == .unknown,
@@ -51,7 +51,7 @@ extension GroupClient {
     private static let unsettledCountMax = 4096
 
     private mutating func finishOwn(
-        _ pending: Pending, _ answer: ClientAnswerBody, into effects: inout Effects
+        _ pending: PendingRequest, _ answer: ClientAnswerBody, into effects: inout Effects
     ) {
         switch (pending.request.question, answer) {
         case (.other, let answer):

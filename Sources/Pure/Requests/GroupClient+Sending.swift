@@ -7,7 +7,7 @@ extension GroupClient {
         precondition(
             caller > 0 && caller < Self.ownFirst && requests[caller] == nil,
             "each request has a number of its own")
-        var pending = Pending(request: request, group: group(of: request.target))
+        var pending = PendingRequest(request: request, group: group(of: request.target))
         if let refusal = ending ?? refusal(of: pending) {
             effects.answers.append(.init(.refused(refusal), to: caller))
             return
@@ -31,7 +31,7 @@ extension GroupClient {
 
     /// The failure for a request that exceeds its group's share of the client's capacity (rule 5);
     /// otherwise nil.
-    private func refusal(of pending: Pending) -> Failure? {
+    private func refusal(of pending: PendingRequest) -> Failure? {
         let group = groups[pending.group]
         let (count, byteCount) = (group?.requestCount ?? 0, group?.byteCount ?? 0)
         guard
@@ -46,7 +46,7 @@ extension GroupClient {
 
     /// Resumes an earlier command that has the same id, so that it is applied once (rule 7).
     private mutating func resume(
-        _ id: UInt128, _ pending: inout Pending, into effects: inout Effects
+        _ id: UInt128, _ pending: inout PendingRequest, into effects: inout Effects
     ) {
         if case .underWay(let caller) = commands[id] {
             giveUp(caller, .notDone(.cancelled, "the same request came again"), into: &effects)
@@ -56,21 +56,21 @@ extension GroupClient {
         (pending.group, pending.command, pending.mayBeDone) = (group, command, true)
     }
 
-    private mutating func add(_ pending: Pending, as caller: UInt64) {
+    private mutating func add(_ pending: PendingRequest, as caller: UInt64) {
         requests[caller] = pending
         byteCount += pending.byteCount
         deadlineNext = min(deadlineNext, pending.request.deadline)
         join(pending.group, pending)
     }
 
-    private mutating func join(_ group: UInt64, _ pending: Pending) {
-        groups[group, default: Group()].requestCount += 1
+    private mutating func join(_ group: UInt64, _ pending: PendingRequest) {
+        groups[group, default: GroupQueue()].requestCount += 1
         groups[group]?.byteCount += pending.byteCount
     }
 
     /// Takes a request out of its group because it ends or moves. Frees its number, so the
     /// session's window can advance.
-    mutating func leaveGroup(_ pending: Pending) {
+    mutating func leaveGroup(_ pending: PendingRequest) {
         groups[pending.group]?.end(pending.command)
         groups[pending.group]?.requestCount -= 1
         groups[pending.group]?.byteCount -= pending.byteCount
@@ -83,7 +83,7 @@ extension GroupClient {
         let group = pending.mayBeDone ? pending.group : group(of: pending.request.target)
         if group != pending.group {
             leaveGroup(pending)
-            (pending.group, pending.command) = (group, CommandName(session: 0, number: 0))
+            (pending.group, pending.command) = (group, CommandID(session: 0, number: 0))
             requests[caller] = pending
             join(group, pending)
         }
@@ -101,13 +101,13 @@ extension GroupClient {
     mutating func sendWaiting(to group: UInt64, into effects: inout Effects) {
         guard ending == nil, groups[group]?.hasWaiting == true else { return }
         var countMax = Int.max
-        if let trouble = groups[group]?.trouble {
-            guard now >= trouble.until else { return }
-            countMax = trouble.sendCount
-            let delay = delay(after: trouble.failure, tryCount: trouble.tryCount + 1)
-            groups[group]?.trouble?.tryCount += 1
-            groups[group]?.trouble?.sendCount = 1
-            groups[group]?.trouble?.until = now + delay
+        if let backoff = groups[group]?.backoff {
+            guard now >= backoff.until else { return }
+            countMax = backoff.sendCount
+            let delay = delay(after: backoff.failure, tryCount: backoff.tryCount + 1)
+            groups[group]?.backoff?.tryCount += 1
+            groups[group]?.backoff?.sendCount = 1
+            groups[group]?.backoff?.until = now + delay
         }
         if let node = groups[group]?.node, unlinked.contains(node) {
             if !effects.nodesWanted.contains(node) { effects.nodesWanted.append(node) }
@@ -183,7 +183,7 @@ extension GroupClient {
     private mutating func addOwn(_ question: Question, to group: UInt64) -> UInt64 {
         defer { ownNext += 1 }
         let request = Request(question, to: .group(group), until: now + Self.ownTimeout)
-        add(Pending(request: request, group: group), as: ownNext)
+        add(PendingRequest(request: request, group: group), as: ownNext)
         return ownNext
     }
 }

@@ -8,16 +8,16 @@ extension GroupClient {
 
     /// Holds back a group's requests until the next attempt (rule 3).
     mutating func hold(_ group: UInt64, _ failure: Failure) {
-        let tryCount = groups[group]?.trouble.map { $0.tryCount + 1 } ?? 0
-        if tryCount == 0 { troubled.append(group) }
+        let tryCount = groups[group]?.backoff.map { $0.tryCount + 1 } ?? 0
+        if tryCount == 0 { groupsInBackoff.append(group) }
         let delay = delay(after: failure, tryCount: tryCount)
-        groups[group]?.trouble = Group.Trouble(
+        groups[group]?.backoff = GroupQueue.Backoff(
             failure: failure, since: now, until: now + delay, tryCount: tryCount)
     }
 
     /// Switches the request's group to the next node (rule 4).
     mutating func leave(
-        _ pending: Pending, _ failure: Failure, into effects: inout Effects
+        _ pending: PendingRequest, _ failure: Failure, into effects: inout Effects
     ) {
         // Another request may have switched the node already.
         guard let group = groups[pending.group], group.node == pending.node else { return }
@@ -27,15 +27,15 @@ extension GroupClient {
         if (group.leftCount + 1) % settings.nodeCount == 0 {
             // No node serves the group.
             hold(pending.group, failure)
-            if isAskedForDrives(pending.group) { readSlots(into: &effects) }
+            if hasDriveRequests(pending.group) { readSlots(into: &effects) }
         } else {
-            groups[pending.group]?.trouble?.since = now
-            groups[pending.group]?.trouble?.until = now
+            groups[pending.group]?.backoff?.since = now
+            groups[pending.group]?.backoff?.until = now
         }
     }
 
     /// Whether requests for drives wait for this group, including commands that wait for a session.
-    private func isAskedForDrives(_ group: UInt64) -> Bool {
+    private func hasDriveRequests(_ group: UInt64) -> Bool {
         requests.values.contains { pending in
             guard pending.group == group, case .drive = pending.request.target else { return false }
             return true
@@ -58,8 +58,8 @@ extension GroupClient {
     mutating func linked(_ node: Int, into effects: inout Effects) {
         unlinked.remove(node)
         for group in groups.keys.sorted() where groups[group]?.node == node {
-            groups[group]?.trouble = nil
-            troubled.removeAll { $0 == group }
+            groups[group]?.backoff = nil
+            groupsInBackoff.removeAll { $0 == group }
             sendWaiting(to: group, into: &effects)
         }
     }
@@ -100,22 +100,22 @@ extension GroupClient {
     }
 
     mutating func timePassed(into effects: inout Effects) {
-        for group in troubled { sendWaiting(to: group, into: &effects) }
+        for group in groupsInBackoff { sendWaiting(to: group, into: &effects) }
         if now >= delayNext {
             let due = delayed.filter { $0.due <= now }
             delayed.removeAll { $0.due <= now }
             delayNext = delayed.map(\.due).min() ?? Self.never
             for (_, caller) in due { retry(caller, into: &effects) }
         }
-        if now >= deadlineNext { lookForLate(into: &effects) }
+        if now >= deadlineNext { checkDeadlines(into: &effects) }
     }
 
-    private mutating func lookForLate(into effects: inout Effects) {
+    private mutating func checkDeadlines(into effects: inout Effects) {
         deadlineNext = Self.never
         for caller in requests.keys.sorted() {
             guard let pending = requests[caller] else { continue }
             if pending.request.deadline <= now {
-                let failure = groups[pending.group]?.trouble?.failure ?? pending.failure
+                let failure = groups[pending.group]?.backoff?.failure ?? pending.failure
                 giveUp(caller, failure ?? silence, into: &effects)
             } else if let sentAt = pending.sentAt, sentAt + settings.answerMax <= now {
                 requests[caller]?.sentAt = nil

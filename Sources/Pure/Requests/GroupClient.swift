@@ -141,9 +141,9 @@ package struct GroupClient: Sendable {
     package internal(set) var slots: SlotMap
     var now = Duration.zero
     /// Pending requests by the caller's number. The client's own requests count from `ownFirst`.
-    var requests: [UInt64: Pending] = [:]
+    var requests: [UInt64: PendingRequest] = [:]
     var byteCount = 0
-    var groups: [UInt64: Group] = [:]
+    var groups: [UInt64: GroupQueue] = [:]
     /// Nodes without a connection.
     var unlinked: Set<Int> = []
     var ownNext = Self.ownFirst
@@ -151,7 +151,7 @@ package struct GroupClient: Sendable {
     /// The random state for the jitter of the next delay.
     var seed: UInt64
     /// Commands with an id that are under way, or whose outcome is unknown.
-    var commands: [UInt128: KnownCommand] = [:]
+    var commands: [UInt128: IdempotentCommand] = [:]
     /// The ids in `commands` whose outcome is unknown, oldest first.
     var unsettled: [UInt128] = []
 
@@ -162,7 +162,7 @@ package struct GroupClient: Sendable {
     var deadlineNext = Self.never
     var delayNext = Self.never
     /// Groups that can't serve now, in the order in which that was noticed.
-    var troubled: [UInt64] = []
+    var groupsInBackoff: [UInt64] = []
     /// Requests that are delayed individually, not because their group is unavailable.
     var delayed: [(due: Duration, caller: UInt64)] = []
 
@@ -207,11 +207,11 @@ package struct GroupClient: Sendable {
     /// The time at which `timePassed` is due; nil if no timer is running.
     package var dueAt: Duration? {
         var due = min(deadlineNext, delayNext)
-        for group in troubled {
-            guard let group = groups[group], let trouble = group.trouble, group.hasWaiting else {
+        for group in groupsInBackoff {
+            guard let group = groups[group], let backoff = group.backoff, group.hasWaiting else {
                 continue
             }
-            due = min(due, trouble.until)
+            due = min(due, backoff.until)
         }
         return due == Self.never ? nil : due
     }

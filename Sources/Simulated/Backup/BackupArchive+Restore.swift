@@ -34,7 +34,7 @@ extension BackupArchive {
     package func restore(
         _ group: BackupGroup, at time: UInt64, into applier: isolated Applier
     ) throws {
-        var restoring = Restoring(group.group, group.state)
+        var restoring = PartialRestore(group.group, group.state)
         try applier.beginRestoring(restoring)
         for block in try blocks(of: group) {
             try applier.add(try blob(block.sum.array), to: &restoring)
@@ -62,7 +62,7 @@ extension BackupManifest {
     }
 
     /// Whether both backups start from the same states, so that one continues the other's logs.
-    func goesBack(with other: BackupManifest) -> Bool {
+    func sharesStates(with other: BackupManifest) -> Bool {
         groups.elementsEqual(other.groups) { $0.group == $1.group && $0.state == $1.state }
     }
 }

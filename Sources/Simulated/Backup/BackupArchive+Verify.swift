@@ -18,7 +18,7 @@ package struct BackupFinding: Sendable, Hashable, CustomStringConvertible {
 }
 
 /// The result of verifying a backup: how much was read, and which problems were found.
-package struct BackupVerdict: Sendable {
+package struct BackupVerification: Sendable {
     package var findings: [BackupFinding] = []
     package var blobCount = 0
     package var byteCount = 0
@@ -30,8 +30,8 @@ extension BackupArchive {
     /// stores them again.
     package func verify(
         _ name: String, settingAside: Bool = false
-    ) throws(BackupError) -> BackupVerdict {
-        var verdict = BackupVerdict()
+    ) throws(BackupError) -> BackupVerification {
+        var verdict = BackupVerification()
         let manifest = try manifest(name)
         for group in manifest.groups {
             try verifyState(of: group, settingAside, &verdict)
@@ -43,7 +43,7 @@ extension BackupArchive {
     }
 
     private func verifyChunks(
-        of manifest: BackupManifest, _ settingAside: Bool, _ verdict: inout BackupVerdict
+        of manifest: BackupManifest, _ settingAside: Bool, _ verdict: inout BackupVerification
     ) throws(BackupError) {
         for chunk in try chunks(of: manifest).subtracting(absentChunks(of: manifest)).sorted() {
             do throws(BackupError) {
@@ -54,9 +54,9 @@ extension BackupArchive {
     }
 
     private func verifyState(
-        of group: BackupGroup, _ settingAside: Bool, _ verdict: inout BackupVerdict
+        of group: BackupGroup, _ settingAside: Bool, _ verdict: inout BackupVerification
     ) throws(BackupError) {
-        var restoring = Restoring(group.group, group.state)
+        var restoring = PartialRestore(group.group, group.state)
         let before = verdict.findings.count
         for list in group.lists {
             let blocks: [BackupBlock]
@@ -88,7 +88,7 @@ extension BackupArchive {
     }
 
     private func verifyLog(
-        of group: BackupGroup, _ settingAside: Bool, _ verdict: inout BackupVerdict
+        of group: BackupGroup, _ settingAside: Bool, _ verdict: inout BackupVerification
     ) throws(BackupError) {
         var next = group.state.start.index + 1
         for blob in group.logs {
@@ -118,7 +118,7 @@ extension BackupArchive {
 
     private func note(
         _ error: BackupError, _ sum: [UInt8], _ group: UInt64?, _ settingAside: Bool,
-        _ verdict: inout BackupVerdict
+        _ verdict: inout BackupVerification
     ) throws(BackupError) {
         guard case .damaged(let what) = error else { throw error }
         verdict.findings.append(BackupFinding(group: group, reason: what))

@@ -114,7 +114,7 @@ package struct BackupArchive: Sendable {
     package func keep(_ stateCount: Int) throws(BackupError) -> [String] {
         var chains: [[Entry]] = []
         for entry in try list().backups {
-            if let last = chains.last?.last, last.manifest.goesBack(with: entry.manifest) {
+            if let last = chains.last?.last, last.manifest.sharesStates(with: entry.manifest) {
                 chains[chains.count - 1].append(entry)
             } else {
                 chains.append([entry])

@@ -19,7 +19,7 @@ package protocol BackupStore: Sendable {
 
 /// Stores backups in a folder. An object is written under a temporary name, synced, and then
 /// renamed. So an object with its final name is complete.
-package struct FolderStore: BackupStore {
+package struct FolderBackupStore: BackupStore {
     private let files: any FileSystem
 
     private static let draft = ".part"

@@ -28,7 +28,7 @@ package struct GroupMachines: StateMachine {
     private let drive: Drive
     private let orderedMap = OrderedMap()
     /// The memory budget that all shards share. Nil gives each shard a budget of its own.
-    private let budget: AncestorsBudget?
+    private let budget: AncestorCacheBudget?
     private let watch: DriveWatch?
 
     package init(
@@ -38,7 +38,7 @@ package struct GroupMachines: StateMachine {
         self.watch = watch
         self.control = control
         self.drive = drive
-        budget = keptByteCountMax.map { AncestorsBudget(byteCountMax: $0) }
+        budget = keptByteCountMax.map { AncestorCacheBudget(byteCountMax: $0) }
     }
 
     package func apply(
@@ -50,7 +50,7 @@ package struct GroupMachines: StateMachine {
         case Self.map: return try orderedMap.apply(operation, index: index, time: time, to: &state)
         default:
             let ancestors =
-                state.memory as? Ancestors ?? budget.map { Ancestors($0) } ?? Ancestors()
+                state.memory as? AncestorCache ?? budget.map { AncestorCache($0) } ?? AncestorCache()
             state.memory = ancestors
             let answer = try drive.apply(operation, time: time, to: &state, ancestors)
             if let changed = ancestors.takeChangedDrive() {
@@ -66,7 +66,7 @@ package struct GroupMachines: StateMachine {
         switch state.group {
         case Self.control: try control.answer(query, from: state)
         case Self.map: try orderedMap.answer(query, from: state)
-        default: try drive.answer(query, from: state, state.memory as? Ancestors)
+        default: try drive.answer(query, from: state, state.memory as? AncestorCache)
         }
     }
 }

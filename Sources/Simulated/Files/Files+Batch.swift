@@ -2,10 +2,10 @@ package import Schema
 
 /// A whole file, for saving many at once.
 package struct BatchFile: Sendable {
-    package let order: UploadOrder
+    package let order: UploadRequest
     package let data: [UInt8]
 
-    package init(_ order: UploadOrder, _ data: [UInt8]) {
+    package init(_ order: UploadRequest, _ data: [UInt8]) {
         self.order = order
         self.data = data
     }
@@ -25,7 +25,7 @@ extension Files {
 
     /// Returns a result for each file, in the same order.
     package func save(
-        _ files: [BatchFile], _ person: Person, request: IdempotencyKey?
+        _ files: [BatchFile], _ person: Requester, request: IdempotencyKey?
     ) async -> [Result<DriveResult, any Error>] {
         var results: [Result<DriveResult, any Error>] = []
         var commandCount = 0
@@ -70,7 +70,7 @@ extension Files {
     }
 
     private func saveTogether(
-        _ files: [BatchFile], _ person: Person, request: IdempotencyKey?
+        _ files: [BatchFile], _ person: Requester, request: IdempotencyKey?
     ) async -> [Result<DriveResult, any Error>] {
         let writes = files.map { file in
             Result { try file.order.write(smallContent(file.data, file.order)) }

@@ -6,7 +6,7 @@ internal import World
 /// A version of a file, ready to be read.
 package struct FileContent: Sendable {
     package let drive: UInt64
-    package let node: UInt64
+    package let item: UInt64
     package let version: UInt64
     /// The time at which the version was saved.
     let saved: UInt64
@@ -14,39 +14,39 @@ package struct FileContent: Sendable {
     /// SHA-256 of the bytes, if it is known.
     package let checksum: FixedBytes<32>?
     /// The file's metadata at the time of the query.
-    package let item: Item
+    package let info: ItemInfo
     /// The content of a small file, which is stored inline.
     package let data: [UInt8]?
     /// The manifest pages that were already fetched, by page number.
     fileprivate var pages: [UInt32: ManifestAnswer]
 
-    package var tag: FileTag { FileTag(node: node, version: version, saved: saved) }
+    package var tag: FileTag { FileTag(item: item, version: version, saved: saved) }
 }
 
 extension Files {
     /// Opens a version of a file for reading, or the current version if `version` is nil.
     package func content(
-        of node: UInt64, version: UInt64?, in drive: UInt64, _ person: Person
+        of item: UInt64, version: UInt64?, in drive: UInt64, _ person: Requester
     ) async throws -> FileContent {
-        let first = try await page(0, of: node, version, in: drive, person)
-        guard let item = first.item else { throw DriveError(code: .malformed) }
+        let first = try await page(0, of: item, version, in: drive, person)
+        guard let info = first.info else { throw DriveError(code: .malformed) }
         var pages = [0 as UInt32: first]
         // Viewers lose access to this version with the next save. So all manifest pages are fetched
         // now, up to a limit.
         for number in 1..<max(1, min(first.pageCount, 16)) {
-            pages[number] = try await page(number, of: node, first.version, in: drive, person)
+            pages[number] = try await page(number, of: item, first.version, in: drive, person)
         }
         return FileContent(
-            drive: drive, node: node, version: first.version, saved: first.saved ?? 0,
+            drive: drive, item: item, version: first.version, saved: first.saved ?? 0,
             byteCount: first.byteCount,
-            checksum: first.checksum, item: item, data: first.data, pages: pages)
+            checksum: first.checksum, info: info, data: first.data, pages: pages)
     }
 
     private func page(
-        _ page: UInt32, of node: UInt64, _ version: UInt64?, offset: UInt64? = nil,
-        in drive: UInt64, _ person: Person
+        _ page: UInt32, of item: UInt64, _ version: UInt64?, offset: UInt64? = nil,
+        in drive: UInt64, _ person: Requester
     ) async throws -> ManifestAnswer {
-        let query = ManifestQuery(node: node, version: version, page: page, offset: offset)
+        let query = ManifestQuery(item: item, version: version, page: page, offset: offset)
         guard case .manifest(let answer) = try await ask(.manifest(query), in: drive, person) else {
             throw DriveError(code: .malformed)
         }
@@ -56,10 +56,10 @@ extension Files {
     /// Passes the bytes of `range` to the callback, in order. The next chunk is prefetched
     /// meanwhile.
     package func read(
-        _ content: FileContent, _ range: Range<UInt64>, _ person: Person,
+        _ content: FileContent, _ range: Range<UInt64>, _ person: Requester,
         _ show: nonisolated(nonsending) (ChunkBytes) async throws -> Void
     ) async throws {
-        var pieces = Pieces(content, range)
+        var pieces = ChunkRanges(content, range)
         var reading: [Task<ChunkBytes, any Error>] = []
         defer { for task in reading { task.cancel() } }
         while true {
@@ -77,9 +77,9 @@ extension Files {
     /// Reads the bytes of `range` that lie in its first chunk, and checks that the next chunks are
     /// stored. So a download can fail before it has sent anything. Nil if the range is empty.
     package func readStart(
-        of content: FileContent, _ range: Range<UInt64>, _ person: Person
+        of content: FileContent, _ range: Range<UInt64>, _ person: Requester
     ) async throws -> ChunkBytes? {
-        var pieces = Pieces(content, range)
+        var pieces = ChunkRanges(content, range)
         guard let first = try await next(of: &pieces, content, person) else { return nil }
         var following: [Digest] = []
         while following.count < Self.checkedCountMax, let piece = pieces.next() {
@@ -94,13 +94,13 @@ extension Files {
         let ids = contents.flatMap { ChunkList.decoded($0.pages[0]?.chunks ?? []) }.map(\.id)
         guard let first = ids.first else { return }
         let following = Array(ids.dropFirst().prefix(Self.checkedCountMax))
-        _ = try await read(Pieces.Piece(id: first, range: 0..<1), checking: following)
+        _ = try await read(ChunkRanges.Piece(id: first, range: 0..<1), checking: following)
     }
 
     /// The maximum number of chunks in one query to a storage node.
     private static let checkedCountMax = 1_024
 
-    private func read(_ piece: Pieces.Piece, checking others: [Digest]) async throws -> ChunkBytes {
+    private func read(_ piece: ChunkRanges.Piece, checking others: [Digest]) async throws -> ChunkBytes {
         let deadline = clock.now() + settings.chunkTime
         let reading = await storage.reading(piece.id, piece.range, until: deadline)
         if !others.isEmpty { try await storage.checkReadable(others, until: deadline) }
@@ -110,13 +110,13 @@ extension Files {
     /// Returns nil at the end of the range. A manifest that ends earlier is an error, not a shorter
     /// file.
     private func next(
-        of pieces: inout Pieces, _ content: FileContent, _ person: Person
-    ) async throws -> Pieces.Piece? {
+        of pieces: inout ChunkRanges, _ content: FileContent, _ person: Requester
+    ) async throws -> ChunkRanges.Piece? {
         guard !pieces.isAtEnd else { return nil }
         if let piece = pieces.next() { return piece }
         if pieces.needsPage {
             pieces.page = try await page(
-                0, of: content.node, content.version, offset: pieces.position, in: content.drive,
+                0, of: content.item, content.version, offset: pieces.position, in: content.drive,
                 person)
         }
         guard let piece = pieces.next() else { throw DriveError(code: .malformed) }
@@ -125,7 +125,7 @@ extension Files {
 }
 
 /// The parts of chunks that make up a range of a file.
-private struct Pieces {
+private struct ChunkRanges {
     struct Piece {
         let id: Digest
         let range: Range<Int>

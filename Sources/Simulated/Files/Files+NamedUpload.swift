@@ -7,7 +7,7 @@ internal import World
 
 /// An upload whose chunk hashes were declared first, so that only the missing chunks have to be
 /// sent.
-package struct NamedUpload: Sendable {
+package struct ResumableUpload: Sendable {
     package let number: UInt64
     /// The chunks that the client has to send, in file order.
     package let missing: [Digest]
@@ -38,8 +38,8 @@ package struct UploadCompletion: Sendable {
 //    So the gateway reads other users' uploads back, and stores no checksum if they are too large.
 extension Files {
     package func begin(
-        _ order: UploadOrder, _ chunks: [(id: Digest, byteCount: Int)], _ person: Person
-    ) async throws -> NamedUpload {
+        _ order: UploadRequest, _ chunks: [(id: Digest, byteCount: Int)], _ person: Requester
+    ) async throws -> ResumableUpload {
         let draft = FileDraft(
             name: order.target.name, modified: order.modified, type: order.type,
             checksum: try checksum(of: chunks, stated: order.checksum)?.fixed,
@@ -76,7 +76,7 @@ extension Files {
             }
             missing += zip(part, areMissing).filter { $1 == 1 }.map(\.0.id)
         }
-        return NamedUpload(number: number, missing: missing)
+        return ResumableUpload(number: number, missing: missing)
     }
 
     /// Returns the chunks that all nodes have lost (invariant 4). If storage nodes don't answer,
@@ -93,7 +93,7 @@ extension Files {
         of chunks: [(id: Digest, byteCount: Int)], stated: Digest?
     ) throws -> Digest? {
         guard chunks.count <= 1 else { return stated }
-        let checksum = chunks.first?.id ?? WholeDigest().finish()
+        let checksum = chunks.first?.id ?? FileHasher().finish()
         try check(checksum, stated)
         return checksum
     }
@@ -106,7 +106,7 @@ extension Files {
         guard chunks.count <= 4_096,
             chunks.reduce(0, { $0 + $1.byteCount }) <= Self.readBackByteCountMax
         else { return nil }
-        let whole = WholeDigest()
+        let whole = FileHasher()
         for (turn, chunk) in chunks.enumerated() {
             let reading = await storage.reading(
                 chunk.id, 0..<chunk.byteCount, until: clock.now() + settings.chunkTime)
@@ -117,19 +117,19 @@ extension Files {
 
     /// Invariant 2: the label by which the same request finds its upload again.
     private func label(
-        of draft: FileDraft, at node: UInt64, _ chunks: [(id: Digest, byteCount: Int)]
+        of draft: FileDraft, at item: UInt64, _ chunks: [(id: Digest, byteCount: Int)]
     ) throws -> String {
         guard let details = try? draft.encoded() else { throw DriveError(code: .malformed) }
-        let bytes = Array("\(node) \(details.count) ".utf8) + details + ChunkList.encoded(chunks)
+        let bytes = Array("\(item) \(details.count) ".utf8) + details + ChunkList.encoded(chunks)
         return unsafe SHA256.digest(of: bytes.span.bytes).hex
     }
 
     /// Returns the upload's number, and how many of its manifest pages are already declared.
     private func upload(
-        _ draft: FileDraft, _ order: UploadOrder, _ chunks: [(id: Digest, byteCount: Int)],
-        _ person: Person
+        _ draft: FileDraft, _ order: UploadRequest, _ chunks: [(id: Digest, byteCount: Int)],
+        _ person: Requester
     ) async throws -> (UInt64, pageCount: Int) {
-        let label = try label(of: draft, at: order.target.node, chunks)
+        let label = try label(of: draft, at: order.target.item, chunks)
         var cursor: [UInt8]?
         repeat {
             let query = UploadsQuery(countMax: 1_000, cursor: cursor)
@@ -144,13 +144,13 @@ extension Files {
         } while cursor != nil
         let begin = BeginUpload(
             byteCount: chunks.reduce(0) { $0 + UInt64($1.byteCount) },
-            node: NodeReference(number: order.target.node), label: label, draft: draft)
+            item: ItemReference(number: order.target.item), label: label, draft: draft)
         let begun = try await change(.beginUpload(begin), in: order.drive, person)
         return (begun.upload ?? 0, 0)
     }
 
     private func upload(
-        _ number: UInt64, page: Int, in drive: UInt64, _ person: Person
+        _ number: UInt64, page: Int, in drive: UInt64, _ person: Requester
     ) async throws -> UploadAnswer {
         let query = UploadQuery(upload: number, page: UInt32(page))
         guard case .upload(let answer) = try await ask(.upload(query), in: drive, person) else {
@@ -162,7 +162,7 @@ extension Files {
     /// Stores a chunk of an upload. A chunk may be sent more than once.
     package func receive(
         _ id: Digest, for upload: UInt64, from source: some ByteSource, in drive: UInt64,
-        _ person: Person
+        _ person: Requester
     ) async throws {
         if person.isReadOnly { throw FilesError.readOnly }
         let (page, place, byteCount) = try await find(id, in: upload, drive, person)
@@ -174,7 +174,7 @@ extension Files {
         }
         let chunk = ChunkBuffer(in: buffer)
         try await chunk.fill { try await source.read(into: $0) }
-        await hashing.giveName(chunk, page + place, of: nil)
+        await hashing.computeHash(chunk, page + place, of: nil)
         guard chunk.byteCount == byteCount else {
             throw FilesError(
                 .otherContent,
@@ -187,7 +187,7 @@ extension Files {
     }
 
     private func find(
-        _ id: Digest, in upload: UInt64, _ drive: UInt64, _ person: Person
+        _ id: Digest, in upload: UInt64, _ drive: UInt64, _ person: Requester
     ) async throws -> (page: Int, place: Int, byteCount: Int) {
         var page = 0
         while true {
@@ -206,7 +206,7 @@ extension Files {
 
     /// Completes an upload. The file exists when this returns.
     package func complete(
-        _ upload: UInt64, _ completion: UploadCompletion, in drive: UInt64, _ person: Person,
+        _ upload: UInt64, _ completion: UploadCompletion, in drive: UInt64, _ person: Requester,
         request: IdempotencyKey?
     ) async throws -> DriveResult {
         let mark: UploadMark
@@ -244,8 +244,8 @@ extension Files {
         }
         let content = Content(
             checksum: checksum?.fixed, source: .upload(UploadReference(number: upload)))
-        var order = UploadOrder(
-            drive: drive, target: draft.name.map { .name($0, in: mark.node) } ?? .file(mark.node))
+        var order = UploadRequest(
+            drive: drive, target: draft.name.map { .name($0, in: mark.item) } ?? .file(mark.item))
         order.modified = draft.modified
         order.type = draft.type
         order.mode = draft.mode
@@ -263,7 +263,7 @@ extension Files {
 
     /// Returns all chunks of an upload. Throws if any chunk hasn't been received yet.
     private func receivedChunks(
-        of upload: UInt64, in drive: UInt64, _ person: Person
+        of upload: UInt64, in drive: UInt64, _ person: Requester
     ) async throws -> (UploadMark, [(id: Digest, byteCount: Int)]) {
         let first = try await self.upload(upload, page: 0, in: drive, person)
         let manifest = first.upload

@@ -42,7 +42,7 @@ extension Files {
     /// Runs a change that has to read or check something first. A retry gets the first answer even
     /// if `prepare` fails now, for example because the first attempt deleted the file.
     package func change(
-        in drive: UInt64, _ person: Person, request: IdempotencyKey?,
+        in drive: UInt64, _ person: Requester, request: IdempotencyKey?,
         preparing prepare: () async throws -> [DriveOperation]
     ) async throws -> DriveAnswer {
         let operations: [DriveOperation]
@@ -56,7 +56,7 @@ extension Files {
     }
 
     /// Whether the drive has an answer under the key's id, whatever its digest.
-    func isUsed(_ request: IdempotencyKey?, in drive: UInt64, _ person: Person) async throws -> Bool
+    func isUsed(_ request: IdempotencyKey?, in drive: UInt64, _ person: Requester) async throws -> Bool
     {
         do { return try await firstAnswer(to: request, in: drive, person) != nil } catch let error
             as DriveError where error.code == .requestReused
@@ -65,7 +65,7 @@ extension Files {
 
     /// Returns nil if the drive doesn't know the request.
     func firstAnswer(
-        to request: IdempotencyKey?, in drive: UInt64, _ person: Person
+        to request: IdempotencyKey?, in drive: UInt64, _ person: Requester
     ) async throws -> DriveAnswer? {
         guard let request else { return nil }
         let query = RequestQuery(request: request.id, digest: request.digest)
@@ -98,7 +98,7 @@ extension DriveResult {
 
 extension DriveOperationAction {
     /// Whether the response to this operation describes the changed item.
-    var showsNode: Bool {
+    var showsItem: Bool {
         switch self {
         case .create, .copy, .restore, .restoreVersion: true
         default: false

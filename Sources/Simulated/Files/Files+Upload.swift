@@ -47,8 +47,8 @@ extension Files {
 
     /// `amend` runs after the last byte, for protocols that name the target after the content.
     package func upload(
-        _ order: UploadOrder, from source: some ByteSource, _ person: Person,
-        amend: (inout UploadOrder) async throws -> Void = { _ in }
+        _ order: UploadRequest, from source: some ByteSource, _ person: Requester,
+        amend: (inout UploadRequest) async throws -> Void = { _ in }
     ) async throws -> DriveResult {
         if person.isReadOnly { throw FilesError.readOnly }
         var order = order
@@ -86,7 +86,7 @@ extension Files {
         }
     }
 
-    func smallContent(_ data: [UInt8], _ order: UploadOrder) throws -> Content {
+    func smallContent(_ data: [UInt8], _ order: UploadRequest) throws -> Content {
         let checksum = unsafe SHA256.digest(of: data.span.bytes)
         try check(checksum, order.checksum)
         return Content(checksum: checksum.fixed, source: .small(SmallContent(data: data)))
@@ -136,12 +136,12 @@ extension Files {
     // MARK: Saving
 
     func save(
-        _ content: Content, _ order: UploadOrder, _ person: Person, checked: UInt64?
+        _ content: Content, _ order: UploadRequest, _ person: Requester, checked: UInt64?
     ) async throws -> DriveResult {
         var operations = [order.write(content)]
         if order.description != nil || !order.tags.isEmpty {
             let set = SetDetails(
-                node: NodeReference(operation: 0), description: order.description, tags: order.tags)
+                item: ItemReference(operation: 0), description: order.description, tags: order.tags)
             operations.append(DriveOperation(action: .setDetails(set)))
         }
         operations[operations.count - 1].wantsOutcome = true
@@ -151,7 +151,7 @@ extension Files {
     }
 
     /// Frees an upload's reserved space. If this fails, the upload expires later.
-    func cancel(_ upload: UInt64, in drive: UInt64, _ person: Person) async {
+    func cancel(_ upload: UInt64, in drive: UInt64, _ person: Requester) async {
         _ = try? await change(.cancelUpload(CancelUpload(upload: upload)), in: drive, person)
     }
 }
@@ -168,12 +168,12 @@ extension DriveAnswer {
 /// The chunks of one upload, on their way to storage nodes.
 private struct ChunkedUpload {
     private let files: Files
-    private var order: UploadOrder
-    private let person: Person
+    private var order: UploadRequest
+    private let person: Requester
     /// The chunks that are stored or in flight, in file order.
     private var chunks: [(id: Digest, byteCount: Int)] = []
     private var tasks: [Task<Void, any Error>] = []
-    private let whole = WholeDigest()
+    private let whole = FileHasher()
     private let begun: Instant
     private(set) var upload: UInt64?
     private var pageNext: UInt32 = 0
@@ -182,7 +182,7 @@ private struct ChunkedUpload {
     /// remaining bytes are still hashed: the checksum distinguishes a retry from another request.
     private var refusal: DriveError?
 
-    init(_ files: Files, _ order: UploadOrder, _ person: Person) {
+    init(_ files: Files, _ order: UploadRequest, _ person: Requester) {
         self.files = files
         self.order = order
         self.person = person
@@ -210,7 +210,7 @@ private struct ChunkedUpload {
     private mutating func send(_ chunk: ChunkBuffer, isLast: Bool) async throws {
         // If the file has a single chunk, that chunk's id is the file's checksum, so the bytes are
         // hashed only once.
-        await files.hashing.giveName(
+        await files.hashing.computeHash(
             chunk, chunks.count, of: isLast && chunks.isEmpty ? nil : whole)
         guard refusal == nil else { return }
         chunks.append((chunk.id, chunk.byteCount))
@@ -218,7 +218,7 @@ private struct ChunkedUpload {
         tasks.append(await files.storage.storing(chunk, until: deadline))
         if tasks.count >= files.settings.chunkCountAtOnce { try await tasks.removeFirst().value }
         guard chunks.count - namedCount >= Files.pageCount else { return }
-        do { try await namePage() } catch let error as DriveError {
+        do { try await declarePage() } catch let error as DriveError {
             guard try await files.isUsed(order.request, in: order.drive, person) else {
                 throw error
             }
@@ -229,7 +229,7 @@ private struct ChunkedUpload {
     /// Call this once, after the last byte.
     func checksum() -> Digest { chunks.count == 1 ? chunks[0].id : whole.finish() }
 
-    mutating func finish(as amended: UploadOrder, _ checksum: Digest) async throws -> Content {
+    mutating func finish(as amended: UploadRequest, _ checksum: Digest) async throws -> Content {
         if let refusal { throw refusal }
         try files.check(checksum, amended.checksum)
         // An upload belongs to one drive. If the target drive changed, all chunks are declared
@@ -243,7 +243,7 @@ private struct ChunkedUpload {
             let content = ShortContent(chunks: ChunkList.encoded(chunks))
             return Content(checksum: checksum.fixed, source: .inlineChunks(content))
         }
-        while namedCount < chunks.count { try await namePage() }
+        while namedCount < chunks.count { try await declarePage() }
         for task in tasks { try await task.value }
         try await files.checkStored(chunks)
         return Content(
@@ -257,12 +257,12 @@ private struct ChunkedUpload {
     }
 
     /// Declares a page of chunks to the shard, which protects them from garbage collection.
-    private mutating func namePage() async throws {
+    private mutating func declarePage() async throws {
         let page = chunks[namedCount...].prefix(Files.pageCount)
         if upload == nil {
             let begin = BeginUpload(
                 byteCount: order.byteCount.map { UInt64($0) },
-                node: NodeReference(number: order.target.node))
+                item: ItemReference(number: order.target.item))
             upload = try await files.change(.beginUpload(begin), in: order.drive, person).upload
         }
         let add = AddChunks(upload: upload ?? 0, page: pageNext, chunks: ChunkList.encoded(page))

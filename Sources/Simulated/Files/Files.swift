@@ -28,12 +28,12 @@ package struct Files: Sendable {
 
     let groups: LocalClient
     let storage: StorageClient
-    let hashing: Hashing
+    let hashing: ChunkHasher
     let clock: any Clock
     let settings: Settings
 
     package init(
-        _ groups: LocalClient, _ storage: StorageClient, _ hashing: Hashing, clock: any Clock,
+        _ groups: LocalClient, _ storage: StorageClient, _ hashing: ChunkHasher, clock: any Clock,
         _ settings: Settings = Settings()
     ) {
         self.groups = groups
@@ -48,16 +48,16 @@ package struct Files: Sendable {
     // MARK: Asking a drive
 
     package func ask(
-        _ question: DriveQueryQuestion, in drive: UInt64, _ person: Person
+        _ question: DriveQueryQuestion, in drive: UInt64, _ person: Requester
     ) async throws -> DriveQueryAnswerAnswer {
-        do { return try await askOnce(question, in: drive, person) } catch let error as DriveError {
+        do { return try await queryOnce(question, in: drive, person) } catch let error as DriveError {
             guard try await makeDrive(drive, of: person, after: error) else { throw error }
-            return try await askOnce(question, in: drive, person)
+            return try await queryOnce(question, in: drive, person)
         }
     }
 
-    private func askOnce(
-        _ question: DriveQueryQuestion, in drive: UInt64, _ person: Person
+    private func queryOnce(
+        _ question: DriveQueryQuestion, in drive: UInt64, _ person: Requester
     ) async throws -> DriveQueryAnswerAnswer {
         let answer = try await groups.query(
             drive: drive, by: person.actor, question, until: deadline)
@@ -68,7 +68,7 @@ package struct Files: Sendable {
     /// Applies the operations atomically, unless they are independent. The same `request` is
     /// applied only once, even if it is retried through another gateway.
     package func change(
-        _ operations: [DriveOperation], in drive: UInt64, _ person: Person,
+        _ operations: [DriveOperation], in drive: UInt64, _ person: Requester,
         request: IdempotencyKey? = nil, checked: UInt64? = nil, isIndependent: Bool = false
     ) async throws -> DriveAnswer {
         if person.isReadOnly { throw FilesError.readOnly }
@@ -92,10 +92,10 @@ package struct Files: Sendable {
     /// Applies one operation and returns its result.
     package func change(
         _ action: DriveOperationAction, expecting expectations: [Expectation] = [],
-        in drive: UInt64, _ person: Person, request: IdempotencyKey? = nil, checked: UInt64? = nil
+        in drive: UInt64, _ person: Requester, request: IdempotencyKey? = nil, checked: UInt64? = nil
     ) async throws -> DriveResult {
         let operation = DriveOperation(
-            expectations: expectations, wantsOutcome: action.showsNode ? true : nil, action: action)
+            expectations: expectations, wantsOutcome: action.showsItem ? true : nil, action: action)
         let answer = try await change(
             [operation], in: drive, person, request: request, checked: checked)
         return answer.results.first ?? DriveResult()
@@ -103,7 +103,7 @@ package struct Files: Sendable {
 
     /// An account's own drive is created when it is first used.
     private func makeDrive(
-        _ drive: UInt64, of person: Person, after error: DriveError
+        _ drive: UInt64, of person: Requester, after error: DriveError
     ) async throws -> Bool {
         guard error.code == .noDrive, drive == person.drive, drive != 0 else { return false }
         let create = CreateDrive(
@@ -115,7 +115,7 @@ package struct Files: Sendable {
 }
 
 /// The authenticated caller of an operation.
-package struct Person: Sendable {
+package struct Requester: Sendable {
     package let account: UInt64
     package let name: String
     /// The account's own drive, and its quota.
@@ -138,7 +138,7 @@ package struct Person: Sendable {
     }
 
     /// A guest, who has a link instead of an account.
-    package init(visitorFrom address: String) {
+    package init(guestFrom address: String) {
         self.init(account: 0, name: "", drive: 0, byteCountMax: 0)
         actor.address = address
     }

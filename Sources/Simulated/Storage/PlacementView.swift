@@ -59,5 +59,5 @@ package struct PlacementView: Sendable {
     }
 
     /// The write quorum: how many of these owners must store a chunk.
-    static func copyCountNeeded(of owners: [UInt64]) -> Int { min(2, owners.count) }
+    static func writeQuorum(of owners: [UInt64]) -> Int { min(2, owners.count) }
 }

@@ -9,17 +9,17 @@ struct StorageFrame: ~Copyable {
     private var coder = Coder()
     private var head: [UInt8] = []
 
-    static var linkSettings: LinkSettings {
-        var settings = LinkSettings()
+    static var linkSettings: ConnectionSettings {
+        var settings = ConnectionSettings()
         settings.byteCountMessageMax = pieceByteCount + (64 << 10)
-        settings.stream.byteCountHighMark = 2 << 20
-        settings.stream.byteCountLowMark = 1 << 20
+        settings.stream.highWatermark = 2 << 20
+        settings.stream.lowWatermark = 1 << 20
         settings.stream.keepsBuffers = true
         return settings
     }
 
     mutating func send(
-        _ message: some Message, _ body: RawSpan = RawSpan(), on link: any MessageLink
+        _ message: some Message, _ body: RawSpan = RawSpan(), on link: any MessageConnection
     ) -> WriteOutcome {
         head.removeAll(keepingCapacity: true)
         head += [0, 0]

@@ -7,7 +7,7 @@ extension Program {
     /// A script that completes the program's commands and flags. The shell loads it once, as in
     /// `source <(cairn completion bash)`.
     package func completion(for shell: Shell) -> String {
-        let places = Place.all(below: root)
+        let places = CompletionContext.all(below: root)
         return switch shell {
         case .bash: bash(places)
         case .zsh: zsh(places)
@@ -17,7 +17,7 @@ extension Program {
 
     /// Shell code that finds the command named by the words before the cursor. Works in bash and
     /// zsh.
-    private func walk(_ places: [Place], words: String, first: Int, last: String) -> String {
+    private func walk(_ places: [CompletionContext], words: String, first: Int, last: String) -> String {
         let groups = places.filter(\.isGroup).flatMap { place in
             place.words.map { "'\(place.path) \($0.word)'" }
         }
@@ -33,7 +33,7 @@ extension Program {
             """
     }
 
-    private func bash(_ places: [Place]) -> String {
+    private func bash(_ places: [CompletionContext]) -> String {
         var text = """
             # Completion of \(root.name) for bash: source <(\(root.name) completion bash)
             _\(root.name)() {
@@ -65,7 +65,7 @@ extension Program {
         return text
     }
 
-    private func zsh(_ places: [Place]) -> String {
+    private func zsh(_ places: [CompletionContext]) -> String {
         var text = """
             #compdef \(root.name)
             # Completion of \(root.name) for zsh: source <(\(root.name) completion zsh)
@@ -100,7 +100,7 @@ extension Program {
         return text
     }
 
-    private func fish(_ places: [Place]) -> String {
+    private func fish(_ places: [CompletionContext]) -> String {
         let groups = places.filter(\.isGroup).flatMap { place in
             place.words.map { "'\(place.path) \($0.word)'" }
         }
@@ -143,7 +143,7 @@ private func quoted(_ text: String, for shell: Shell = .zsh) -> String {
 }
 
 /// The completions that may follow one command.
-private struct Place {
+private struct CompletionContext {
     let path: String
     let isGroup: Bool
     /// The subcommands.
@@ -152,7 +152,7 @@ private struct Place {
     /// Flags with a closed list of values.
     let choices: [(flag: String, choices: [String])]
 
-    static func all<Action>(below command: Command<Action>, under path: String = "") -> [Place] {
+    static func all<Action>(below command: Command<Action>, under path: String = "") -> [CompletionContext] {
         let path = path.isEmpty ? command.name : "\(path) \(command.name)"
         var words = command.commands.map { (word: $0.name, summary: $0.summary) }
         if !words.isEmpty { words.append((word: "help", summary: "Show help for a command.")) }
@@ -162,7 +162,7 @@ private struct Place {
         let choices = command.keys.compactMap { key -> (flag: String, choices: [String])? in
             key.choices.map { (key.flag, $0) }
         }
-        let own = Place(
+        let own = CompletionContext(
             path: path, isGroup: !command.commands.isEmpty, words: words,
             flags: flags + [(word: "--help", summary: "Show help.")], choices: choices)
         return [own] + command.commands.flatMap { all(below: $0, under: path) }

@@ -10,7 +10,7 @@ package struct Key<Value: Sendable>: Declared {
 
     package init(
         _ name: String, _ kind: Kind<Value>, default: Value, help: String,
-        reach: Declaration.Reach = .everywhere, isSecret: Bool = false, short: String = ""
+        reach: Declaration.AllowedSources = .everywhere, isSecret: Bool = false, short: String = ""
     ) {
         declaration = Declaration(
             name, kind, fallback: .value(Declaration.Stored(`default`, as: kind)), help: help,
@@ -21,7 +21,7 @@ package struct Key<Value: Sendable>: Declared {
     /// A required key.
     package init(
         required name: String, _ kind: Kind<Value>, help: String,
-        reach: Declaration.Reach = .everywhere, isSecret: Bool = false
+        reach: Declaration.AllowedSources = .everywhere, isSecret: Bool = false
     ) {
         declaration = Declaration(
             name, kind, fallback: .required, help: help, reach: reach, isSecret: isSecret)
@@ -31,7 +31,7 @@ package struct Key<Value: Sendable>: Declared {
     /// An optional key without a default.
     package init<Present>(
         optional name: String, _ kind: Kind<Present>, help: String,
-        reach: Declaration.Reach = .everywhere, isSecret: Bool = false
+        reach: Declaration.AllowedSources = .everywhere, isSecret: Bool = false
     ) where Value == Present? {
         declaration = Declaration(
             name, kind, fallback: .absent, help: help, reach: reach, isSecret: isSecret)
@@ -54,7 +54,7 @@ package protocol Declared: Sendable {
 
 /// A key's description, independent of the type of its values.
 package struct Declaration: Declared {
-    package enum Reach: Sendable {
+    package enum AllowedSources: Sendable {
         /// The key can be set by a flag, a variable or the file. This suits configuration.
         case everywhere
         /// The key can be set by a flag or a variable. This suits keys that locate the file.
@@ -88,7 +88,7 @@ package struct Declaration: Declared {
     package let isList: Bool
     package let fallback: Fallback
     package let help: String
-    package let reach: Reach
+    package let reach: AllowedSources
     /// A secret's value is never shown, neither in messages nor in the effective configuration.
     package let isSecret: Bool
     /// The letters of a switch's short forms, such as the `l` of `-l`.
@@ -98,7 +98,7 @@ package struct Declaration: Declared {
     package var declaration: Declaration { self }
 
     init<Value: Sendable>(
-        _ name: String, _ kind: Kind<Value>, fallback: Fallback, help: String, reach: Reach,
+        _ name: String, _ kind: Kind<Value>, fallback: Fallback, help: String, reach: AllowedSources,
         isSecret: Bool, short: String = ""
     ) {
         precondition(short.isEmpty || kind.shape == .switch, "only a switch has a short form")

@@ -15,30 +15,30 @@ package struct Program<Action: Sendable>: Sendable {
         self.variablePrefix = variablePrefix
     }
 
-    /// Parses the command line. Does no I/O except through `surroundings.readFile`.
-    package func interpret(_ surroundings: Surroundings) -> Invocation<Action> {
-        let words = surroundings.arguments
+    /// Parses the command line. Does no I/O except through `environment.readFile`.
+    package func interpret(_ environment: Environment) -> Invocation<Action> {
+        let words = environment.arguments
         if words.first == "--version" { return .answer("\(root.name) \(version)\n") }
 
         var path = CommandPath(root)
         var rest = words[...]
         while let word = rest.first, !word.hasPrefix("-"), path.isGroup {
-            if word == "help" { return help(rest.dropFirst(), below: path, surroundings) }
+            if word == "help" { return help(rest.dropFirst(), below: path, environment) }
             guard path.enter(word) else { return .refusal(path.unknownCommand(word)) }
             rest = rest.dropFirst()
         }
         let flags = rest.prefix { $0 != "--" }
         if flags.contains(where: path.isHelpFlag) {
-            return .answer(help(path, surroundings))
+            return .answer(help(path, environment))
         }
         guard case .action(let action) = path.command.body else {
             if let flag = rest.first { return .refusal(path.flagBeforeCommand(flag)) }
-            return .refusal(help(path, surroundings))
+            return .refusal(help(path, environment))
         }
         var resolver = Resolver(
             path, variablePrefix: variablePrefix,
             variablesKnown: Set(variables(below: root)))
-        let settings = resolver.resolve(rest, surroundings)
+        let settings = resolver.resolve(rest, environment)
         guard resolver.problems.isEmpty else {
             return .refusal(path.report(resolver.problems))
         }
@@ -47,17 +47,17 @@ package struct Program<Action: Sendable>: Sendable {
 
     private func help(
         _ words: ArraySlice<String>, below group: CommandPath<Action>,
-        _ surroundings: Surroundings
+        _ environment: Environment
     ) -> Invocation<Action> {
         var path = group
         for word in words where word != "--help" && word != "-h" {
             guard path.enter(word) else { return .refusal(path.unknownCommand(word)) }
         }
-        return .answer(help(path, surroundings))
+        return .answer(help(path, environment))
     }
 
-    private func help(_ path: CommandPath<Action>, _ surroundings: Surroundings) -> String {
-        Help(path: path, variablePrefix: variablePrefix, width: surroundings.width).text
+    private func help(_ path: CommandPath<Action>, _ environment: Environment) -> String {
+        Help(path: path, variablePrefix: variablePrefix, width: environment.width).text
     }
 
     /// The variables of all commands, since a variable may be set for a command other than this
@@ -70,7 +70,7 @@ package struct Program<Action: Sendable>: Sendable {
 }
 
 /// Arguments, variables and files: everything outside of the program that affects its settings.
-package struct Surroundings: Sendable {
+package struct Environment: Sendable {
     /// The arguments, without the program's name.
     package let arguments: [String]
     package let variables: [String: String]

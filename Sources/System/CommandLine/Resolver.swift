@@ -18,11 +18,11 @@ struct Resolver<Action: Sendable> {
     /// keys, and conflicts.
     private(set) var problems: [String] = []
     private var warnings: [String] = []
-    private var fromFlags: [String: Found] = [:]
-    private var fromVariables: [String: Found] = [:]
-    private var fromFile: [String: Found] = [:]
+    private var fromFlags: [String: ResolvedValue] = [:]
+    private var fromVariables: [String: ResolvedValue] = [:]
+    private var fromFile: [String: ResolvedValue] = [:]
 
-    private struct Found {
+    private struct ResolvedValue {
         /// The parsed value, or nil if it was invalid.
         let stored: Declaration.Stored?
         let source: Source
@@ -40,11 +40,11 @@ struct Resolver<Action: Sendable> {
 
     /// The result is complete only if there are no `problems`.
     mutating func resolve(
-        _ words: ArraySlice<String>, _ surroundings: Surroundings
+        _ words: ArraySlice<String>, _ environment: Environment
     ) -> Settings {
         readWords(words)
-        readVariables(surroundings.variables)
-        readFile(surroundings)
+        readVariables(environment.variables)
+        readFile(environment)
         var entries: [Settings.Entry] = []
         for key in keys {
             if let entry = entry(for: key) { entries.append(entry) }
@@ -174,7 +174,7 @@ extension Resolver {
                     "\(flag) needs a value: \(flag) \(key.placeholder)"
                         + (rest.first.map { "; for a value such as \(shown($0)) write \(flag)=..." }
                             ?? ""))
-                fromFlags[key.name] = Found(stored: nil, source: .flag(key.flag))
+                fromFlags[key.name] = ResolvedValue(stored: nil, source: .flag(key.flag))
                 return
             }
             value = next
@@ -227,15 +227,15 @@ extension Resolver {
     /// - Parameter place: the text that precedes the value in an error message.
     private mutating func read(
         _ raw: RawValue, of key: Declaration, from source: Source, place: String, shows: Bool = true
-    ) -> Found {
+    ) -> ResolvedValue {
         do throws(Refusal) {
-            return Found(stored: try key.read(raw), source: source)
+            return ResolvedValue(stored: try key.read(raw), source: source)
         } catch {
             // A wrong secret isn't shown, so the message only says which values are allowed.
             let value = !shows ? "" : key.isSecret ? mask : shown(raw.shownText)
             let reason = key.isSecret ? requirement(key.noun, key.allowed) : error.reason
             problems.append("\(place)\(value): \(reason)")
-            return Found(stored: nil, source: source)
+            return ResolvedValue(stored: nil, source: source)
         }
     }
 }
@@ -287,13 +287,13 @@ extension Resolver {
 // MARK: The file
 
 extension Resolver {
-    private mutating func readFile(_ surroundings: Surroundings) {
+    private mutating func readFile(_ environment: Environment) {
         guard let key = command.file else { return }
         let found = fromFlags[key.declaration.name] ?? fromVariables[key.declaration.name]
         guard let found, let path = key.extract(found.stored) else { return }
         let bytes: [UInt8]
         do throws(Refusal) {
-            bytes = try surroundings.readFile(path, fileByteCountMax)
+            bytes = try environment.readFile(path, fileByteCountMax)
         } catch {
             problems.append(
                 "\(found.source): cannot read \(printable(path)): \(error.reason)")

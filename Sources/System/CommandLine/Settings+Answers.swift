@@ -19,7 +19,7 @@ extension Settings {
     package func confirm(_ consequence: String) throws {
         if self[Terminal.yes] { return }
         guard isatty(STDIN_FILENO) == 1 else {
-            throw WrongUsage(description: "this \(consequence); add --yes to confirm")
+            throw UsageError(description: "this \(consequence); add --yes to confirm")
         }
         Terminal.say("This \(Terminal.escaped(consequence)). Continue? [y/N] ")
         guard ["y", "yes"].contains(readLine()?.lowercased() ?? "") else { throw Cancelled() }

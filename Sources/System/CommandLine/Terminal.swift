@@ -1,7 +1,7 @@
 internal import Glibc
 
 /// A usage error that is detected only when the command runs. Ends the program with `wrongUsage`.
-package struct WrongUsage: Error, CustomStringConvertible {
+package struct UsageError: Error, CustomStringConvertible {
     package let description: String
 
     package init(description: String) {
@@ -22,7 +22,7 @@ package enum Terminal {
 
     /// Interprets the command line. Returns only when there is something to do.
     package static func start<Action>(_ program: Program<Action>) -> (Action, Settings) {
-        switch program.interpret(surroundings) {
+        switch program.interpret(environment) {
         case .action(let action, let settings):
             for warning in settings.warnings { say("\(settings.command): warning: \(warning)\n") }
             return (action, settings)
@@ -75,8 +75,8 @@ package enum Terminal {
         _exit(code.rawValue)
     }
 
-    private static var surroundings: Surroundings {
-        Surroundings(
+    private static var environment: Environment {
+        Environment(
             arguments: Array(CommandLine.arguments.dropFirst()), variables: variables,
             width: width, readFile: contents)
     }

@@ -16,7 +16,7 @@ extension World {
     package static func system(folder: String, tls: TLS?) throws(FileError) -> World {
         World(
             clock: SystemClock.shared, files: try SystemFiles(root: folder),
-            messages: LinkNetwork(over: SystemStreams(tls: tls)), random: SystemRandom(),
+            messages: FramedNetwork(over: SystemStreams(tls: tls)), random: SystemRandom(),
             makeLane: { (name, mayBlock) throws(NetworkError) in
                 try EventLoop(name: name, mayBlock: mayBlock)
             })

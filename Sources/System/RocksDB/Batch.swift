@@ -25,7 +25,7 @@ internal import CRocksDB
         return byteCount
     }
 
-    package mutating func put(_ key: RawSpan, _ value: RawSpan, in family: Family) {
+    package mutating func put(_ key: RawSpan, _ value: RawSpan, in family: ColumnFamily) {
         Batch.check(key)
         Batch.check(value)
         unsafe key.withChars { key, keyCount in
@@ -36,7 +36,7 @@ internal import CRocksDB
         }
     }
 
-    package mutating func delete(_ key: RawSpan, in family: Family) {
+    package mutating func delete(_ key: RawSpan, in family: ColumnFamily) {
         Batch.check(key)
         unsafe key.withChars { key, count in
             unsafe rocksdb_writebatch_delete_cf(native, database.native(family), key, count)
@@ -45,7 +45,7 @@ internal import CRocksDB
 
     /// Deletes the keys from `lower` (included) to `upper` (excluded). A range deletion is cheap to
     /// write, but thousands of them in one place slow reads down.
-    package mutating func delete(from lower: RawSpan, to upper: RawSpan, in family: Family) {
+    package mutating func delete(from lower: RawSpan, to upper: RawSpan, in family: ColumnFamily) {
         Batch.check(lower)
         Batch.check(upper)
         unsafe lower.withChars { lower, lowerCount in

@@ -6,7 +6,7 @@ extension Database {
     /// The approximate compressed size on disk of the keys from `lower` to `upper`. Unflushed data
     /// isn't included.
     package func approximateByteCount(
-        in family: Family, from lower: RawSpan, to upper: RawSpan
+        in family: ColumnFamily, from lower: RawSpan, to upper: RawSpan
     ) throws(StoreError) -> Int {
         var byteCount: UInt64 = 0
         try unsafe lower.withChars { lower, lowerCount throws(StoreError) in
@@ -22,7 +22,7 @@ extension Database {
     }
 
     /// Returns a RocksDB property ("rocksdb.…") as text, or nil for an unknown name.
-    package func property(_ name: String, in family: Family) -> String? {
+    package func property(_ name: String, in family: ColumnFamily) -> String? {
         guard let text = unsafe rocksdb_property_value_cf(handle, native(family), name) else {
             return nil
         }
@@ -31,17 +31,17 @@ extension Database {
     }
 
     /// Returns a numeric RocksDB property, or nil for an unknown name.
-    package func figure(_ name: String, in family: Family) -> UInt64? {
-        var figure: UInt64 = 0
-        let failure = unsafe rocksdb_property_int_cf(handle, native(family), name, &figure)
-        return failure == 0 ? figure : nil
+    package func integerProperty(_ name: String, in family: ColumnFamily) -> UInt64? {
+        var integerProperty: UInt64 = 0
+        let failure = unsafe rocksdb_property_int_cf(handle, native(family), name, &integerProperty)
+        return failure == 0 ? integerProperty : nil
     }
 
     /// How often flushes and compactions have failed since opening. After a failure, writes fail
     /// with the same reason until RocksDB recovers (as from a full disk) or the database is
     /// reopened.
     package var backgroundErrorCount: Int {
-        Int(figure("rocksdb.background-errors", in: allFamilies[0]) ?? 0)
+        Int(integerProperty("rocksdb.background-errors", in: allFamilies[0]) ?? 0)
     }
 
     /// Counters and histograms since opening, under RocksDB's names. Empty unless statistics are

@@ -44,7 +44,7 @@ extension Database {
 
     /// Adds the files of a `SortedFileWriter`, atomically, and replaces existing keys. The files
     /// are moved, and must be on the disk of the database.
-    package func ingest(_ paths: [String], in family: Family) throws(StoreError) {
+    package func ingest(_ paths: [String], in family: ColumnFamily) throws(StoreError) {
         let ingestOptions = unsafe rocksdb_ingestexternalfileoptions_create()
         defer { unsafe rocksdb_ingestexternalfileoptions_destroy(ingestOptions) }
         unsafe rocksdb_ingestexternalfileoptions_set_move_files(ingestOptions, 1)
@@ -66,7 +66,7 @@ extension Database {
     /// whereas a batch's `delete(from:to:)` waits for compaction. Snapshots lose the keys too, so
     /// use it only for data that has no readers.
     package func deleteFiles(
-        from lower: RawSpan, to upper: RawSpan, in family: Family
+        from lower: RawSpan, to upper: RawSpan, in family: ColumnFamily
     ) throws(StoreError) {
         try unsafe lower.withChars { lower, lowerCount throws(StoreError) in
             try unsafe upper.withChars { upper, upperCount throws(StoreError) in
@@ -81,7 +81,7 @@ extension Database {
     /// Rewrites the keys from `lower` to `upper` (empty: no bound) into the last level, dropping
     /// deleted and overwritten values. The C API reports no errors; see `backgroundErrorCount`.
     package func compact(
-        in family: Family, from lower: RawSpan = RawSpan(), to upper: RawSpan = RawSpan()
+        in family: ColumnFamily, from lower: RawSpan = RawSpan(), to upper: RawSpan = RawSpan()
     ) {
         let compactOptions = unsafe rocksdb_compactoptions_create()
         defer { unsafe rocksdb_compactoptions_destroy(compactOptions) }

@@ -16,7 +16,7 @@ package import KeyValue
 @safe package final class Database: @unchecked Sendable {
     package let path: String
     package let options: Options
-    /// The column family names, in the order given to `init`. `Family.index` is an index into this
+    /// The column family names, in the order given to `init`. `ColumnFamily.index` is an index into this
     /// array.
     private let familyNames: [String]
     private let families: [OpaquePointer]
@@ -29,11 +29,11 @@ package import KeyValue
     /// Opens the database in the folder `path`, whose parent must exist. All families of the
     /// database must be listed, except for `default`, which every database has.
     package init(
-        path: String, options: Options, families: [FamilyOptions] = [FamilyOptions()]
+        path: String, options: Options, families: [ColumnFamilyOptions] = [ColumnFamilyOptions()]
     ) throws(StoreError) {
         var families = families
-        if !families.contains(where: { $0.name == FamilyOptions.defaultName }) {
-            families.append(FamilyOptions())
+        if !families.contains(where: { $0.name == ColumnFamilyOptions.defaultName }) {
+            families.append(ColumnFamilyOptions())
         }
         precondition(
             Set(families.map(\.name)).count == families.count, "a family is named twice")
@@ -79,11 +79,11 @@ package import KeyValue
     }
 
     /// Returns the column family with this name, which must have been passed to `init`.
-    package func family(_ name: String = FamilyOptions.defaultName) -> Family {
+    package func family(_ name: String = ColumnFamilyOptions.defaultName) -> ColumnFamily {
         guard let index = familyNames.firstIndex(of: name) else {
             preconditionFailure("the database was opened without a family “\(name)”")
         }
-        return Family(index: index)
+        return ColumnFamily(index: index)
     }
 
     /// Makes the whole batch visible at once and empties it. After an error the batch is unchanged,
@@ -103,7 +103,7 @@ package import KeyValue
     /// Calls `body` with the newest value of `key`, without copying it. Returns nil if there is
     /// none.
     package func withValue<Result>(
-        of key: RawSpan, in family: Family, _ body: (RawSpan) -> Result
+        of key: RawSpan, in family: ColumnFamily, _ body: (RawSpan) -> Result
     ) throws(StoreError) -> Result? {
         try unsafe withValue(of: key, in: family, readOptions, body)
     }
@@ -111,7 +111,7 @@ package import KeyValue
     /// Returns an iterator over the current keys from `lower` (inclusive) to `upper` (exclusive).
     /// An empty `upper` means unbounded.
     package func iterator(
-        in family: Family, from lower: RawSpan = RawSpan(), to upper: RawSpan = RawSpan(),
+        in family: ColumnFamily, from lower: RawSpan = RawSpan(), to upper: RawSpan = RawSpan(),
         options: ScanOptions = ScanOptions()
     ) -> Iterator {
         unsafe Iterator(self, family, lower, upper, options, snapshot: nil)
@@ -128,12 +128,12 @@ package import KeyValue
 
     // MARK: - Module internals
 
-    func native(_ family: Family) -> OpaquePointer {
+    func native(_ family: ColumnFamily) -> OpaquePointer {
         unsafe families[family.index]
     }
 
-    var allFamilies: [Family] {
-        familyNames.indices.map(Family.init(index:))
+    var allFamilies: [ColumnFamily] {
+        familyNames.indices.map(ColumnFamily.init(index:))
     }
 
     func statisticsText() -> String? {
@@ -154,7 +154,7 @@ package import KeyValue
     }
 
     func withValue<Result>(
-        of key: RawSpan, in family: Family, _ readOptions: OpaquePointer,
+        of key: RawSpan, in family: ColumnFamily, _ readOptions: OpaquePointer,
         _ body: (RawSpan) -> Result
     ) throws(StoreError) -> Result? {
         let slice = try unsafe key.withChars { key, count throws(StoreError) in
@@ -177,6 +177,6 @@ package import KeyValue
 }
 
 /// A column family of one open database.
-package struct Family: Hashable, Sendable {
+package struct ColumnFamily: Hashable, Sendable {
     let index: Int
 }

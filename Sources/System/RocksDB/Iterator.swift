@@ -4,7 +4,7 @@ package import KeyValue
 /// The options of an iterator.
 package struct ScanOptions: Sendable {
     /// Keeps the scan within keys that share the prefix of the seek key (see
-    /// `FamilyOptions.prefix`). This is faster, because the Bloom filters include prefixes. Keys
+    /// `ColumnFamilyOptions.prefix`). This is faster, because the Bloom filters include prefixes. Keys
     /// outside the prefix must be ignored.
     package var isWithinPrefix = false
     /// Whether scanned blocks enter the cache. Turn it off for long scans, which would evict
@@ -40,7 +40,7 @@ package struct ScanOptions: Sendable {
     package private(set) var isAtEntry = false
 
     init(
-        _ database: Database, _ family: Family, _ lower: RawSpan, _ upper: RawSpan,
+        _ database: Database, _ family: ColumnFamily, _ lower: RawSpan, _ upper: RawSpan,
         _ scan: ScanOptions, snapshot: OpaquePointer?
     ) {
         self.database = database

@@ -1,13 +1,13 @@
 internal import CRocksDB
 internal import KeyValue
 
-/// `Options` and `FamilyOptions` in RocksDB's form. RocksDB has one type for both, and a database
+/// `Options` and `ColumnFamilyOptions` in RocksDB's form. RocksDB has one type for both, and a database
 /// or family reads only its own part.
 @safe final class NativeOptions: @unchecked Sendable {
     let handle: OpaquePointer
 
     /// Sets a family's options. The database's options keep their defaults.
-    init(_ family: FamilyOptions, cache: BlockCache) throws(StoreError) {
+    init(_ family: ColumnFamilyOptions, cache: BlockCache) throws(StoreError) {
         unsafe handle = try unsafe NativeOptions.create(prefix: family.prefix)
         unsafe NativeOptions.set(handle, family)
         unsafe NativeOptions.setTables(handle, family, cache: cache)
@@ -22,7 +22,7 @@ internal import KeyValue
     deinit { unsafe rocksdb_options_destroy(handle) }
 
     private static func create(
-        prefix: FamilyOptions.Prefix
+        prefix: ColumnFamilyOptions.Prefix
     ) throws(StoreError) -> OpaquePointer {
         let handle: OpaquePointer = unsafe rocksdb_options_create()
         switch prefix {
@@ -85,13 +85,13 @@ internal import KeyValue
         unsafe rocksdb_options_set_skip_stats_update_on_db_open(handle, 1)
         // Turn off the unused history of statistics.
         unsafe rocksdb_options_set_stats_persist_period_sec(handle, 0)
-        if options.isCounting { unsafe rocksdb_options_enable_statistics(handle) }
+        if options.collectsStatistics { unsafe rocksdb_options_enable_statistics(handle) }
         if let limiter = options.rateLimiter {
             unsafe rocksdb_options_set_ratelimiter(handle, limiter.handle)
         }
     }
 
-    private static func set(_ handle: OpaquePointer, _ family: FamilyOptions) {
+    private static func set(_ handle: OpaquePointer, _ family: ColumnFamilyOptions) {
         unsafe rocksdb_options_set_write_buffer_size(handle, family.memtableByteCount)
         // Allow one active memory table and three being flushed, so that a single slow flush
         // doesn't stall writes.
@@ -126,7 +126,7 @@ internal import KeyValue
     }
 
     private static func setTables(
-        _ handle: OpaquePointer, _ family: FamilyOptions, cache: BlockCache
+        _ handle: OpaquePointer, _ family: ColumnFamilyOptions, cache: BlockCache
     ) {
         let table = unsafe rocksdb_block_based_options_create()
         defer { unsafe rocksdb_block_based_options_destroy(table) }
@@ -164,7 +164,7 @@ internal import KeyValue
         unsafe rocksdb_options_set_block_based_table_factory(handle, table)
     }
 
-    private static func native(_ compression: FamilyOptions.Compression) -> Int32 {
+    private static func native(_ compression: ColumnFamilyOptions.Compression) -> Int32 {
         switch compression {
         case .none: Int32(rocksdb_no_compression)
         case .lz4: Int32(rocksdb_lz4_compression)

@@ -31,7 +31,7 @@ package struct Options: Sendable {
     /// Above this number of descriptors, files are closed and reopened as needed.
     package var openFileCountMax: Int = 1024
     /// Collects statistics, which costs 5 to 10 % of speed.
-    package var isCounting = false
+    package var collectsStatistics = false
 
     package init(cache: BlockCache) {
         self.cache = cache
@@ -40,7 +40,7 @@ package struct Options: Sendable {
 
 /// How a column family is stored. Data with a different shape (short keys, large values, prefixes)
 /// should have its own family.
-package struct FamilyOptions: Sendable {
+package struct ColumnFamilyOptions: Sendable {
     /// The first bytes of a key that lookups and scans have in common.
     package enum Prefix: Sendable {
         case none
@@ -73,7 +73,7 @@ package struct FamilyOptions: Sendable {
     /// The size of a block, which is the unit that a lookup reads and decompresses.
     package var blockByteCount: Int = 8 << 10
 
-    package init(name: String = FamilyOptions.defaultName) {
+    package init(name: String = ColumnFamilyOptions.defaultName) {
         self.name = name
     }
 }

@@ -16,7 +16,7 @@ package final class RocksStore: Store {
         /// Threads for flushes and compactions.
         package var backgroundJobCount = 2
         /// Collects statistics for `figures`, which costs a few percent.
-        package var isCounting = false
+        package var collectsStatistics = false
 
         package init() {}
     }
@@ -25,8 +25,8 @@ package final class RocksStore: Store {
     package static let prefixByteCount = 8
 
     private let database: Database
-    private let family: Family
-    private let familyOptions: FamilyOptions
+    private let family: ColumnFamily
+    private let familyOptions: ColumnFamilyOptions
     private let cache: BlockCache
 
     /// Opens or creates the store in `folder`. The parent folder has to exist.
@@ -36,15 +36,15 @@ package final class RocksStore: Store {
         options.rateLimiter = RateLimiter(byteCountPerSecond: settings.bytesPerSecond)
         options.memtableByteCountMax = settings.byteCountUnflushed
         options.backgroundJobCountMax = settings.backgroundJobCount
-        options.isCounting = settings.isCounting
-        var familyOptions = FamilyOptions()
+        options.collectsStatistics = settings.collectsStatistics
+        var familyOptions = ColumnFamilyOptions()
         familyOptions.prefix = .capped(byteCount: Self.prefixByteCount)
         self.familyOptions = familyOptions
         database = try Self.open(folder, options, familyOptions)
         family = database.family()
     }
 
-    private static func open(_ folder: String, _ options: Options, _ family: FamilyOptions)
+    private static func open(_ folder: String, _ options: Options, _ family: ColumnFamilyOptions)
         throws(StoreError) -> Database
     {
         let names = self.names(in: folder)
@@ -83,7 +83,7 @@ package final class RocksStore: Store {
     /// flush at any time. If it runs out of space within a file, it refuses writes until space has
     /// been free for some seconds.
     package func write(_ batch: WriteBatch) throws(StoreError) {
-        try requireRoom()
+        try requireFreeSpace()
         var native = database.batch()
         batch.forEach { change, key, value in
             switch change {
@@ -96,7 +96,7 @@ package final class RocksStore: Store {
     }
 
     package func flush() throws(StoreError) {
-        try requireRoom()
+        try requireFreeSpace()
         try database.flush()
     }
 
@@ -105,12 +105,12 @@ package final class RocksStore: Store {
 
     /// Throws unless the disk has space for a flush. The check costs 5 µs, which is little because
     /// each write combines many batches.
-    private func requireRoom() throws(StoreError) {
+    private func requireFreeSpace() throws(StoreError) {
         var disk = statvfs()
         // If the free space is unknown, assume that there is enough.
         guard unsafe statvfs(database.path, &disk) == 0 else { return }
         let byteCountFree = Int(disk.f_bavail) * Int(disk.f_frsize)
-        let unflushed = database.figure("rocksdb.cur-size-all-mem-tables", in: family) ?? 0
+        let unflushed = database.integerProperty("rocksdb.cur-size-all-mem-tables", in: family) ?? 0
         let byteCountNeeded = Int(clamping: unflushed) + Self.byteCountReserved
         guard byteCountFree >= byteCountNeeded else {
             throw StoreError(
@@ -127,7 +127,7 @@ package final class RocksStore: Store {
     package func load(
         _ fill: (inout any StoreLoader) throws(StoreError) -> Void
     ) throws(StoreError) {
-        try requireRoom()
+        try requireFreeSpace()
         let file = database.path + "/loading.sst"
         // An incomplete file would waste space. A complete file has been moved into the store by
         // then.
@@ -178,7 +178,7 @@ package final class RocksStore: Store {
         try walk(&iterator, descending: descending, body)
     }
 
-    /// RocksDB's statistics for metrics: memory, files, backlog and errors. With `isCounting`, its
+    /// RocksDB's statistics for metrics: memory, files, backlog and errors. With `collectsStatistics`, its
     /// counters are included.
     package func figures() -> [String: Double] {
         var figures = database.statistics()
@@ -190,7 +190,7 @@ package final class RocksStore: Store {
             "rocksdb.background-errors", "rocksdb.num-snapshots",
         ]
         for property in properties {
-            figures[property] = database.figure(property, in: family).map { Double($0) }
+            figures[property] = database.integerProperty(property, in: family).map { Double($0) }
         }
         figures["cache.bytes"] = Double(cache.byteCountUsed)
         figures["cache.bytes-max"] = Double(cache.byteCountMax)
@@ -200,9 +200,9 @@ package final class RocksStore: Store {
 
 private final class RocksSnapshot: StoreSnapshot {
     private let snapshot: Snapshot
-    private let family: Family
+    private let family: ColumnFamily
 
-    init(_ snapshot: consuming Snapshot, _ family: Family) {
+    init(_ snapshot: consuming Snapshot, _ family: ColumnFamily) {
         self.snapshot = snapshot
         self.family = family
     }

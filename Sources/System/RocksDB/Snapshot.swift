@@ -24,14 +24,14 @@ package import KeyValue
 
     /// See `Database.withValue`.
     package func withValue<Result>(
-        of key: RawSpan, in family: Family, _ body: (RawSpan) -> Result
+        of key: RawSpan, in family: ColumnFamily, _ body: (RawSpan) -> Result
     ) throws(StoreError) -> Result? {
         try unsafe database.withValue(of: key, in: family, readOptions, body)
     }
 
     /// See `Database.iterator`. The iterator may outlive the snapshot.
     package func iterator(
-        in family: Family, from lower: RawSpan = RawSpan(), to upper: RawSpan = RawSpan(),
+        in family: ColumnFamily, from lower: RawSpan = RawSpan(), to upper: RawSpan = RawSpan(),
         options: ScanOptions = ScanOptions()
     ) -> Iterator {
         unsafe Iterator(database, family, lower, upper, options, snapshot: handle)

@@ -11,7 +11,7 @@ package import KeyValue
 
     /// Overwrites any file at `path`. `family` is the family that will ingest the file.
     package init(
-        path: String, family: FamilyOptions, cache: BlockCache
+        path: String, family: ColumnFamilyOptions, cache: BlockCache
     ) throws(StoreError) {
         let options = try NativeOptions(family, cache: cache)
         let environment = unsafe rocksdb_envoptions_create()

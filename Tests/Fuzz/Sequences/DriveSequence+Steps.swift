@@ -20,7 +20,7 @@ extension DriveSequence {
     private func action(_ step: inout Step) -> DriveOperationAction {
         switch step.below(32) {
         case 0..<9:
-            var create = CreateNode(
+            var create = CreateItem(
                 parent: folder(&step), name: name(&step), kind: step.pick([.file, .folder]),
                 onClash: step.pick([.rename, .refuse]), modified: step.optionalNumber(),
                 type: step.pick([nil, "image/png", "text/plain"]))
@@ -28,22 +28,22 @@ extension DriveSequence {
             return .create(create)
         case 9..<11:
             return .move(
-                MoveNode(
-                    node: node(&step), parent: step.oneIn(3) ? nil : folder(&step),
+                MoveItem(
+                    item: item(&step), parent: step.oneIn(3) ? nil : folder(&step),
                     name: step.oneIn(2) ? name(&step) : nil, onClash: step.pick([.rename, .refuse])
                 ))
         case 11..<13:
             return .copy(
-                CopyNode(
-                    node: node(&step), parent: folder(&step),
+                CopyItem(
+                    item: item(&step), parent: folder(&step),
                     name: step.oneIn(2) ? name(&step) : nil, onClash: .rename))
-        case 13..<15: return .trash(TrashNode(node: node(&step)))
+        case 13..<15: return .trash(TrashItem(item: item(&step)))
         case 15:
             return .restore(
-                RestoreNode(node: node(&step), parent: step.oneIn(2) ? folder(&step) : nil))
+                RestoreItem(item: item(&step), parent: step.oneIn(2) ? folder(&step) : nil))
         case 16:
             return step.oneIn(2)
-                ? .deleteNode(DeleteNode(node: node(&step))) : .emptyTrash(EmptyTrash())
+                ? .deleteItem(DeleteItem(item: item(&step))) : .emptyTrash(EmptyTrash())
         case 17..<24: return contentAction(&step)
         case 24..<29: return accessAction(&step)
         default: return detailsAction(&step)
@@ -51,18 +51,18 @@ extension DriveSequence {
     }
 
     private func contentAction(_ step: inout Step) -> DriveOperationAction {
-        let item = item(&step)
-        let node = NodeReference(number: item.node)
+        let itemResult = itemResult(&step)
+        let item = ItemReference(number: itemResult.item)
         switch step.below(12) {
         case 0, 1:
             let isNamed = step.oneIn(2)
             var write = WriteFile(
-                node: isNamed ? folder(&step) : node, name: isNamed ? name(&step) : nil,
+                item: isNamed ? folder(&step) : item, name: isNamed ? name(&step) : nil,
                 content: content(&step), copiesOnConflict: step.oneIn(2))
             if step.oneIn(2) {
                 let tag = FileTag(
-                    node: item.node ?? 0, version: item.version ?? 0,
-                    saved: item.written?.saved ?? 0)
+                    item: itemResult.item ?? 0, version: itemResult.version ?? 0,
+                    saved: itemResult.written?.saved ?? 0)
                 write.conditions = [
                     FileCondition(isNegated: step.oneIn(2), isAny: step.oneIn(2), tags: [tag])
                 ]
@@ -71,14 +71,14 @@ extension DriveSequence {
         case 2, 3:
             return .save(
                 SaveFile(
-                    node: node, baseVersion: step.oneIn(3) ? step.number() : item.version ?? 0,
+                    item: item, baseVersion: step.oneIn(3) ? step.number() : itemResult.version ?? 0,
                     content: content(&step), modified: step.optionalNumber()))
-        case 4: return .restoreVersion(RestoreVersion(node: node, version: step.number()))
+        case 4: return .restoreVersion(RestoreVersion(item: item, version: step.number()))
         case 5:
             return .keepVersion(
-                KeepVersion(node: node, version: step.number(), isKept: !step.oneIn(3)))
-        case 6: return .deleteVersion(DeleteVersion(node: node, version: step.number()))
-        case 7: return .beginUpload(BeginUpload(byteCount: step.optionalNumber(), node: node))
+                KeepVersion(item: item, version: step.number(), isKept: !step.oneIn(3)))
+        case 6: return .deleteVersion(DeleteVersion(item: item, version: step.number()))
+        case 7: return .beginUpload(BeginUpload(byteCount: step.optionalNumber(), item: item))
         case 8, 9:
             let (upload, count) = (upload(&step), step.pick([1, 2, 9]))
             return .addChunks(
@@ -95,46 +95,46 @@ extension DriveSequence {
     }
 
     private func accessAction(_ step: inout Step) -> DriveOperationAction {
-        let node = node(&step)
+        let item = item(&step)
         let roles: [AccessRole] = [.editor, .viewer, .denied, .owner, .commenter]
         switch step.below(10) {
         case 0..<4:
             return .grantAccess(
                 GrantAccess(
-                    node: node, principal: principal(&step), role: step.pick(roles),
+                    item: item, principal: principal(&step), role: step.pick(roles),
                     expires: expiry(&step), tell: step.pick([nil, 2])))
-        case 4: return .revokeAccess(RevokeAccess(node: node, principal: principal(&step)))
+        case 4: return .revokeAccess(RevokeAccess(item: item, principal: principal(&step)))
         case 5, 6:
             return .putLink(
                 PutLink(
-                    node: node, token: token(step.below(2)), role: step.pick(roles),
+                    item: item, token: token(step.below(2)), role: step.pick(roles),
                     expires: expiry(&step), downloadCountMax: step.optionalNumber(),
                     isDisabled: false, isUploadOnly: step.oneIn(2)))
         case 7: return .removeLink(RemoveLink(token: token(step.below(2))))
         case 8: return .countDownload(CountDownload())
-        default: return .requestAccess(RequestAccess(node: node.number ?? 0))
+        default: return .requestAccess(RequestAccess(item: item.number ?? 0))
         }
     }
 
     private func detailsAction(_ step: inout Step) -> DriveOperationAction {
-        let node = node(&step)
+        let item = item(&step)
         switch step.below(10) {
         case 0..<3:
-            var set = SetDetails(node: node)
+            var set = SetDetails(item: item)
             set.tags = [step.text(), "t\(step.number())"]
             set.tagsRemoved = [step.text()]
             set.properties = [Property(name: "p\(step.counter)", value: step.text())]
             set.modified = step.optionalNumber()
             set.type = step.pick([nil, "", "video/mp4"])
             return .setDetails(set)
-        case 3: return .setStar(SetStar(node: node, isStarred: !step.oneIn(3)))
-        case 4: return .setBlurHash(SetBlurHash(node: node, version: step.number(), blurHash: "b"))
+        case 3: return .setStar(SetStar(item: item, isStarred: !step.oneIn(3)))
+        case 4: return .setBlurHash(SetBlurHash(item: item, version: step.number(), blurHash: "b"))
         case 5:
             return .putComment(
                 PutComment(
-                    node: node, comment: step.oneIn(3) ? comment : nil,
+                    item: item, comment: step.oneIn(3) ? comment : nil,
                     replyTo: step.oneIn(3) ? comment : nil, text: step.text()))
-        case 6: return .removeComment(RemoveComment(node: node, comment: comment))
+        case 6: return .removeComment(RemoveComment(item: item, comment: comment))
         case 7: return .putDevice(PutDevice(device: step.number(), name: step.text(), kind: "k"))
         case 8: return .removeDevice(RemoveDevice(device: step.number()))
         default: return .seeNotices(SeeNotices(last: step.number()))
@@ -151,7 +151,7 @@ extension DriveSequence {
                 role: .viewer, name: "a", kind: .file, grantedBy: 20, granted: time,
                 expires: expiry(&step))
             let delivery = DeliveryRow(
-                node: step.number(), shared: step.oneIn(3) ? nil : shared,
+                item: step.number(), shared: step.oneIn(3) ? nil : shared,
                 principal: Principal(kind: .user, number: Self.owner))
             return .deliver(
                 DeliverToDrive(
@@ -178,40 +178,40 @@ extension DriveSequence {
 
     private func question(_ step: inout Step) -> DriveQueryQuestion {
         let kind = step.below(26)
-        let node = item(&step).node ?? 0
+        let item = itemResult(&step).item ?? 0
         let countMax = UInt32(truncatingIfNeeded: step.number())
         let number = step.optionalNumber()
         let cursor = step.pick([nil, self.cursor, self.cursor?.dropLast().map { $0 }])
         switch kind {
-        case 0: return .stat(StatQuery(node: node, wantsChanges: true))
+        case 0: return .stat(StatQuery(item: item, wantsChanges: true))
         case 1, 2: return .stat(StatQuery(path: name(&step) + "/" + name(&step)))
         case 3..<6:
             return .list(
                 ListQuery(
-                    folder: step.oneIn(4) ? WellKnown.trash : folder(&step).number ?? 0,
+                    folder: step.oneIn(4) ? WellKnownItem.trash : folder(&step).number ?? 0,
                     order: step.pick(ListOrder.allCases), isDescending: step.oneIn(2),
                     countMax: countMax, cursor: cursor, wantsChanges: true,
                     skippedCount: number.map { UInt32(truncatingIfNeeded: $0) }))
         case 6: return .changes(ChangesQuery(after: number ?? 0, countMax: countMax))
-        case 7: return .versions(VersionsQuery(node: node, before: number, countMax: countMax))
+        case 7: return .versions(VersionsQuery(item: item, before: number, countMax: countMax))
         case 8:
             return .manifest(
                 ManifestQuery(
-                    node: node, version: number, page: countMax &- 1, offset: step.optionalNumber())
+                    item: item, version: number, page: countMax &- 1, offset: step.optionalNumber())
             )
         case 9: return .upload(UploadQuery(upload: upload(&step), page: countMax &- 1))
         case 10: return .uploads(UploadsQuery(countMax: countMax, cursor: cursor))
         case 11: return .knownChunks(KnownChunksQuery(chunks: chunkID(&step)))
-        case 12: return .access(AccessQuery(node: node))
+        case 12: return .access(AccessQuery(item: item))
         case 13: return .link(LinkQuery(token: token(step.below(2))))
-        case 14: return .comments(CommentsQuery(node: node, after: number, countMax: countMax))
+        case 14: return .comments(CommentsQuery(item: item, after: number, countMax: countMax))
         case 15: return step.oneIn(2) ? .devices(DevicesQuery()) : .driveStat(DriveStatQuery())
         case 16: return .stars(StarsQuery(countMax: countMax, cursor: cursor))
         case 17: return .shared(SharedQuery(countMax: countMax, cursor: cursor))
         case 18: return .shares(SharesQuery(before: number, countMax: countMax))
         case 19:
             return .activity(
-                ActivityQuery(node: step.oneIn(2) ? node : nil, before: number, countMax: countMax))
+                ActivityQuery(item: step.oneIn(2) ? item : nil, before: number, countMax: countMax))
         case 20:
             return .audit(
                 DriveAuditQuery(before: number, countMax: countMax, isAboutDownloads: step.oneIn(2))
@@ -224,7 +224,7 @@ extension DriveSequence {
             case 0, 1: search.text = name(&step)
             case 2: search.tag = step.text()
             case 3: search.type = step.pick(["image", "text"])
-            default: (search.folder, search.modifiedMax) = (node, number)
+            default: (search.folder, search.modifiedMax) = (item, number)
             }
             return .search(search)
         }
@@ -265,16 +265,16 @@ extension DriveSequence {
         return elements[byte < 192 ? byte % countBefore : elements.count - 1]
     }
 
-    private func item(_ step: inout Step) -> DriveResult {
+    private func itemResult(_ step: inout Step) -> DriveResult {
         choose(from: items, countBefore: countsBefore.items, &step)
     }
 
-    private func node(_ step: inout Step) -> NodeReference {
-        NodeReference(number: item(&step).node)
+    private func item(_ step: inout Step) -> ItemReference {
+        ItemReference(number: itemResult(&step).item)
     }
 
-    private func folder(_ step: inout Step) -> NodeReference {
-        NodeReference(number: choose(from: folders, countBefore: countsBefore.folders, &step))
+    private func folder(_ step: inout Step) -> ItemReference {
+        ItemReference(number: choose(from: folders, countBefore: countsBefore.folders, &step))
     }
 
     private func upload(_ step: inout Step) -> UInt64 {
@@ -283,7 +283,7 @@ extension DriveSequence {
 
     /// An existing name, one with the marks that the drive itself adds, or unusual text.
     private func name(_ step: inout Step) -> String {
-        let existing = item(&step).name ?? ""
+        let existing = itemResult(&step).name ?? ""
         func marked(_ mark: String) -> String {
             let dot = existing.utf8.lastIndex(of: UInt8(ascii: ".")) ?? existing.endIndex
             return existing[..<dot] + " (\(mark))" + existing[dot...]

@@ -18,7 +18,7 @@ package struct DriveSequence {
     static let second: UInt64 = 1_000_000_000
 
     private let machine: Drive
-    private let cache = Ancestors(byteCountMax: 320 << 10)
+    private let cache = AncestorCache(byteCountMax: 320 << 10)
     private var rows = PendingWrites(on: MemoryStore(on: MemoryDevice()))
     /// The replica without a cache (invariant 3). Only some inputs have one, because it halves the
     /// speed.
@@ -26,8 +26,8 @@ package struct DriveSequence {
     private(set) var time = 1_000 * second
 
     /// The latest result for each item, in the order of creation.
-    private(set) var items = [DriveResult(node: WellKnown.root, name: "a")]
-    private(set) var folders = [WellKnown.root]
+    private(set) var items = [DriveResult(item: WellKnownItem.root, name: "a")]
+    private(set) var folders = [WellKnownItem.root]
     /// The number of items and folders before the current step's first repetition.
     private(set) var countsBefore = (items: 1, folders: 1)
     private(set) var uploads: [UInt64] = [0]
@@ -66,7 +66,7 @@ package struct DriveSequence {
         limits.raisedChangeCount = 5
         limits.grantCountMax = 3
         limits.versionCount = 3
-        limits.sweptNodeCount = 3
+        limits.sweptItemCount = 3
         limits.sweptPageCount = 1
         limits.auditCountMax = 5
         limits.noticeCountMax = 3
@@ -128,15 +128,15 @@ package struct DriveSequence {
             if !uploads.contains(upload) { uploads.append(upload) }
             if case .addChunks = action { pageCounts[upload, default: 0] += 1 }
         }
-        guard let node = result.node, result.name != nil else { return }
-        if let place = items.firstIndex(where: { $0.node == node }) {
+        guard let item = result.item, result.name != nil else { return }
+        if let place = items.firstIndex(where: { $0.item == item }) {
             items[place] = result
             return
         }
         items.append(result)
         switch action {
-        case .create(let create) where create.kind == .folder: folders.append(node)
-        case .copy(let copy) where folders.contains(copy.node.number ?? 0): folders.append(node)
+        case .create(let create) where create.kind == .folder: folders.append(item)
+        case .copy(let copy) where folders.contains(copy.item.number ?? 0): folders.append(item)
         default: break
         }
     }

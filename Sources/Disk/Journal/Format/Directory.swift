@@ -38,11 +38,11 @@ struct Directory {
     private let bytes: [UInt8]
 
     /// Parses a directory from the payloads of its sectors, including the zero padding.
-    init(_ bytes: [UInt8]) throws(DirectoryDamage) {
+    init(_ bytes: [UInt8]) throws(CorruptDirectory) {
         let span = unsafe bytes.span.bytes
         guard span.byteCount >= Self.fixedByteCount, Int(span.uint32(at: 0)) <= span.byteCount,
             span.uint32(at: 0) >= Self.fixedByteCount
-        else { throw DirectoryDamage() }
+        else { throw CorruptDirectory() }
         payloadByteCount = Int(span.uint32(at: 4))
         sequenceBefore = span.uint64(at: 8)
         segment = span.uint64(at: 16)
@@ -79,7 +79,7 @@ struct Directory {
 
     func forEach<Failure: Error>(
         _ body: (Record) throws(Failure) -> Void,
-        onDamage: (DirectoryDamage) throws(Failure) -> Void
+        onDamage: (CorruptDirectory) throws(Failure) -> Void
     ) throws(Failure) {
         var reader = RecordReader(bytes: bytes)
         for _ in 0..<recordCount {
@@ -87,12 +87,12 @@ struct Directory {
             do { record = try reader.next() } catch { return try onDamage(error) }
             try body(record)
         }
-        if !reader.isAtEnd { try onDamage(DirectoryDamage()) }
+        if !reader.isAtEnd { try onDamage(CorruptDirectory()) }
     }
 }
 
 /// The sectors are intact, but their contents don't follow this format.
-struct DirectoryDamage: Error, Equatable {}
+struct CorruptDirectory: Error, Equatable {}
 
 enum Record: Equatable {
     case entries(EntryRun)
@@ -136,14 +136,14 @@ struct EntryRun: Equatable {
 /// A group's state in a segment's checkpoint. With it, no earlier segment is needed to restore that
 /// state.
 struct GroupCheckpoint: Equatable {
-    var isVouched: Bool
+    var isTrusted: Bool
     var hardState: HardState
     var baseIndex: UInt64
     var baseTerm: UInt64
     var runs: [(count: Int, term: UInt64)]
 
     static func == (left: Self, right: Self) -> Bool {
-        left.isVouched == right.isVouched && left.hardState == right.hardState
+        left.isTrusted == right.isTrusted && left.hardState == right.hardState
             && left.baseIndex == right.baseIndex && left.baseTerm == right.baseTerm
             && left.runs.elementsEqual(right.runs, by: ==)
     }
@@ -161,14 +161,14 @@ private struct RecordReader {
 
     var isAtEnd: Bool { offset == bytes.count }
 
-    mutating func next() throws(DirectoryDamage) -> Record {
+    mutating func next() throws(CorruptDirectory) -> Record {
         switch try byte() {
         case Record.Tag.entries:
             let run = try entryRun()
             last = run
             return .entries(run)
         case Record.Tag.more:
-            guard var run = last else { throw DirectoryDamage() }
+            guard var run = last else { throw CorruptDirectory() }
             run.index = run.indexNext
             run.kind = try byte()
             run.byteCount = try count()
@@ -185,63 +185,63 @@ private struct RecordReader {
         case Record.Tag.removed: return .removed(group: try number())
         case Record.Tag.group: return .group(try group())
         case Record.Tag.checkpointEnd: return .checkpointEnd(groupCount: try count())
-        default: throw DirectoryDamage()
+        default: throw CorruptDirectory()
         }
     }
 
-    private mutating func entryRun() throws(DirectoryDamage) -> EntryRun {
+    private mutating func entryRun() throws(CorruptDirectory) -> EntryRun {
         EntryRun(
             group: try number(), term: try number(), index: try number(), kind: try byte(),
             byteCount: try count(), count: try count())
     }
 
-    private mutating func hardState(group: UInt64) throws(DirectoryDamage) -> HardState {
+    private mutating func hardState(group: UInt64) throws(CorruptDirectory) -> HardState {
         HardState(
             group: group, term: try number(), vote: try number(), incarnation: try number(),
             opaque: try opaque())
     }
 
-    private mutating func group() throws(DirectoryDamage) -> GroupCheckpoint {
+    private mutating func group() throws(CorruptDirectory) -> GroupCheckpoint {
         let group = try number()
-        let isVouched = try byte() == 1
+        let isTrusted = try byte() == 1
         let hardState = try hardState(group: group)
         let (baseIndex, baseTerm) = (try number(), try number())
         let runCount = try count()
         var runs: [(count: Int, term: UInt64)] = []
         for _ in 0..<runCount { runs.append((count: try count(), term: try number())) }
         return GroupCheckpoint(
-            isVouched: isVouched, hardState: hardState, baseIndex: baseIndex, baseTerm: baseTerm,
+            isTrusted: isTrusted, hardState: hardState, baseIndex: baseIndex, baseTerm: baseTerm,
             runs: runs)
     }
 
-    private mutating func byte() throws(DirectoryDamage) -> UInt8 {
-        guard offset < bytes.count else { throw DirectoryDamage() }
+    private mutating func byte() throws(CorruptDirectory) -> UInt8 {
+        guard offset < bytes.count else { throw CorruptDirectory() }
         defer { offset += 1 }
         return bytes[offset]
     }
 
-    private mutating func number() throws(DirectoryDamage) -> UInt64 {
+    private mutating func number() throws(CorruptDirectory) -> UInt64 {
         var value: UInt64 = 0
         for shift in stride(from: 0, to: 64, by: 7) {
             let byte = try byte()
             let part = UInt64(byte & 0x7F)
-            guard (part << shift) >> shift == part else { throw DirectoryDamage() }
+            guard (part << shift) >> shift == part else { throw CorruptDirectory() }
             value |= part << shift
             if byte < 0x80 { return value }
         }
-        throw DirectoryDamage()
+        throw CorruptDirectory()
     }
 
     /// Reads a number that is used as a count in memory.
-    private mutating func count() throws(DirectoryDamage) -> Int {
+    private mutating func count() throws(CorruptDirectory) -> Int {
         let value = try number()
-        guard value <= UInt32.max else { throw DirectoryDamage() }
+        guard value <= UInt32.max else { throw CorruptDirectory() }
         return Int(value)
     }
 
-    private mutating func opaque() throws(DirectoryDamage) -> [UInt8] {
+    private mutating func opaque() throws(CorruptDirectory) -> [UInt8] {
         let length = try count()
-        guard length <= bytes.count - offset else { throw DirectoryDamage() }
+        guard length <= bytes.count - offset else { throw CorruptDirectory() }
         defer { offset += length }
         return Array(bytes[offset..<offset + length])
     }

@@ -9,7 +9,7 @@ struct Catalog {
     private(set) var live = LiveCounts()
 
     /// Where the batch was found, and which of its sectors are unreadable.
-    struct Placement {
+    struct BatchPlacement {
         var segment: UInt32
         var sector: Int
         var sequence: UInt64
@@ -29,10 +29,10 @@ struct Catalog {
     /// directory was malformed.
     struct Outcome {
         var isCheckpoint = false
-        var damage: DirectoryDamage?
+        var damage: CorruptDirectory?
     }
 
-    mutating func apply(_ directory: Directory, at placement: Placement) -> Outcome {
+    mutating func apply(_ directory: Directory, at placement: BatchPlacement) -> Outcome {
         var outcome = Outcome()
         var offset = 0
         var listed: Set<UInt64> = []
@@ -62,7 +62,7 @@ struct Catalog {
         switch record {
         case .hardState(let state):
             update(state.group) { log, _ in
-                if log.hardState.incarnation != state.incarnation { log.isVouched = true }
+                if log.hardState.incarnation != state.incarnation { log.isTrusted = true }
                 log.hardState = state
             }
         case .reset(let group, let index, let term):
@@ -78,7 +78,7 @@ struct Catalog {
         }
     }
 
-    private mutating func append(_ run: EntryRun, at offset: Int, _ placement: Placement) {
+    private mutating func append(_ run: EntryRun, at offset: Int, _ placement: BatchPlacement) {
         update(run.group) { log, live in
             if run.index <= log.lastIndex { log.truncate(from: run.index, &live) }
             // A gap occurs only after a whole batch was lost.
@@ -95,7 +95,7 @@ struct Catalog {
         }
     }
 
-    private mutating func restate(_ run: EntryRun, at offset: Int, _ placement: Placement) {
+    private mutating func restate(_ run: EntryRun, at offset: Int, _ placement: BatchPlacement) {
         update(run.group) { log, live in
             for step in 0..<run.count {
                 let index = run.index + UInt64(step)
@@ -108,11 +108,11 @@ struct Catalog {
     }
 
     private static func location(
-        of run: EntryRun, _ step: Int, at offset: Int, _ placement: Placement
-    ) -> Location {
+        of run: EntryRun, _ step: Int, at offset: Int, _ placement: BatchPlacement
+    ) -> EntryLocation {
         let offset = offset + step * run.byteCount
         guard placement.isIntact(offset: offset, byteCount: run.byteCount) else { return .lost }
-        return Location(
+        return EntryLocation(
             segment: placement.segment,
             offset: UInt32(placement.sector * Sector.payloadByteCount + offset),
             sequence: placement.sequence, kind: run.kind, byteCount: run.byteCount)
@@ -136,8 +136,8 @@ struct Catalog {
         update(group) { $0.relocate(index, to: .lost, &$1) }
     }
 
-    mutating func vouchForNone() {
-        for group in groups.keys { groups[group]?.isVouched = false }
+    mutating func distrustAllGroups() {
+        for group in groups.keys { groups[group]?.isTrusted = false }
     }
 
     mutating func forget(segment: UInt32) {
@@ -166,7 +166,7 @@ struct CatalogPreview {
     /// An upper bound on the checkpoint's growth.
     private(set) var checkpointByteCount = 0
     /// Whether the batch creates groups that the catalog doesn't know yet.
-    private(set) var makesGroups = false
+    private(set) var createsGroups = false
 
     init(_ directory: Directory, over catalog: Catalog) {
         directory.forEach { record in
@@ -212,7 +212,7 @@ struct CatalogPreview {
             let log = catalog.groups[group]
             if log == nil {
                 checkpointByteCount += GroupLog.checkpointByteCountMin
-                makesGroups = true
+                createsGroups = true
             }
             bounds[group] = Bounds(base: log?.baseIndex ?? 0, last: log?.lastIndex ?? 0)
         }

@@ -1,5 +1,5 @@
 /// Where an entry's payload is. Sixteen bytes, because there is one for each entry.
-struct Location: Equatable {
+struct EntryLocation: Equatable {
     /// The segment's number, or 0 for an entry whose payload is lost.
     var segment: UInt32
     /// The offset in the segment, not counting sector headers.
@@ -15,7 +15,7 @@ struct Location: Equatable {
         kindAndByteCount = UInt32(kind) << 24 | UInt32(byteCount)
     }
 
-    static let lost = Location(segment: 0, offset: 0, sequence: 0, kind: 0, byteCount: 0)
+    static let lost = EntryLocation(segment: 0, offset: 0, sequence: 0, kind: 0, byteCount: 0)
 
     var isLost: Bool { segment == 0 }
     var kind: UInt8 { UInt8(kindAndByteCount >> 24) }
@@ -33,7 +33,7 @@ struct LiveCounts {
     private(set) var entryCount = 0
     private(set) var byteCount = 0
 
-    mutating func add(_ location: Location, _ sign: Int = 1) {
+    mutating func add(_ location: EntryLocation, _ sign: Int = 1) {
         guard !location.isLost else { return }
         ofSegment[location.segment, default: Count()].entries += sign
         ofSegment[location.segment, default: Count()].bytes += sign * location.byteCount
@@ -41,7 +41,7 @@ struct LiveCounts {
         byteCount += sign * location.byteCount
     }
 
-    mutating func remove(_ location: Location) {
+    mutating func remove(_ location: EntryLocation) {
         add(location, -1)
     }
 
@@ -64,12 +64,12 @@ struct GroupLog {
     var hardState: HardState
     /// Whether the group's state is trusted. If false, records may be lost, and the replica must
     /// not vote with this store.
-    var isVouched = true
+    var isTrusted = true
     private(set) var baseIndex: UInt64 = 0
     private(set) var baseTerm: UInt64 = 0
     private(set) var runs: [TermRun] = []
     private(set) var lostCount = 0
-    private var locations: [Location] = []
+    private var locations: [EntryLocation] = []
     /// The number of dropped locations at the start of the array. They are removed once there are
     /// many.
     private var droppedCount = 0
@@ -93,12 +93,12 @@ struct GroupLog {
         return runs[low].term
     }
 
-    func location(at index: UInt64) -> Location? {
+    func location(at index: UInt64) -> EntryLocation? {
         guard index > baseIndex, index <= lastIndex else { return nil }
         return locations[droppedCount + Int(index - baseIndex - 1)]
     }
 
-    func forEachLocation(_ body: (_ index: UInt64, Location) -> Void) {
+    func forEachLocation(_ body: (_ index: UInt64, EntryLocation) -> Void) {
         var index = baseIndex
         for location in locations[droppedCount...] {
             index += 1
@@ -107,7 +107,7 @@ struct GroupLog {
     }
 
     /// Appends an entry to the log.
-    mutating func append(term: UInt64, _ location: Location, _ live: inout LiveCounts) {
+    mutating func append(term: UInt64, _ location: EntryLocation, _ live: inout LiveCounts) {
         if runs.last?.term != term { runs.append(TermRun(index: lastIndex + 1, term: term)) }
         locations.append(location)
         if location.isLost { lostCount += 1 }
@@ -115,7 +115,7 @@ struct GroupLog {
     }
 
     /// Changes an entry's location. Its index and term stay.
-    mutating func relocate(_ index: UInt64, to location: Location, _ live: inout LiveCounts) {
+    mutating func relocate(_ index: UInt64, to location: EntryLocation, _ live: inout LiveCounts) {
         let position = droppedCount + Int(index - baseIndex - 1)
         lostCount += (location.isLost ? 1 : 0) - (locations[position].isLost ? 1 : 0)
         live.remove(locations[position])
@@ -164,7 +164,7 @@ struct GroupLog {
         var ends = runs.dropFirst().map(\.index)
         ends.append(lastIndex + 1)
         return GroupCheckpoint(
-            isVouched: isVouched, hardState: hardState, baseIndex: baseIndex, baseTerm: baseTerm,
+            isTrusted: isTrusted, hardState: hardState, baseIndex: baseIndex, baseTerm: baseTerm,
             runs: zip(runs, ends).map { (count: Int($1 - $0.index), term: $0.term) })
     }
 
@@ -185,7 +185,7 @@ struct GroupLog {
     /// The others count as lost, unless they are found elsewhere later.
     mutating func reconcile(with checkpoint: GroupCheckpoint, _ live: inout LiveCounts) {
         hardState = checkpoint.hardState
-        isVouched = checkpoint.isVouched
+        isTrusted = checkpoint.isTrusted
         guard self.checkpoint != checkpoint else { return }
         let before = self
         reset(index: checkpoint.baseIndex, term: checkpoint.baseTerm, &live)

@@ -74,7 +74,7 @@ package struct RecoveredGroup: Equatable, Sendable {
     /// Whether the state is trusted. If false, the hard state and entries may be older than what
     /// this node has promised. The replica must not vote or acknowledge with this store. It gets a
     /// new incarnation, and fetches its log from its peers.
-    package var isVouched: Bool
+    package var isTrusted: Bool
     /// The log begins after this index. Entries up to it were released or are in a snapshot.
     package var baseIndex: UInt64
     package var baseTerm: UInt64
@@ -91,7 +91,7 @@ package struct Recovery: Equatable, Sendable {
     package var groups: [RecoveredGroup]
     /// False if the journal may have lost whole groups, or newer records of known groups. Also
     /// false before the first batch is durable.
-    package var isVouched: Bool
+    package var isTrusted: Bool
     /// The sequence of the last batch that was found; 0 if there is none.
     package var sequenceLast: UInt64
     package var findings: [Finding]
@@ -100,7 +100,7 @@ package struct Recovery: Equatable, Sendable {
 extension GroupLog {
     var recovered: RecoveredGroup {
         RecoveredGroup(
-            hardState: hardState, isVouched: isVouched, baseIndex: baseIndex, baseTerm: baseTerm,
+            hardState: hardState, isTrusted: isTrusted, baseIndex: baseIndex, baseTerm: baseTerm,
             lastIndex: lastIndex, terms: runs,
             lost: lostCount == 0 ? [] : lost)
     }

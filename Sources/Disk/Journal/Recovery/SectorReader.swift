@@ -57,7 +57,7 @@ struct SectorReader {
         do {
             try file.read(into: window, at: sector * Sector.byteCount)
         } catch {
-            guard error.isOfMedium else { throw error }
+            guard error.isMediaError else { throw error }
             window.removeAll()
             try moveWindowByBlocks(to: sector)
         }
@@ -70,7 +70,7 @@ struct SectorReader {
                 try file.read(
                     into: block, at: sector * Sector.byteCount + step * SegmentHeader.byteCount)
             } catch {
-                guard error.isOfMedium else { throw error }
+                guard error.isMediaError else { throw error }
                 unreadable.insert(sector / Sector.countInBlock + step)
                 block.removeAll()
                 block.appendZeros(byteCount: block.capacity)
@@ -84,5 +84,5 @@ struct SectorReader {
 
 extension FileError {
     /// Whether the error is local damage of the medium. The rest of the disk may be fine.
-    var isOfMedium: Bool { kind == .inputOutput || kind == .corrupt }
+    var isMediaError: Bool { kind == .inputOutput || kind == .corrupt }
 }

@@ -18,7 +18,7 @@ package struct Validity: Hashable, Sendable {
 /// `@unchecked Sendable` because nothing is changed after `init`, which makes OpenSSL fill its
 /// caches for the certificate.
 @safe package final class Certificate: @unchecked Sendable, Hashable {
-    private let owner: Owner
+    private let owner: OwnedHandle
     var handle: OpaquePointer { unsafe owner.handle }
 
     /// The first common name, or the whole subject if it has no common name.
@@ -35,9 +35,9 @@ package struct Validity: Hashable, Sendable {
 
     /// Takes ownership of one reference to `handle`.
     init(adopting handle: OpaquePointer) throws(CryptoError) {
-        unsafe owner = Owner(handle) { unsafe X509_free($0) }
-        ErrorQueue.clear()
-        defer { ErrorQueue.clear() }
+        unsafe owner = OwnedHandle(handle) { unsafe X509_free($0) }
+        OpenSSLErrorQueue.clear()
+        defer { OpenSSLErrorQueue.clear() }
         // This call makes OpenSSL parse and cache the extensions. Afterwards it no longer changes
         // the certificate.
         isAuthority = unsafe X509_check_ca(handle) == 1
@@ -54,7 +54,7 @@ package struct Validity: Hashable, Sendable {
             from: try unsafe Certificate.time(X509_get0_notBefore(handle)),
             to: try unsafe Certificate.time(X509_get0_notAfter(handle)))
         names = try unsafe Certificate.names(of: handle)
-        fingerprint = try unsafe Memory.write("write a certificate") { stream in
+        fingerprint = try unsafe MemoryBIO.write("write a certificate") { stream in
             unsafe i2d_X509_bio(stream, handle)
         } _: {
             SHA256.digest(of: $0)
@@ -73,7 +73,7 @@ package struct Validity: Hashable, Sendable {
 
     /// Parses the first certificate in the PEM text.
     package convenience init(pem: RawSpan) throws(CryptoError) {
-        let handle = try unsafe Memory.read("certificate in PEM", pem) {
+        let handle = try unsafe MemoryBIO.read("certificate in PEM", pem) {
             stream throws(CryptoError) in
             try unsafe parse("certificate in PEM") {
                 unsafe PEM_read_bio_X509(stream, nil, { _, _, _, _ in -1 }, nil)
@@ -84,10 +84,10 @@ package struct Validity: Hashable, Sendable {
 
     /// Parses all certificates in the PEM text, in order. There must be at least one.
     package static func chain(pem: RawSpan) throws(CryptoError) -> [Certificate] {
-        try unsafe Memory.read("certificate in PEM", pem) { stream throws(CryptoError) in
+        try unsafe MemoryBIO.read("certificate in PEM", pem) { stream throws(CryptoError) in
             var chain: [Certificate] = []
             while true {
-                ErrorQueue.clear()
+                OpenSSLErrorQueue.clear()
                 let next = unsafe PEM_read_bio_X509(stream, nil, { _, _, _, _ in -1 }, nil)
                 guard let next = unsafe next else { break }
                 chain.append(try unsafe Certificate(adopting: next))
@@ -98,7 +98,7 @@ package struct Validity: Hashable, Sendable {
             let isEnd =
                 code >> ERR_LIB_OFFSET & UInt(ERR_LIB_MASK) == UInt(ERR_LIB_PEM)
                 && code & UInt(ERR_REASON_MASK) == UInt(PEM_R_NO_START_LINE)
-            let reason = ErrorQueue.drain()
+            let reason = OpenSSLErrorQueue.drain()
             guard !chain.isEmpty, isEnd else {
                 throw .malformed(what: "certificate in PEM", reason: reason)
             }
@@ -107,7 +107,7 @@ package struct Validity: Hashable, Sendable {
     }
 
     package func der() throws(CryptoError) -> [UInt8] {
-        try unsafe Memory.write("write a certificate") { stream in
+        try unsafe MemoryBIO.write("write a certificate") { stream in
             unsafe i2d_X509_bio(stream, handle)
         } _: {
             [UInt8](copying: $0)
@@ -115,7 +115,7 @@ package struct Validity: Hashable, Sendable {
     }
 
     package func pem() throws(CryptoError) -> String {
-        try unsafe Memory.write("write a certificate") { stream in
+        try unsafe MemoryBIO.write("write a certificate") { stream in
             unsafe PEM_write_bio_X509(stream, handle)
         } _: {
             String(copying: $0)
@@ -169,13 +169,13 @@ package struct Validity: Hashable, Sendable {
             var text: UnsafeMutablePointer<UInt8>?
             let count = unsafe ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(entry))
             guard count >= 0, let text = unsafe text else {
-                throw .malformed(what: "certificate", reason: ErrorQueue.drain())
+                throw .malformed(what: "certificate", reason: OpenSSLErrorQueue.drain())
             }
             defer { unsafe CRYPTO_free(text, nil, 0) }
             let bytes = unsafe UnsafeBufferPointer(start: text, count: Int(count))
             return unsafe String(decoding: bytes, as: UTF8.self)
         }
-        return try unsafe Memory.write("write a name") { stream in
+        return try unsafe MemoryBIO.write("write a name") { stream in
             // An empty name writes nothing, which is not an error.
             max(1, unsafe X509_NAME_print_ex(stream, name, 0, Certificate.nameForm))
         } _: {

@@ -11,8 +11,8 @@ package final class CertificateAuthority: Sendable {
         guard certificate.isAuthority else {
             throw .mismatch("the certificate of “\(certificate.subject)” is not a CA certificate")
         }
-        ErrorQueue.clear()
-        defer { ErrorQueue.clear() }
+        OpenSSLErrorQueue.clear()
+        defer { OpenSSLErrorQueue.clear() }
         guard unsafe X509_check_private_key(certificate.handle, key.handle) == 1 else {
             throw .mismatch("the key does not match the certificate of “\(certificate.subject)”")
         }
@@ -24,7 +24,7 @@ package final class CertificateAuthority: Sendable {
     package static func create(
         commonName: String, validity: Validity, key: PrivateKey
     ) throws(CryptoError) -> CertificateAuthority {
-        let draft = try Draft(validity: validity, key: key.publicKey())
+        let draft = try UnsignedCertificate(validity: validity, key: key.publicKey())
         let name = try DistinguishedName(commonName: commonName)
         try draft.name(subject: name, issuer: name)
         // Forbid intermediate authorities, so that a stolen node key can't sign certificates.
@@ -41,7 +41,7 @@ package final class CertificateAuthority: Sendable {
     package func issue(
         to publicKey: PublicKey, commonName: String, names: [SubjectName], validity: Validity
     ) throws(CryptoError) -> Certificate {
-        let draft = try Draft(validity: validity, key: publicKey)
+        let draft = try UnsignedCertificate(validity: validity, key: publicKey)
         try draft.name(
             subject: DistinguishedName(commonName: commonName),
             issuerOf: certificate)
@@ -66,7 +66,7 @@ package final class CertificateAuthority: Sendable {
 }
 
 /// A certificate before it is signed.
-@safe private final class Draft {
+@safe private final class UnsignedCertificate {
     private let handle: OpaquePointer
 
     init(validity: Validity, key: PublicKey) throws(CryptoError) {
@@ -77,7 +77,7 @@ package final class CertificateAuthority: Sendable {
         let handle = try unsafe attempt(what) { unsafe X509_new() }
         unsafe self.handle = handle
         try attempt(what) { unsafe X509_set_version(handle, 2) }  // counted from 0: version 3
-        try unsafe Draft.setSerial(handle)
+        try unsafe UnsignedCertificate.setSerial(handle)
         try attempt(what) {
             unsafe ASN1_TIME_set(X509_getm_notBefore(handle), validity.from.seconds) == nil ? 0 : 1
         }
@@ -100,7 +100,7 @@ package final class CertificateAuthority: Sendable {
             return unsafe BN_to_ASN1_INTEGER(number, X509_get_serialNumber(handle)) != nil
         }
         guard isSet else {
-            throw .failed(what: "generate a serial number", reason: ErrorQueue.drain())
+            throw .failed(what: "generate a serial number", reason: OpenSSLErrorQueue.drain())
         }
     }
 
@@ -110,7 +110,7 @@ package final class CertificateAuthority: Sendable {
         let isSet =
             unsafe X509_set_subject_name(handle, subject.handle) == 1
             && X509_set_issuer_name(handle, issuer.handle) == 1
-        guard isSet else { throw .failed(what: "name a certificate", reason: ErrorQueue.drain()) }
+        guard isSet else { throw .failed(what: "name a certificate", reason: OpenSSLErrorQueue.drain()) }
     }
 
     func name(
@@ -119,7 +119,7 @@ package final class CertificateAuthority: Sendable {
         let isSet =
             unsafe X509_set_subject_name(handle, subject.handle) == 1
             && X509_set_issuer_name(handle, X509_get_subject_name(authority.handle)) == 1
-        guard isSet else { throw .failed(what: "name a certificate", reason: ErrorQueue.drain()) }
+        guard isSet else { throw .failed(what: "name a certificate", reason: OpenSSLErrorQueue.drain()) }
     }
 
     /// Adds an extension. The value is constant, so it needs no escaping. Without an issuer the
@@ -143,7 +143,7 @@ package final class CertificateAuthority: Sendable {
             handle, NID_subject_alt_name, UnsafeMutableRawPointer(list.stack), 0,
             UInt(X509V3_ADD_DEFAULT))
         guard isAdded == 1 else {
-            throw .failed(what: "add names", reason: ErrorQueue.drain())
+            throw .failed(what: "add names", reason: OpenSSLErrorQueue.drain())
         }
     }
 

@@ -7,22 +7,22 @@ internal import COpenSSL
 ///
 /// `@unchecked Sendable` because nothing is changed after `init`.
 @safe package final class CertificateRequest: @unchecked Sendable {
-    private let owner: Owner
+    private let owner: OwnedHandle
     private var handle: OpaquePointer { unsafe owner.handle }
     package let commonName: String
     package let publicKey: PublicKey
 
     private init(adopting handle: OpaquePointer) throws(CryptoError) {
-        unsafe owner = Owner(handle) { unsafe X509_REQ_free($0) }
-        ErrorQueue.clear()
-        defer { ErrorQueue.clear() }
+        unsafe owner = OwnedHandle(handle) { unsafe X509_REQ_free($0) }
+        OpenSSLErrorQueue.clear()
+        defer { OpenSSLErrorQueue.clear() }
         let key = try unsafe parse("certificate request") { unsafe X509_REQ_get_pubkey(handle) }
         publicKey = unsafe PublicKey(adopting: key)
         commonName = try unsafe Certificate.text(X509_REQ_get_subject_name(handle))
         guard unsafe X509_REQ_verify(handle, key) == 1 else {
             throw .malformed(
                 what: "certificate request",
-                reason: "it is not signed with the key it names (\(ErrorQueue.drain()))")
+                reason: "it is not signed with the key it names (\(OpenSSLErrorQueue.drain()))")
         }
     }
 
@@ -47,7 +47,7 @@ internal import COpenSSL
 
     package convenience init(pem: RawSpan) throws(CryptoError) {
         let what = "certificate request in PEM"
-        let handle = try unsafe Memory.read(what, pem) { stream throws(CryptoError) in
+        let handle = try unsafe MemoryBIO.read(what, pem) { stream throws(CryptoError) in
             try unsafe parse(what) {
                 unsafe PEM_read_bio_X509_REQ(stream, nil, { _, _, _, _ in -1 }, nil)
             }
@@ -65,7 +65,7 @@ internal import COpenSSL
     }
 
     package func pem() throws(CryptoError) -> String {
-        try unsafe Memory.write("write a certificate request") { stream in
+        try unsafe MemoryBIO.write("write a certificate request") { stream in
             unsafe PEM_write_bio_X509_REQ(stream, handle)
         } _: {
             String(copying: $0)
@@ -73,7 +73,7 @@ internal import COpenSSL
     }
 
     package func der() throws(CryptoError) -> [UInt8] {
-        try unsafe Memory.write("write a certificate request") { stream in
+        try unsafe MemoryBIO.write("write a certificate request") { stream in
             unsafe i2d_X509_REQ_bio(stream, handle)
         } _: {
             [UInt8](copying: $0)
@@ -93,7 +93,7 @@ internal import COpenSSL
                 handle, NID_commonName, MBSTRING_UTF8, text.baseAddress, Int32(text.count), -1, 0)
         }
         guard isAdded == 1 else {
-            throw .malformed(what: "common name “\(commonName)”", reason: ErrorQueue.drain())
+            throw .malformed(what: "common name “\(commonName)”", reason: OpenSSLErrorQueue.drain())
         }
     }
 

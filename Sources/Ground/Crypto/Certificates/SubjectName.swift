@@ -27,7 +27,7 @@ package enum SubjectName: Hashable, Sendable, CustomStringConvertible {
             let entry = unsafe try GeneralNames.entry(name)
             guard unsafe OPENSSL_sk_push(stack, entry) > 0 else {
                 unsafe GENERAL_NAME_free(entry)
-                throw .failed(what: "create a list of names", reason: ErrorQueue.drain())
+                throw .failed(what: "create a list of names", reason: OpenSSLErrorQueue.drain())
             }
         }
     }
@@ -43,14 +43,14 @@ package enum SubjectName: Hashable, Sendable, CustomStringConvertible {
         case .uri(let text): unsafe (kind, string) = (GEN_URI, try ia5(text, "URI"))
         case .ip(let text):
             unsafe (kind, string) = (GEN_IPADD, a2i_IPADDRESS(text))
-            ErrorQueue.clear()
+            OpenSSLErrorQueue.clear()
             guard unsafe string != nil else {
                 throw .malformed(what: "IP address", reason: "“\(text)”")
             }
         }
         guard let string = unsafe string, let entry = unsafe GENERAL_NAME_new() else {
             unsafe ASN1_STRING_free(string)
-            throw .failed(what: "create a name", reason: ErrorQueue.drain())
+            throw .failed(what: "create a name", reason: OpenSSLErrorQueue.drain())
         }
         unsafe GENERAL_NAME_set0_value(entry, kind, string)
         return unsafe entry

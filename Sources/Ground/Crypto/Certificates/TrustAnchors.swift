@@ -2,7 +2,7 @@ internal import COpenSSL
 package import World
 
 /// Why a certificate was refused, with its subject for the log.
-package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConvertible {
+package enum CertificateRejection: Error, Hashable, Sendable, CustomStringConvertible {
     case expired(subject: String, Validity)
     case notYetValid(subject: String, Validity)
     /// No chain leads from the certificate to a trusted authority. `reason` comes from OpenSSL.
@@ -82,9 +82,9 @@ package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConverti
     package func verify(
         _ certificate: Certificate, intermediates: [Certificate] = [], for use: Use,
         at now: WallTime
-    ) throws(CertificateRefusal) {
-        ErrorQueue.clear()
-        defer { ErrorQueue.clear() }
+    ) throws(CertificateRejection) {
+        OpenSSLErrorQueue.clear()
+        defer { OpenSSLErrorQueue.clear() }
         let subject = certificate.subject
         guard let context = unsafe X509_STORE_CTX_new(), let chain = unsafe OPENSSL_sk_new_null()
         else { throw .invalid(subject: subject, reason: "out of memory") }
@@ -98,7 +98,7 @@ package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConverti
         let purpose = use == .client ? X509_PURPOSE_SSL_CLIENT : X509_PURPOSE_SSL_SERVER
         guard unsafe X509_STORE_CTX_init(context, store, certificate.handle, chain) == 1,
             unsafe X509_STORE_CTX_set_purpose(context, purpose) == 1
-        else { throw .invalid(subject: subject, reason: ErrorQueue.drain()) }
+        else { throw .invalid(subject: subject, reason: OpenSSLErrorQueue.drain()) }
         let parameters = unsafe X509_STORE_CTX_get0_param(context)
         unsafe X509_VERIFY_PARAM_set_time(parameters, now.seconds)
         unsafe X509_VERIFY_PARAM_set_depth(parameters, TrustAnchors.intermediateCountMax)
@@ -112,7 +112,7 @@ package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConverti
     package func verifyNode(
         _ certificate: Certificate, intermediates: [Certificate] = [], clusterID: String,
         for use: Use, at now: WallTime
-    ) throws(CertificateRefusal) -> NodeIdentity {
+    ) throws(CertificateRejection) -> NodeIdentity {
         let identity = certificate.nodeIdentity
         // Check the cluster before the signature, although the claim is unproven. Another cluster's
         // certificate would fail both checks, and the cluster's id is more helpful in the log.
@@ -127,7 +127,7 @@ package enum CertificateRefusal: Error, Hashable, Sendable, CustomStringConverti
 
     private static func refusal(
         _ context: OpaquePointer, of certificate: Certificate
-    ) -> CertificateRefusal {
+    ) -> CertificateRejection {
         let code = unsafe X509_STORE_CTX_get_error(context)
         let reason =
             unsafe X509_verify_cert_error_string(Int(code)).map {

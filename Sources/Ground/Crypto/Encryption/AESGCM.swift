@@ -104,7 +104,7 @@ internal import COpenSSL
         }
         if !isAuthentic {
             unsafe OPENSSL_cleanse(output.baseAddress, output.count)
-            ErrorQueue.clear()
+            OpenSSLErrorQueue.clear()
         }
         return isAuthentic
     }
@@ -162,7 +162,7 @@ internal import COpenSSL
     /// The cipher is fetched only once: see `SHA256.method`.
     private nonisolated(unsafe) static let method: OpaquePointer = {
         guard let method = unsafe EVP_CIPHER_fetch(nil, "AES-256-GCM", nil) else {
-            preconditionFailure("this OpenSSL has no AES-256-GCM: \(ErrorQueue.drain())")
+            preconditionFailure("this OpenSSL has no AES-256-GCM: \(OpenSSLErrorQueue.drain())")
         }
         return unsafe method
     }()

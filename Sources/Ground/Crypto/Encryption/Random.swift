@@ -15,7 +15,7 @@ package enum Random {
             return true
         }
         guard isDone else {
-            throw .failed(what: "generate random bytes", reason: ErrorQueue.drain())
+            throw .failed(what: "generate random bytes", reason: OpenSSLErrorQueue.drain())
         }
     }
 

@@ -62,7 +62,7 @@ internal import COpenSSL
     /// The algorithm is fetched only once: see `SHA256.method`.
     private nonisolated(unsafe) static let method: OpaquePointer = {
         guard let method = unsafe EVP_MAC_fetch(nil, "HMAC", nil) else {
-            preconditionFailure("this OpenSSL has no HMAC: \(ErrorQueue.drain())")
+            preconditionFailure("this OpenSSL has no HMAC: \(OpenSSLErrorQueue.drain())")
         }
         return unsafe method
     }()

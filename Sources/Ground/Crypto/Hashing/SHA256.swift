@@ -27,7 +27,7 @@ internal import Glibc
     /// The digest of contiguous bytes. Uses a thread-local context, so it allocates only once per
     /// thread.
     package static func digest(of bytes: RawSpan) -> Digest {
-        let context = unsafe ThreadContext.current
+        let context = unsafe ThreadLocalDigestContext.current
         unsafe start(context)
         unsafe update(context, bytes)
         return unsafe finish(context)
@@ -35,7 +35,7 @@ internal import Glibc
 
     /// The digest of three spans, as if they were concatenated.
     package static func digest(of head: RawSpan, _ middle: RawSpan, _ tail: RawSpan) -> Digest {
-        let context = unsafe ThreadContext.current
+        let context = unsafe ThreadLocalDigestContext.current
         unsafe start(context)
         unsafe update(context, head)
         unsafe update(context, middle)
@@ -47,7 +47,7 @@ internal import Glibc
     /// a short message.
     private nonisolated(unsafe) static let method: OpaquePointer = {
         guard let method = unsafe EVP_MD_fetch(nil, "SHA256", nil) else {
-            preconditionFailure("this OpenSSL has no SHA-256: \(ErrorQueue.drain())")
+            preconditionFailure("this OpenSSL has no SHA-256: \(OpenSSLErrorQueue.drain())")
         }
         return unsafe method
     }()
@@ -86,7 +86,7 @@ internal import Glibc
 }
 
 /// One digest context for each thread that hashes. It is freed when the thread ends.
-private enum ThreadContext {
+private enum ThreadLocalDigestContext {
     private static let key: pthread_key_t = {
         var key = pthread_key_t()
         let failure = unsafe pthread_key_create(&key) { context in

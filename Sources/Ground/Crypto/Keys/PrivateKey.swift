@@ -43,7 +43,7 @@ internal import COpenSSL
     /// Reads PKCS#8 or a traditional format. An encrypted key is rejected, because a server can't
     /// prompt for a password.
     package init(pem: RawSpan) throws(CryptoError) {
-        unsafe handle = try unsafe Memory.read("private key in PEM", pem) {
+        unsafe handle = try unsafe MemoryBIO.read("private key in PEM", pem) {
             stream throws(CryptoError) in
             try unsafe parse("private key in PEM") {
                 unsafe PEM_read_bio_PrivateKey(stream, nil, { _, _, _, _ in -1 }, nil)
@@ -55,7 +55,7 @@ internal import COpenSSL
 
     /// Exports the key as unencrypted PKCS#8. Only the file's permissions protect it.
     package func pem() throws(CryptoError) -> SecretBytes {
-        try unsafe Memory.write("write a private key") { stream in
+        try unsafe MemoryBIO.write("write a private key") { stream in
             unsafe PEM_write_bio_PKCS8PrivateKey(stream, handle, nil, nil, 0, nil, nil)
         } _: {
             SecretBytes(copying: $0)
@@ -63,7 +63,7 @@ internal import COpenSSL
     }
 
     package func publicKey() throws(CryptoError) -> PublicKey {
-        let der = try unsafe Memory.write("write a public key") { stream in
+        let der = try unsafe MemoryBIO.write("write a public key") { stream in
             unsafe i2d_PUBKEY_bio(stream, handle)
         } _: {
             [UInt8](copying: $0)
@@ -99,7 +99,7 @@ internal import COpenSSL
     }
 
     package convenience init(pem: RawSpan) throws(CryptoError) {
-        let handle = try unsafe Memory.read("public key in PEM", pem) {
+        let handle = try unsafe MemoryBIO.read("public key in PEM", pem) {
             stream throws(CryptoError) in
             try unsafe parse("public key in PEM") {
                 unsafe PEM_read_bio_PUBKEY(stream, nil, { _, _, _, _ in -1 }, nil)
@@ -111,7 +111,7 @@ internal import COpenSSL
     deinit { unsafe EVP_PKEY_free(handle) }
 
     package func der() throws(CryptoError) -> [UInt8] {
-        try unsafe Memory.write("write a public key") { stream in
+        try unsafe MemoryBIO.write("write a public key") { stream in
             unsafe i2d_PUBKEY_bio(stream, handle)
         } _: {
             [UInt8](copying: $0)
@@ -119,7 +119,7 @@ internal import COpenSSL
     }
 
     package func pem() throws(CryptoError) -> String {
-        try unsafe Memory.write("write a public key") { stream in
+        try unsafe MemoryBIO.write("write a public key") { stream in
             unsafe PEM_write_bio_PUBKEY(stream, handle)
         } _: {
             String(copying: $0)
@@ -127,8 +127,8 @@ internal import COpenSSL
     }
 
     package static func == (left: PublicKey, right: PublicKey) -> Bool {
-        ErrorQueue.clear()
-        defer { ErrorQueue.clear() }  // keys of different kinds also queue an error
+        OpenSSLErrorQueue.clear()
+        defer { OpenSSLErrorQueue.clear() }  // keys of different kinds also queue an error
         return unsafe EVP_PKEY_eq(left.handle, right.handle) == 1
     }
 }
@@ -139,9 +139,9 @@ func parseDER(
     _ decode: (UnsafeMutablePointer<UnsafePointer<UInt8>?>, Int) -> OpaquePointer?,
     free: (OpaquePointer) -> Void
 ) throws(CryptoError) -> OpaquePointer {
-    guard bytes.byteCount <= Memory.byteCountMax else {
+    guard bytes.byteCount <= MemoryBIO.byteCountMax else {
         throw .malformed(
-            what: what, reason: "\(bytes.byteCount) bytes are more than \(Memory.byteCountMax)")
+            what: what, reason: "\(bytes.byteCount) bytes are more than \(MemoryBIO.byteCountMax)")
     }
     var usedCount = 0
     let handle = try unsafe parse(what) {

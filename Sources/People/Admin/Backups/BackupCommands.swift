@@ -149,7 +149,7 @@ struct BackupCommands {
     }
 
     private func archive() throws -> BackupArchive {
-        BackupArchive(FolderStore(try SystemFiles(root: folder)))
+        BackupArchive(FolderBackupStore(try SystemFiles(root: folder)))
     }
 
     /// Locks the folder, for commands that write to it or need a backup to stay complete. Waits for
@@ -281,7 +281,7 @@ struct BackupCommands {
 
     private func verify() async throws {
         let files = try SystemFiles(root: folder)
-        let archive = BackupArchive(FolderStore(files))
+        let archive = BackupArchive(FolderBackupStore(files))
         let lock = try await lock()
         defer { withExtendedLifetime(lock) {} }
         let name = try settings[Self.backup] ?? archive.newest().name
@@ -350,7 +350,7 @@ struct BackupCommands {
         let typed = TimeArgument(text)?.past(from: SystemClock.shared.wallTime())
         guard let time = BackupTime.parse(text) ?? typed.map({ UInt64($0.nanosecondsSince1970) })
         else {
-            throw WrongUsage(
+            throw UsageError(
                 description: "--at \(text): write a time as 12h, 2026-11-21 or 2026-11-21T20:15:03Z"
             )
         }

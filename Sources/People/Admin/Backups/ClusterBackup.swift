@@ -26,7 +26,7 @@ struct ClusterBackup {
         self.isVerified = isVerified
     }
 
-    struct Made {
+    struct CreatedBackup {
         let name: String
         let manifest: BackupManifest
         /// The bytes that this backup added to the archive, not counting file contents.
@@ -34,28 +34,28 @@ struct ClusterBackup {
         let chunks: ChunkBackup.Copied
     }
 
-    func make(isLogOnly: Bool) async throws -> Made {
+    func make(isLogOnly: Bool) async throws -> CreatedBackup {
         var attempt = 1
         while true {
             do {
                 return try await makeOnce(isLogOnly: isLogOnly, attempt: attempt)
-            } catch  where attempt < Self.attemptCountMax && Self.isWorthAnotherRun(error) {
+            } catch  where attempt < Self.attemptCountMax && Self.isRetryable(error) {
                 // A node that is busy, or has just started, is ready a moment later.
-                if error is NoMember { try await Task.sleep(for: .seconds(1)) }
+                if error is NoReplicaError { try await Task.sleep(for: .seconds(1)) }
             }
             attempt += 1
         }
     }
 
-    private static func isWorthAnotherRun(_ error: any Error) -> Bool {
+    private static func isRetryable(_ error: any Error) -> Bool {
         switch error {
-        case let failure as BackupRun.Failure: failure.isWorthAnotherRun
-        case is ClientError, is NoMember, BackupError.damaged: true
+        case let failure as BackupRun.Failure: failure.isRetryable
+        case is ClientError, is NoReplicaError, BackupError.damaged: true
         default: false
         }
     }
 
-    private func makeOnce(isLogOnly: Bool, attempt: Int) async throws -> Made {
+    private func makeOnce(isLogOnly: Bool, attempt: Int) async throws -> CreatedBackup {
         let members = BackupMembers(try await candidates(), attempt: attempt - 1)
         guard let id = await cluster.client.cluster else {
             throw ClientError.refused(.notDone(.notNow, "no node has reported its cluster ID"))
@@ -68,8 +68,8 @@ struct ClusterBackup {
 
     private func carryOut(
         _ run: BackupRun, _ members: BackupMembers<Endpoint>
-    ) async throws -> Made {
-        try await withThrowingTaskGroup { (asking: inout ThrowingTaskGroup<Asked, any Error>) in
+    ) async throws -> CreatedBackup {
+        try await withThrowingTaskGroup { (asking: inout ThrowingTaskGroup<CompletedRequest, any Error>) in
             var run = run
             var effects = BackupRun.Effects()
             run.begin(into: &effects)
@@ -86,7 +86,7 @@ struct ClusterBackup {
                 if var manifest = effects.manifest {
                     let chunks = try await copyChunks(for: &manifest)
                     let name = try publish(manifest, written)
-                    return Made(
+                    return CreatedBackup(
                         name: name, manifest: manifest, byteCountNew: byteCountNew, chunks: chunks)
                 }
                 // First in, first out, so that a state that a node holds open doesn't wait for
@@ -95,7 +95,7 @@ struct ClusterBackup {
                 while askCount < Self.askCountMax, !asks.isEmpty {
                     let ask = asks.removeFirst()
                     askCount += 1
-                    asking.addTask { Asked(ask: ask, answer: try await answer(ask, members)) }
+                    asking.addTask { CompletedRequest(ask: ask, answer: try await answer(ask, members)) }
                 }
                 guard let asked = try await asking.next() else {
                     preconditionFailure("an unfinished run has a pending request")
@@ -122,7 +122,7 @@ struct ClusterBackup {
             }
     }
 
-    private struct Asked: Sendable {
+    private struct CompletedRequest: Sendable {
         let ask: BackupRun.Ask
         let answer: BackupRun.Answer
     }
@@ -161,7 +161,7 @@ struct ClusterBackup {
                 guard case .log(let log) = answer else { throw ClientError.malformed(member) }
                 return log
             }
-            guard let log = found else { throw NoMember(group: group) }
+            guard let log = found else { throw NoReplicaError(group: group) }
             if log.entries.isEmpty, !log.isReleased { try await Task.sleep(for: BackupRun.pause) }
             return .log(log)
         }
@@ -172,11 +172,11 @@ struct ClusterBackup {
     private func askFirst(
         _ members: BackupMembers<Endpoint>, _ group: UInt64, _ body: ClientRequestBody
     ) async throws -> ClientAnswerBody {
-        guard let member = members.first(of: group) else { throw NoMember(group: group) }
+        guard let member = members.first(of: group) else { throw NoReplicaError(group: group) }
         return try await cluster.connection(to: member).ask(body)
     }
 
-    private struct NoMember: Error, CustomStringConvertible {
+    private struct NoReplicaError: Error, CustomStringConvertible {
         let group: UInt64
         var description: String {
             "no reachable node has a replica of group \(group); see `cairn admin status`"
@@ -207,7 +207,7 @@ struct ClusterBackup {
 }
 
 extension BackupRun.Failure {
-    fileprivate var isWorthAnotherRun: Bool {
+    fileprivate var isRetryable: Bool {
         switch self {
         case .needsStates: false
         case .tooSlow, .groupsChanged, .logChanged, .damagedOnTheWay, .damagedState: true

@@ -37,7 +37,7 @@ struct GroupCommands {
     let admin: AdminCommands
 
     func run(_ job: AdminJob) async throws {
-        let look = try await ClusterLook.take(admin.cluster)
+        let look = try await ClusterStatus.take(admin.cluster)
         switch job {
         case .groupList: admin.say(look.groupTable, JSONValue(array(look.groups.map(\.json))))
         case .groupDescribe: try describe(look)
@@ -46,7 +46,7 @@ struct GroupCommands {
         }
     }
 
-    private func describe(_ look: ClusterLook) throws {
+    private func describe(_ look: ClusterStatus) throws {
         let group = try look.group(UInt64(admin.settings[Self.group]))
         var table = Table(["node", "role", "term", "commit", "applied", "last", "behind"])
         var members: [JSONValue] = []
@@ -77,7 +77,7 @@ struct GroupCommands {
         admin.say("\(head)\n\n\(table.text)", JSONValue(.object(own + [member])))
     }
 
-    private func transfer(_ look: ClusterLook) async throws {
+    private func transfer(_ look: ClusterStatus) async throws {
         let group = try look.group(UInt64(admin.settings[Self.group]))
         var target: UInt64?
         if let word = admin.settings[Self.to] { target = try await admin.cluster.node(word).node }
@@ -109,14 +109,14 @@ struct GroupCommands {
     }
 
     private func hand(
-        _ group: UInt64, from leader: UInt64, to target: UInt64?, _ look: ClusterLook
+        _ group: UInt64, from leader: UInt64, to target: UInt64?, _ look: ClusterStatus
     ) async throws {
         guard let address = look.addressForClients(of: leader) else {
             throw AdminCommands.Refused(
                 description: "node \(leader), which leads group \(group), has no known address")
         }
         _ = try await admin.cluster.ask(
-            address, .transfer(ClientTransfer(group: group, to: target)))
+            address, .transfer(ClientTransferLeadership(group: group, to: target)))
     }
 
     // MARK: Balance
@@ -124,7 +124,7 @@ struct GroupCommands {
     /// Moves leaderships from the node with the most to the node with the fewest, while that
     /// improves the balance.
     static func moves(
-        _ groups: [ClusterLook.Group], ready: [UInt64]
+        _ groups: [ClusterStatus.Group], ready: [UInt64]
     ) -> [(group: UInt64, from: UInt64, to: UInt64)] {
         var counts = Dictionary(uniqueKeysWithValues: ready.map { ($0, 0) })
         for group in groups { if let leader = group.leader { counts[leader, default: 0] += 1 } }
@@ -142,7 +142,7 @@ struct GroupCommands {
         return moves
     }
 
-    private func balance(_ look: ClusterLook) async throws {
+    private func balance(_ look: ClusterStatus) async throws {
         let ready = look.nodes.filter { $0.health == "ready" && $0.node.row.state == .active }
         let moves = Self.moves(look.groups, ready: ready.map(\.number))
         let steps = moves.map {

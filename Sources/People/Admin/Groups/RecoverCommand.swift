@@ -57,7 +57,7 @@ struct RecoverCommand {
 
     // MARK: Surviving data
 
-    private struct Picture {
+    private struct ClusterSurvey {
         var reports: [UInt64: (endpoint: Endpoint, RecoveryReports)] = [:]
         /// All nodes that any surviving node knows of.
         var nodes: [UInt64: RecoveryNode] = [:]
@@ -65,7 +65,7 @@ struct RecoverCommand {
         /// Includes members that the surviving nodes know only by number.
         var lost: NodeSet {
             let members = groups.compactMap {
-                RecoverySurvey.membership(recoveryReports(of: $0))?.members.map(\.id)
+                RecoveryAssessment.membership(recoveryReports(of: $0))?.members.map(\.id)
             }
             return NodeSet(members.joined() + nodes.keys.map { NodeID($0) })
                 .subtracting(NodeSet(reports.keys.map { NodeID($0) }))
@@ -107,11 +107,11 @@ struct RecoverCommand {
                 return .led(by: leader.node, epoch: UInt64(leader.1.membership.epoch))
             }
             if let leader = reports.lazy.compactMap(\.1.leader).first {
-                return .ledFarAway(by: leader)
+                return .ledByUnreachableNode(by: leader)
             }
-            do throws(RecoverySurveyError) {
+            do throws(RecoveryAssessmentError) {
                 return .lost(
-                    try RecoverySurvey(recoveryReports(of: group), givenUp: givenUp))
+                    try RecoveryAssessment(recoveryReports(of: group), givenUp: givenUp))
             } catch {
                 return switch error {
                 case .quorumIsLeft: .electing
@@ -125,19 +125,19 @@ struct RecoverCommand {
     private enum Health {
         case led(by: UInt64, epoch: UInt64)
         /// Members follow a leader that this command can't reach.
-        case ledFarAway(by: UInt64)
+        case ledByUnreachableNode(by: UInt64)
         /// The quorum seems to be lost, and these members haven't reported yet.
         case unheard(NodeSet)
         /// A quorum is left and will elect a leader.
         case electing
-        case lost(RecoverySurvey)
+        case lost(RecoveryAssessment)
         case hopeless(String)
     }
 
     /// Asks all nodes concurrently, each as soon as an answer names it.
-    private func look() async throws -> Picture {
-        let (picture, reasons) = await withTaskGroup(of: Answer.self) { asking in
-            var picture = Picture()
+    private func look() async throws -> ClusterSurvey {
+        let (snapshot, reasons) = await withTaskGroup(of: Answer.self) { asking in
+            var snapshot = ClusterSurvey()
             var reasons: [String] = []
             var asked: Set<Endpoint> = []
             var known = ClusterKeys.addresses(settings)
@@ -146,12 +146,12 @@ struct RecoverCommand {
                     asking.addTask { [cluster] in await Self.ask(endpoint, cluster) }
                 }
                 known = []
-                guard let answer = await asking.next() else { return (picture, reasons) }
+                guard let answer = await asking.next() else { return (snapshot, reasons) }
                 switch answer.result {
                 case .success(.recoveryReports(let reports)):
-                    picture.reports[reports.node] = (answer.endpoint, reports)
+                    snapshot.reports[reports.node] = (answer.endpoint, reports)
                     for node in reports.nodes {
-                        picture.nodes[node.node] = picture.nodes[node.node] ?? node
+                        snapshot.nodes[node.node] = snapshot.nodes[node.node] ?? node
                     }
                     known = reports.nodes.compactMap { $0.address?.endpoint }
                 case .success: break
@@ -159,12 +159,12 @@ struct RecoverCommand {
                 }
             }
         }
-        guard !picture.reports.isEmpty else {
+        guard !snapshot.reports.isEmpty else {
             throw Refused(
                 description: "no surviving node is reachable: "
                     + reasons.joined(separator: "; "))
         }
-        return picture
+        return snapshot
     }
 
     private struct Answer: Sendable {
@@ -175,7 +175,7 @@ struct RecoverCommand {
     private static func ask(_ endpoint: Endpoint, _ cluster: ClusterConnection) async -> Answer {
         do {
             let question = ClientRequestBody.recoveryReports(ClientRecoveryReports())
-            let body = try await cluster.askAlone(endpoint, question)
+            let body = try await cluster.requestWithoutQuorum(endpoint, question)
             return Answer(endpoint: endpoint, result: .success(body))
         } catch {
             return Answer(endpoint: endpoint, result: .failure(error))
@@ -189,21 +189,21 @@ struct RecoverCommand {
         // Ask twice: the first request wakes idle groups.
         _ = try await look()
         try await Task.sleep(for: Self.noticeDuration)
-        let picture = try await look()
-        let lost = picture.lost
-        let toRecover = picture.groups.filter {
-            switch picture.health(of: $0, without: lost) {
+        let snapshot = try await look()
+        let lost = snapshot.lost
+        let toRecover = snapshot.groups.filter {
+            switch snapshot.health(of: $0, without: lost) {
             case .lost, .unheard: true
             default: false
             }
         }
         guard !toRecover.isEmpty else {
-            show(picture, [], isDone: false)
-            return try await sayWhatIsGone(picture)
+            show(snapshot, [], isDone: false)
+            return try await reportUnrecoverableShards(snapshot)
         }
         guard let accepted = settings[Self.accepted] else {
-            show(picture, toRecover, isDone: false)
-            try await sayWhatIsGone(picture)
+            show(snapshot, toRecover, isDone: false)
+            try await reportUnrecoverableShards(snapshot)
             Terminal.exit(.failed)
         }
         guard Set(accepted) == Set(names(of: lost)) else {
@@ -213,9 +213,9 @@ struct RecoverCommand {
                     + "or start them")
         }
         Terminal.say("Recovering groups \(toRecover).\n")
-        let after = try await recover(toRecover, without: lost, asOf: picture)
+        let after = try await recover(toRecover, without: lost, asOf: snapshot)
         // Don't drain a node that was only slow.
-        for node in lost.intersection(after.lost) where picture.nodes[node.rawValue] != nil {
+        for node in lost.intersection(after.lost) where snapshot.nodes[node.rawValue] != nil {
             try await drain(node.rawValue)
         }
         // A move's copy of a slot may be newer than the remains of its source shard. An earlier
@@ -224,14 +224,14 @@ struct RecoverCommand {
         let count = try await cluster.giveUp(copied)
         if count > 0 { Terminal.say("Cancelled \(count) slot moves; start them again.\n") }
         show(after, toRecover, isDone: true)
-        try await sayWhatIsGone(after)
+        try await reportUnrecoverableShards(after)
     }
 
     /// Reports shards that can't be recovered because no surviving node has their data.
-    private func sayWhatIsGone(_ picture: Picture) async throws {
-        let (source, _) = try await cluster.orAlone()
+    private func reportUnrecoverableShards(_ snapshot: ClusterSurvey) async throws {
+        let (source, _) = try await cluster.withLocalFallback()
         let gone = try await source.shards().filter {
-            $0.row.state != .starting && picture.isGone($0.shard)
+            $0.row.state != .starting && snapshot.isGone($0.shard)
         }
         for item in gone {
             Terminal.say(
@@ -244,21 +244,21 @@ struct RecoverCommand {
     /// Retries until each group has a leader in a new epoch, because a member may have been busy.
     /// Returns the last observed state.
     private func recover(
-        _ groups: [UInt64], without lost: NodeSet, asOf first: Picture
-    ) async throws -> Picture {
-        var picture = first
+        _ groups: [UInt64], without lost: NodeSet, asOf first: ClusterSurvey
+    ) async throws -> ClusterSurvey {
+        var snapshot = first
         var obstacles: [String] = []
         for _ in 0..<Self.attemptCountMax {
             obstacles = []
             for group in groups {
-                guard let obstacle = try await recover(group, without: lost, asOf: picture) else {
+                guard let obstacle = try await recover(group, without: lost, asOf: snapshot) else {
                     continue
                 }
                 obstacles.append("group \(group) is not recovered: \(obstacle)")
             }
-            if obstacles.isEmpty { return picture }
+            if obstacles.isEmpty { return snapshot }
             try await Task.sleep(for: .milliseconds(500))
-            picture = try await look()
+            snapshot = try await look()
         }
         throw Refused(description: "\(obstacles[0]); repeat the command to resume")
     }
@@ -266,25 +266,25 @@ struct RecoverCommand {
     /// Returns nil if the group has a leader, or else the reason why it has none yet. The operator
     /// has given up only `lost`, although each survey may miss other nodes.
     private func recover(
-        _ group: UInt64, without lost: NodeSet, asOf picture: Picture
+        _ group: UInt64, without lost: NodeSet, asOf snapshot: ClusterSurvey
     ) async throws -> String? {
         let unled = "no leader has been elected yet"
-        switch picture.health(of: group, without: lost) {
+        switch snapshot.health(of: group, without: lost) {
         case .led, .electing: return nil
-        case .ledFarAway(let leader): return "node \(leader) leads it, and can't be reached"
+        case .ledByUnreachableNode(let leader): return "node \(leader) leads it, and can't be reached"
         case .unheard(let members):
             return "nodes \(list(members)) have not reported their state, and are not listed as "
                 + "lost; start them, or stop them and list them too"
         case .hopeless(let why): throw Refused(description: "group \(group): \(why)")
         case .lost(let survey):
-            guard let home = picture.reports[survey.leader.rawValue]?.endpoint else { return unled }
+            guard let home = snapshot.reports[survey.leader.rawValue]?.endpoint else { return unled }
             let voters = survey.plan.voters.map { member in
                 RecoveryVoter(
                     node: member.id.rawValue, incarnation: member.incarnation?.rawValue ?? 0)
             }
             let recover = ClientRecover(
                 group: group, epoch: UInt32(survey.plan.epoch), voters: voters)
-            do { _ = try await cluster.askAlone(home, .recover(recover)) } catch {
+            do { _ = try await cluster.requestWithoutQuorum(home, .recover(recover)) } catch {
                 return "\(error)"
             }
             return unled
@@ -301,15 +301,15 @@ struct RecoverCommand {
 
     // MARK: Output
 
-    private func show(_ picture: Picture, _ recovered: [UInt64], isDone: Bool) {
+    private func show(_ snapshot: ClusterSurvey, _ recovered: [UInt64], isDone: Bool) {
         var table = Table(["group", "state", "survivors", "voters", "possible data loss"])
         var items: [JSONValue] = []
-        for group in picture.groups {
-            let reports = picture.reports(of: group)
+        for group in snapshot.groups {
+            let reports = snapshot.reports(of: group)
             let voters =
                 reports.max { $0.1.membership.epoch < $1.1.membership.epoch }?.1
                 .membership.members.filter(\.isVoter).map { "\($0.id)" } ?? []
-            let (state, risk) = text(picture.health(of: group, without: picture.lost))
+            let (state, risk) = text(snapshot.health(of: group, without: snapshot.lost))
             let left = reports.map { "\($0.node)" }
             table.add([
                 "\(group)", state, left.joined(separator: " "), voters.joined(separator: " "), risk,
@@ -322,29 +322,29 @@ struct RecoverCommand {
                     ("risk", .string(risk)),
                 ]))
         }
-        let lost = list(picture.lost)
+        let lost = list(snapshot.lost)
         var lines = [table.text, ""]
         if isDone {
             lines.append(
-                (picture.lost.isEmpty
+                (snapshot.lost.isEmpty
                     ? "The groups are recovered. "
                     : "The groups are recovered without nodes \(lost). ")
                     + "Add nodes now (`cairn token create`): with fewer than three, the cluster "
                     + "can't tolerate another failure.")
         } else if recovered.isEmpty {
             lines.append(
-                picture.groups.contains(where: picture.isGone)
+                snapshot.groups.contains(where: snapshot.isGone)
                     ? "There is no group that can be recovered."
                     : "No group has lost its quorum; there is nothing to recover.")
-            if !picture.leaderless.isEmpty {
+            if !snapshot.leaderless.isEmpty {
                 lines.append(
-                    "If groups \(picture.leaderless) stay without a leader, their nodes can't "
+                    "If groups \(snapshot.leaderless) stay without a leader, their nodes can't "
                         + "reach each other. If most addresses have changed, start all nodes "
                         + "with `cairn server --peers`.")
             }
         } else {
             lines.append(
-                picture.lost.isEmpty
+                snapshot.lost.isEmpty
                     ? "Nothing was changed. All nodes are reachable, but too few have intact logs "
                         + "for a quorum. To continue with the readable data:"
                     : "Nothing was changed. Nodes \(lost) are unreachable. To avoid data loss, "
@@ -352,13 +352,13 @@ struct RecoverCommand {
                         + "nodes with `cairn server --peers`. If they are permanently lost:"
             )
             lines.append("")
-            let door = picture.reports.sorted { $0.key < $1.key }.first?.value.endpoint
-            let address = door.map { " --address \($0)" } ?? ""
+            let seedAddress = snapshot.reports.sorted { $0.key < $1.key }.first?.value.endpoint
+            let address = seedAddress.map { " --address \($0)" } ?? ""
             lines.append("    cairn admin recover-quorum\(address) --accept-loss-of \(lost)")
         }
         let json = object([
             ("groups", array(items)),
-            ("lost", array(picture.lost.map { JSONValue(number($0.rawValue)) })),
+            ("lost", array(snapshot.lost.map { JSONValue(number($0.rawValue)) })),
             ("recovered", array(isDone ? recovered.map { JSONValue(number($0)) } : [])),
             ("done", .boolean(isDone)),
         ])
@@ -378,7 +378,7 @@ struct RecoverCommand {
         switch health {
         case .led(let node, let epoch):
             ("healthy", epoch > 0 ? "led by node \(node), in epoch \(epoch)" : "")
-        case .ledFarAway(let node):
+        case .ledByUnreachableNode(let node):
             ("led", "led by node \(node), which can't be reached from here")
         case .unheard(let members):
             (

@@ -115,7 +115,7 @@ struct ShardCommands {
 
     private func add() async throws {
         var loads: [UInt64: Int] = [:]
-        let nodes = try await ClusterLook.take(admin.cluster).nodes.filter {
+        let nodes = try await ClusterStatus.take(admin.cluster).nodes.filter {
             $0.node.row.state == .active && $0.node.row.roles.metadata
         }
         // A shard would never start on a node that is down. If no node answers, they are merely
@@ -225,7 +225,7 @@ struct ShardCommands {
         }
     }
 
-    private func serving(_ to: UInt64) async throws -> [ShardItem] {
+    private func serving(_ to: UInt64) async throws -> [ShardInfo] {
         let shards = try await admin.cluster.shards()
         guard let target = shards.first(where: { $0.shard == to }) else {
             throw ControlError(code: .noShard, subject: to)
@@ -254,7 +254,7 @@ struct ShardCommands {
         guard bounds.count == parts.count, 1...2 ~= bounds.count, bounds[0] <= bounds.last ?? 0,
             bounds.last ?? 0 < UInt32(ControlLimits.slotCount)
         else {
-            throw WrongUsage(
+            throw UsageError(
                 description: "\(text): must be a slot, 0 to \(ControlLimits.slotCount - 1), or a "
                     + "range of them, such as 0-1023")
         }

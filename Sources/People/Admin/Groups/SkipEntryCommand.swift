@@ -46,7 +46,7 @@ struct SkipEntryCommand {
     private var name: String { "entry \(index) of group \(groupNumber)" }
 
     func run() async throws {
-        let look = try await ClusterLook.take(admin.cluster)
+        let look = try await ClusterStatus.take(admin.cluster)
         let group = try look.group(groupNumber)
         var nodes = look.nodes
         let halted = try check(nodes, group)
@@ -61,7 +61,7 @@ struct SkipEntryCommand {
             if let failure = await propose(at: nodes) { reason = failure }
             try await Task.sleep(for: Self.pause)
             for place in nodes.indices where halted.contains(NodeID(nodes[place].number)) {
-                nodes[place] = await ClusterLook.look(at: nodes[place].node, look.source)
+                nodes[place] = await ClusterStatus.look(at: nodes[place].node, look.source)
             }
             let replicas = nodes.filter { halted.contains(NodeID($0.number)) }.compactMap(replica)
             if !replicas.isEmpty, replicas.allSatisfy({ $0.applied >= index }) {
@@ -79,19 +79,19 @@ struct SkipEntryCommand {
                 + "status`, and repeat this command if it still names the entry")
     }
 
-    private func replica(on node: ClusterLook.Node) -> NodeGroupStatus? {
+    private func replica(on node: ClusterStatus.Node) -> NodeGroupStatus? {
         node.status?.groups.first { $0.group == groupNumber }
     }
 
     /// Asks the leader, if it is still halted. Returns the reason for a failure.
-    private func propose(at nodes: [ClusterLook.Node]) async -> String? {
+    private func propose(at nodes: [ClusterStatus.Node]) async -> String? {
         for node in nodes {
             guard let replica = replica(on: node), replica.role == .leader,
                 replica.haltedAt == index, let address = node.node.row.addressForClients
             else { continue }
             do {
                 let request = ClientSkipEntry(group: groupNumber, index: index)
-                _ = try await admin.cluster.askAlone(address, .skipEntry(request))
+                _ = try await admin.cluster.requestWithoutQuorum(address, .skipEntry(request))
                 return "node \(node.number) has proposed it"
             } catch {
                 return "\(error)"
@@ -101,8 +101,8 @@ struct SkipEntryCommand {
     }
 
     /// Returns the halted members if the entry may be skipped.
-    private func check(_ nodes: [ClusterLook.Node], _ group: ClusterLook.Group) throws -> NodeSet {
-        var survey = SkipSurvey(of: LogIndex(index))
+    private func check(_ nodes: [ClusterStatus.Node], _ group: ClusterStatus.Group) throws -> NodeSet {
+        var survey = SkipSafetyCheck(of: LogIndex(index))
         for node in nodes {
             guard let replica = replica(on: node) else { continue }
             survey.add(

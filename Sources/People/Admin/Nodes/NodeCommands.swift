@@ -104,34 +104,34 @@ struct NodeCommands {
     func run(_ job: AdminJob) async throws {
         switch job {
         case .nodeList:
-            let look = try await ClusterLook.take(cluster)
+            let look = try await ClusterStatus.take(cluster)
             admin.say(look.nodeTable, JSONValue(array(look.nodes.map(\.json))))
         case .nodeDescribe: try await describe()
         case .nodeAdd: try await add()
         case .nodeSet: try await set()
         case .nodeRemove:
-            let all = try await knowingAll()
+            let all = try await withAllAddresses()
             try await all.remove(try await all.present())
         case .nodeForget: try await forget()
-        case .nodeReplace: try await knowingAll().replace()
-        case .nodeDrain: try await knowingAll().drain()
+        case .nodeReplace: try await withAllAddresses().replace()
+        case .nodeDrain: try await withAllAddresses().drain()
         default: try await undrain()
         }
     }
 
     /// Adds the addresses of all nodes. The departing node may be the only one given, and will soon
     /// be cut off.
-    private func knowingAll() async throws -> NodeCommands {
+    private func withAllAddresses() async throws -> NodeCommands {
         let nodes = try await cluster.nodes().filter { $0.row.state != .removed }
         let known = try cluster.knowing(nodes.compactMap(\.row.addressForClients))
         return NodeCommands(admin: AdminCommands(settings, known))
     }
 
-    private func named() async throws -> ClusterNodeItem {
+    private func named() async throws -> ClusterNodeInfo {
         try await cluster.node(settings[Self.node])
     }
 
-    private func present() async throws -> ClusterNodeItem {
+    private func present() async throws -> ClusterNodeInfo {
         let node = try await named()
         guard node.row.state != .removed else {
             throw AdminCommands.Refused(
@@ -145,7 +145,7 @@ struct NodeCommands {
     // MARK: Inspecting
 
     private func describe() async throws {
-        let look = await ClusterLook.look(at: try await named(), cluster)
+        let look = await ClusterStatus.look(at: try await named(), cluster)
         let row = look.node.row
         guard case .object(var members) = look.json.content else { return }
         func add(_ name: String, _ content: JSONValue.Content) {
@@ -189,14 +189,14 @@ struct NodeCommands {
             name.map { "the name \($0)" }, weight.map { "the weight \($0)" },
             zone.map { $0 == Self.noZone ? "a zone of its own" : "the zone \($0)" },
         ].compactMap(\.self).joined(separator: ", ")
-        if changes.isEmpty { throw WrongUsage(description: "specify --name, --zone or --weight") }
+        if changes.isEmpty { throw UsageError(description: "specify --name, --zone or --weight") }
         var update = UpdateNode(
             node: node.node, revision: node.row.revision, name: name, addresses: [], zone: nil,
             weight: weight.map { UInt32($0) })
         let isShared = zone != nil && zone != Self.noZone
         if let zone, isShared { try await make(zone: zone) }
         if admin.isDryRun {
-            let moves = try await ChunkMoves.forecast(cluster) { members in
+            let moves = try await RebalanceForecast.forecast(cluster) { members in
                 guard let place = members.firstIndex(where: { $0.node == node.node }) else {
                     return
                 }
@@ -254,7 +254,7 @@ struct NodeCommands {
                     "drain and remove node \(old.node)",
                 ])
             }
-            let isDead = await ClusterLook.look(at: old, cluster).report == nil
+            let isDead = await ClusterStatus.look(at: old, cluster).report == nil
             try await add()
             if !settings[Terminal.json] {
                 Terminal.put(
@@ -281,7 +281,7 @@ struct NodeCommands {
     }
 
     /// Drains the node, waits until it has left all groups, and removes it.
-    private func remove(_ node: ClusterNodeItem) async throws {
+    private func remove(_ node: ClusterNodeInfo) async throws {
         let steps = try await steps(without: node, isDead: settings[Self.dead])
         if admin.isDryRun {
             return admin.plan(
@@ -291,7 +291,7 @@ struct NodeCommands {
         let state = node.row.state
         if state == .active { try await set(node, .draining) }
         if state == .active || state == .draining { try await waitUntilDrained(node.node) }
-        if !settings[Self.dead] { try await waitUntilPassedOn(node) }
+        if !settings[Self.dead] { try await waitUntilChunksMoved(node) }
         try await set(node.node, .removed)
         var text =
             "Removed node \(node.node). Stop its process, and delete its folder."
@@ -306,8 +306,8 @@ struct NodeCommands {
     }
 
     /// Describes the chunk moves for a dry run.
-    private func moves(without node: ClusterNodeItem) async throws -> [String] {
-        let forecast = try await ChunkMoves.forecast(cluster) { members in
+    private func moves(without node: ClusterNodeInfo) async throws -> [String] {
+        let forecast = try await RebalanceForecast.forecast(cluster) { members in
             members.removeAll { $0.node == node.node }
         }
         return forecast.map { [$0] } ?? []
@@ -332,7 +332,7 @@ struct NodeCommands {
         let state = JSONValue.Content.string(settings[Self.detach] ? "draining" : "drained")
         if !settings[Self.detach] {
             try await waitUntilDrained(node.node)
-            try await waitUntilPassedOn(node)
+            try await waitUntilChunksMoved(node)
         }
         admin.say(
             settings[Self.detach]
@@ -354,7 +354,7 @@ struct NodeCommands {
     }
 
     /// Fails if the node was changed since it was read.
-    private func set(_ node: ClusterNodeItem, _ state: NodeState) async throws {
+    private func set(_ node: ClusterNodeInfo, _ state: NodeState) async throws {
         try await cluster.control(
             .setNodeState(
                 SetNodeState(
@@ -368,8 +368,8 @@ struct NodeCommands {
 
     /// Describes how the node's groups change when it leaves. Throws if a group would lose its
     /// quorum.
-    private func steps(without node: ClusterNodeItem, isDead: Bool) async throws -> [String] {
-        let look = try await ClusterLook.take(cluster)
+    private func steps(without node: ClusterNodeInfo, isDead: Bool) async throws -> [String] {
+        let look = try await ClusterStatus.take(cluster)
         let others = look.nodes.filter { $0.number != node.node && $0.node.row.state == .active }
         guard !others.isEmpty else {
             throw AdminCommands.Refused(
@@ -405,7 +405,7 @@ struct NodeCommands {
     private func waitUntilDrained(_ node: UInt64) async throws {
         var copiedCount: UInt64?
         while try await !isDrainedWithinMinute(node) {
-            let storage = try await ClusterLook.take(cluster).storage
+            let storage = try await ClusterStatus.take(cluster).storage
             guard let progress = storage.progressText, storage.copiedCount != copiedCount else {
                 // The last chunk may have been copied a moment ago.
                 if try await isDrainedWithinMinute(node) { return }
@@ -424,7 +424,7 @@ struct NodeCommands {
             let state = try await cluster.node("\(node)").row.state
             if state == .drained || state == .removed {
                 // The group of `cairn kv` is in no table, so ask the nodes for its members.
-                let look = try await ClusterLook.take(cluster)
+                let look = try await ClusterStatus.take(cluster)
                 if look.groups.allSatisfy({ !$0.voters.contains(node) }) { return true }
                 try await Task.sleep(for: .milliseconds(200))
                 continue
@@ -441,10 +441,10 @@ struct NodeCommands {
 
     /// Waits until other nodes have the node's chunks, which may take hours. Removing it earlier
     /// would lose replicas, and removing the next node might lose the last.
-    private func waitUntilPassedOn(_ node: ClusterNodeItem) async throws {
+    private func waitUntilChunksMoved(_ node: ClusterNodeInfo) async throws {
         var least = UInt64.max
         var quietSeconds = 0
-        while let storage = await ClusterLook.look(at: node, cluster).report?.storage,
+        while let storage = await ClusterStatus.look(at: node, cluster).report?.storage,
             storage.chunkCount > 0
         {
             if least == .max {

@@ -81,15 +81,15 @@ struct TokenCommands {
             expires: now + UInt64(lifetime.nanoseconds), notes: notes)
         // Do this first: a failure after creating the token would leave a token that nobody has
         // seen.
-        let door = try await door()
+        let seedAddress = try await seedAddress()
         let step =
             "create a token that lets \(useCount) nodes join until \(date(create.expires))"
         guard let answer = try await admin.change(.createToken(create), step) else { return }
         let token = AccessToken(.join, authority: cluster.authority, secret: secret).text
-        var command = "cairn server --data FOLDER --join \(door) --token \(token)"
+        var command = "cairn server --data FOLDER --join \(seedAddress) --token \(token)"
         if given != .all { command += " --roles " + given.text }
         command +=
-            door.isLoopback
+            seedAddress.isLoopback
             ? " --client-listen 127.0.0.1:PORT --node-listen 127.0.0.1:PORT "
                 + "--native-listen 127.0.0.1:PORT"
             : " --node-listen ADDRESS:7401 --native-listen ADDRESS:7402"
@@ -99,7 +99,7 @@ struct TokenCommands {
 
                 \(token)
 
-            \(door.isLoopback ? Self.onThisMachine : Self.onAnother)
+            \(seedAddress.isLoopback ? Self.onThisMachine : Self.onAnother)
 
                 \(command)
             """,
@@ -117,7 +117,7 @@ struct TokenCommands {
 
     /// The address where a joining node finds the cluster. The answering node comes first, unless
     /// only this machine can reach it.
-    private func door() async throws -> Endpoint {
+    private func seedAddress() async throws -> Endpoint {
         let nodes = try await cluster.nodes().filter {
             $0.row.state == .active && $0.row.roles.metadata
         }
@@ -136,7 +136,7 @@ struct TokenCommands {
                 .tokens(TokensQuery(after: 0, countMax: 1000)))
         else { return }
         let now = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
-        let state = { (token: TokenItem) in
+        let state = { (token: JoinTokenInfo) in
             token.isRevoked
                 ? "revoked"
                 : token.useCountLeft == 0 ? "used" : token.expires <= now ? "expired" : "valid"

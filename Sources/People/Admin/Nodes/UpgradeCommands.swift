@@ -34,7 +34,7 @@ struct UpgradeCommands {
     }
 
     private func status() async throws {
-        let upgrade = try await Upgrade.look(admin.cluster)
+        let upgrade = try await UpgradeStatus.look(admin.cluster)
         var table = Table(["node", "name", "versions"])
         var nodes: [JSONValue] = []
         for item in upgrade.nodes {
@@ -51,13 +51,13 @@ struct UpgradeCommands {
             object([
                 ("formatVersion", number(upgrade.version)),
                 ("agreed", upgrade.agreed.map { number($0) } ?? .null),
-                ("manual", .boolean(upgrade.isByHand)), ("message", .string(upgrade.sentence)),
+                ("manual", .boolean(upgrade.isManual)), ("message", .string(upgrade.sentence)),
                 ("nodes", array(nodes)),
             ]))
     }
 
     private func finish() async throws {
-        let upgrade = try await Upgrade.look(admin.cluster)
+        let upgrade = try await UpgradeStatus.look(admin.cluster)
         guard let agreed = upgrade.agreed, agreed > upgrade.version else {
             throw AdminCommands.Refused(description: upgrade.sentence)
         }
@@ -73,21 +73,21 @@ struct UpgradeCommands {
 }
 
 /// The progress of a cluster's upgrade to a newer release.
-struct Upgrade {
+struct UpgradeStatus {
     let cluster: ClusterAnswer
     /// All nodes except removed ones.
-    let nodes: [ClusterNodeItem]
-    let isByHand: Bool
+    let nodes: [ClusterNodeInfo]
+    let isManual: Bool
 
-    static func look(_ connection: ClusterConnection) async throws -> Upgrade {
+    static func look(_ connection: ClusterConnection) async throws -> UpgradeStatus {
         guard case .cluster(let cluster) = try await connection.control(.cluster(ClusterQuery())),
             case .settings(let settings) = try await connection.control(.settings(SettingsQuery()))
         else { throw ControlError(code: .noCluster) }
-        let byHand = settings.settings.first { $0.name == Setting.upgradesByHand.name }
-        return Upgrade(
+        let byHand = settings.settings.first { $0.name == Setting.manualUpgrades.name }
+        return UpgradeStatus(
             cluster: cluster,
             nodes: try await connection.nodes().filter { $0.row.state != .removed },
-            isByHand: byHand?.value.flag ?? false)
+            isManual: byHand?.value.flag ?? false)
     }
 
     var version: UInt32 { cluster.cluster.formatVersion }
@@ -96,7 +96,7 @@ struct Upgrade {
     var agreed: UInt32? { FormatVersions.agreed(by: nodes.map { FormatVersions($0.row) }) }
 
     /// Names the nodes that don't support `version`.
-    static func laggards(_ nodes: [ClusterNodeItem], behind version: UInt32) -> String {
+    static func laggards(_ nodes: [ClusterNodeInfo], behind version: UInt32) -> String {
         nodes.filter { $0.row.versionMax < version }
             .map { "node \($0.node) (\($0.row.name))" }.joined(separator: ", ")
     }
@@ -104,7 +104,7 @@ struct Upgrade {
     var sentence: String {
         let newest = nodes.map(\.row.versionMax).max() ?? version
         if let agreed, agreed > version {
-            return isByHand
+            return isManual
                 ? "The cluster is at format version \(version), and all nodes support \(agreed): "
                     + "`cairn admin upgrade finish` enables it."
                 : "The cluster is at format version \(version), and is about to move to \(agreed)."

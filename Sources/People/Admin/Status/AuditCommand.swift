@@ -66,7 +66,7 @@ extension AuditRow {
     }
 }
 
-extension AuditItem {
+extension AuditRowInfo {
     var json: JSONValue {
         object([
             ("change", number(sequence)), ("time", .string(date(row.time))),

@@ -30,7 +30,7 @@ struct DoctorCommand {
     let admin: AdminCommands
 
     func run() async throws {
-        let look = try await ClusterLook.takeWithEvidence(admin.cluster, withMetrics: true)
+        let look = try await ClusterStatus.takeAfterReplicaCheck(admin.cluster, withMetrics: true)
         let report = try await report(look)
         if let path = admin.settings[Self.to] {
             try SmallFile.write(report.indentedText + "\n", to: path)
@@ -41,7 +41,7 @@ struct DoctorCommand {
         admin.say(lines.joined(separator: "\n"), report)
     }
 
-    private func report(_ look: ClusterLook) async throws -> JSONValue {
+    private func report(_ look: ClusterStatus) async throws -> JSONValue {
         let now = SystemClock.shared.wallTime().nanosecondsSince1970
         var members: [(String, JSONValue.Content)] = [
             ("version", .string(version)), ("generated", .string(date(UInt64(clamping: now)))),
@@ -87,7 +87,7 @@ struct DoctorCommand {
     }
 }
 
-extension SettingItem {
+extension SettingInfo {
     fileprivate var shown: String {
         value.number.map { "\($0)" } ?? value.flag.map { "\($0)" } ?? value.text ?? ""
     }

@@ -25,22 +25,22 @@ struct StatusCommands {
     let admin: AdminCommands
 
     func status() async throws {
-        let look = try await ClusterLook.takeWithEvidence(admin.cluster)
+        let look = try await ClusterStatus.takeAfterReplicaCheck(admin.cluster)
         admin.say(look.text, look.json)
         if !look.isWell { Terminal.exit(.failed) }
     }
 
     func watch() async throws {
         let (every, count) = (admin.settings[Self.every], admin.settings[Self.count])
-        var before: (look: ClusterLook, at: Instant)?
+        var before: (look: ClusterStatus, at: Instant)?
         var number = 0
         var cluster = admin.cluster
         while true {
             do {
                 let look =
                     number == 0
-                    ? try await ClusterLook.takeWithEvidence(cluster)
-                    : try await ClusterLook.take(cluster)
+                    ? try await ClusterStatus.takeAfterReplicaCheck(cluster)
+                    : try await ClusterStatus.take(cluster)
                 // Learn other addresses, since the given node may be the next to fail.
                 cluster = try cluster.knowing(look.addressesForClients)
                 let now = SystemClock.shared.now()
@@ -57,7 +57,7 @@ struct StatusCommands {
     }
 
     private func rates(
-        from before: ClusterLook, to after: ClusterLook, in time: Duration
+        from before: ClusterStatus, to after: ClusterStatus, in time: Duration
     ) -> [UInt64: UInt64] {
         var rates: [UInt64: UInt64] = [:]
         let milliseconds = UInt64(max(1, time.nanoseconds / 1_000_000))
@@ -71,7 +71,7 @@ struct StatusCommands {
         return rates
     }
 
-    private func show(_ look: ClusterLook, rates: [UInt64: UInt64]?) {
+    private func show(_ look: ClusterStatus, rates: [UInt64: UInt64]?) {
         if admin.settings[Terminal.json] { return Terminal.put(look.json.text + "\n") }
         var text = look.text
         if let rates, !rates.isEmpty {

@@ -80,8 +80,8 @@ struct StorageCommands {
         if job == .chunkLocate { return try await locate() }
         let look =
             job == .storageStatus
-            ? try await ClusterLook.takeWithEvidence(admin.cluster)
-            : try await ClusterLook.take(admin.cluster)
+            ? try await ClusterStatus.takeAfterReplicaCheck(admin.cluster)
+            : try await ClusterStatus.take(admin.cluster)
         let nodes = look.nodes.filter { $0.node.row.roles.storage }
         if job == .storageList { return list(nodes) }
         if job == .storageGarbage { return showGarbage(nodes) }
@@ -97,7 +97,7 @@ struct StorageCommands {
                 let moves =
                     silent.isEmpty
                     ? nil
-                    : try await ChunkMoves.forecast(admin.cluster) { members in
+                    : try await RebalanceForecast.forecast(admin.cluster) { members in
                         members.removeAll { silent.contains($0.node) }
                     }
                 return admin.plan(
@@ -117,7 +117,7 @@ struct StorageCommands {
         var told: String?
         while true {
             let isPlaced = try await isPlaced()
-            let summary = try await ClusterLook.take(admin.cluster).storage
+            let summary = try await ClusterStatus.take(admin.cluster).storage
             if summary.needsOperator || isPlaced && summary.isWell && summary.checked > began {
                 return summary
             }
@@ -139,7 +139,7 @@ struct StorageCommands {
         return placement.next == nil && (wanted.isEmpty || placement.current?.members == wanted)
     }
 
-    private func setWeight(_ weight: UInt32, _ nodes: [ClusterLook.Node]) async throws {
+    private func setWeight(_ weight: UInt32, _ nodes: [ClusterStatus.Node]) async throws {
         let node = try await admin.cluster.node(admin.settings[AdminCommands.node])
         let otherCount = nodes.count {
             $0.number != node.node && $0.node.row.state == .active && $0.node.row.weight > 0
@@ -152,7 +152,7 @@ struct StorageCommands {
                     + "--weight 0`"
             )
         }
-        let moves = try await ChunkMoves.forecast(admin.cluster) { members in
+        let moves = try await RebalanceForecast.forecast(admin.cluster) { members in
             members.removeAll { $0.node == node.node }
             guard weight > 0 else { return }
             members.append(
@@ -168,7 +168,7 @@ struct StorageCommands {
             object([("node", number(node.node)), ("done", .boolean(true))]))
     }
 
-    private func list(_ nodes: [ClusterLook.Node]) {
+    private func list(_ nodes: [ClusterStatus.Node]) {
         var table = Table([
             "node", "zone", "weight", "chunks", "bytes", "free", "repaired", "scrubbed", "damaged",
             "deleted",
@@ -195,7 +195,7 @@ struct StorageCommands {
         admin.say(table.text, JSONValue(array(items)))
     }
 
-    private func showGarbage(_ nodes: [ClusterLook.Node]) {
+    private func showGarbage(_ nodes: [ClusterStatus.Node]) {
         var table = Table(["node", "pending deletion", "deleted, retained", "retained bytes"])
         var items: [JSONValue] = []
         for node in nodes {
@@ -214,7 +214,7 @@ struct StorageCommands {
         admin.say(table.text + "\n\n" + rules, JSONValue(array(items)))
     }
 
-    private func verify(_ nodes: [ClusterLook.Node]) async throws {
+    private func verify(_ nodes: [ClusterStatus.Node]) async throws {
         let word = admin.settings[Self.node]
         var chosen = nodes
         if !word.isEmpty {
@@ -222,13 +222,13 @@ struct StorageCommands {
             chosen = nodes.filter { $0.number == named.node }
         }
         if admin.isDryRun {
-            let rate = try await ChunkMoves.repairRates(admin.cluster).busy
+            let rate = try await RebalanceForecast.repairRates(admin.cluster).busy
             return admin.plan(
                 chosen.map { node in
                     let byteCount = node.report?.storage?.byteCount ?? 0
                     return
                         "scrub \(shortByteCount(byteCount)) on node \(node.number) at full disk "
-                        + "speed, or in \(roughTime(Double(byteCount) / rate)) under user load"
+                        + "speed, or in \(approximateDuration(Double(byteCount) / rate)) under user load"
                 })
         }
         var damagedCount: UInt64 = 0
@@ -251,11 +251,11 @@ struct StorageCommands {
 
     /// Returns the node's reports from before and after it has read all chunks.
     private func verify(
-        _ node: ClusterNodeItem
+        _ node: ClusterNodeInfo
     ) async throws -> (before: StorageReport, after: StorageReport) {
         func report(attemptCount: Int) async throws -> StorageReport {
             for _ in 0..<attemptCount {
-                if let found = await ClusterLook.look(at: node, admin.cluster).report?.storage {
+                if let found = await ClusterStatus.look(at: node, admin.cluster).report?.storage {
                     return found
                 }
                 try await Task.sleep(for: .seconds(1))
@@ -265,7 +265,7 @@ struct StorageCommands {
         }
         let before = try await report(attemptCount: 5)
         if let address = node.row.addressForClients {
-            _ = try await admin.cluster.ask(address, .verifyChunks(ClientVerifyChunks()))
+            _ = try await admin.cluster.ask(address, .verifyChunks(ClientScrubChunks()))
         }
         Terminal.say("node \(node.node) is scrubbing \(shortByteCount(before.byteCount))\n")
         var last = before
@@ -283,7 +283,7 @@ struct StorageCommands {
 
     private func locate() async throws {
         guard let id = Digest(hex: admin.settings[Self.chunk]) else {
-            throw WrongUsage(description: "a chunk's hash must be 64 hex digits")
+            throw UsageError(description: "a chunk's hash must be 64 hex digits")
         }
         let question = ClientRequestBody.locate(ClientLocate(chunk: FixedBytes { id.bytes[$0] }))
         guard case .located(let found) = try await admin.cluster.ask(question) else {
@@ -317,7 +317,7 @@ struct StorageCommands {
     }
 }
 
-extension ChunkCopy {
+extension ChunkReplica {
     fileprivate var text: String {
         guard let state else { return "unreachable" }
         if let end = state.condemnedUntil, state.byteCount != nil {

@@ -14,7 +14,7 @@ extension StorageSummary {
         return
             "about \(missingCount) replicas (\(shortByteCount(missingCount * byteCountEach))) "
             + "remain to be copied, \(100 * most / missingCount)% of them to one node"
-            + (secondsLeft.map { "; at this rate that takes \(roughTime(Double($0)))" } ?? "")
+            + (secondsLeft.map { "; at this rate that takes \(approximateDuration(Double($0)))" } ?? "")
     }
 
     /// Nil once the count and the search have finished.
@@ -82,7 +82,7 @@ extension StorageSummary {
         if awaitedCount > 0 {
             lines.append("\(awaitedCount) partitions are being copied to their new owners")
         }
-        if isOutOfRoom {
+        if isOutOfSpace {
             lines.append(
                 "a full disk can't store its replicas; add a node, or delete files and empty the "
                     + "trash"

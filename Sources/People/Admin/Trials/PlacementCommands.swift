@@ -55,7 +55,7 @@ struct PlacementCommands {
         let before = PlacementTable(for: nodes.map(\.member), after: nil)
         let isChanged = try change(&nodes)
         let after = PlacementTable(for: nodes.map(\.member), after: before)
-        guard after.copyCount > 0 else { throw WrongUsage(description: "no node has a weight") }
+        guard after.copyCount > 0 else { throw UsageError(description: "no node has a weight") }
         let change = isChanged ? PlacementChange(from: before, to: after) : nil
         show(nodes, after, change)
     }
@@ -71,24 +71,24 @@ struct PlacementCommands {
             let words = line.prefix { $0 != "#" }.split { $0 == " " || $0 == "\t" || $0 == "\r" }
             if words.isEmpty { continue }
             guard words.count <= 3 else {
-                throw WrongUsage(
+                throw UsageError(
                     description: "\(path):\(place + 1): a line has a name, a weight and a zone")
             }
             try add(words, to: &nodes, "\(path):\(place + 1)")
         }
         guard 1...1000 ~= nodes.count else {
-            throw WrongUsage(description: "\(path) has \(nodes.count) nodes; 1 to 1000 are allowed")
+            throw UsageError(description: "\(path) has \(nodes.count) nodes; 1 to 1000 are allowed")
         }
         return nodes
     }
 
     private func add(_ words: [Substring], to nodes: inout [Node], _ place: String) throws {
         guard words.count >= 2, let weight = UInt32(words[1]) else {
-            throw WrongUsage(
+            throw UsageError(
                 description: "\(place): a node has a name and a weight, a whole number")
         }
         guard !nodes.contains(where: { $0.name == words[0] }) else {
-            throw WrongUsage(description: "\(place): there is a node \(words[0]) already")
+            throw UsageError(description: "\(place): there is a node \(words[0]) already")
         }
         let member = PlacementMember(
             node: (nodes.last?.member.node ?? 0) + 1, weight: weight,
@@ -104,7 +104,7 @@ struct PlacementCommands {
         }
         func place(of name: String, _ flag: String) throws -> Int {
             guard let place = nodes.firstIndex(where: { $0.name == name }) else {
-                throw WrongUsage(description: "\(flag) \(name): there is no such node in the file")
+                throw UsageError(description: "\(flag) \(name): there is no such node in the file")
             }
             return place
         }

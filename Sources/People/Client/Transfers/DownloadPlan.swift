@@ -48,7 +48,7 @@ extension Transfers {
     ///
     /// Sources and destination follow the rules of `planUpload`.
     package func planDownload(
-        _ sources: [String], to destination: String, asOf past: Past? = nil
+        _ sources: [String], to destination: String, asOf past: PointInTime? = nil
     ) async throws -> DownloadPlan {
         let (top, jobs) = try await run { try self.planSources(sources, to: destination, past, $0) }
         let parts = await walk(jobs) { job -> (DownloadPlan, [FolderJob]) in
@@ -70,7 +70,7 @@ extension Transfers {
     }
 
     private func planSources(
-        _ sources: [String], to destination: String, _ past: Past?, _ client: CloudClient
+        _ sources: [String], to destination: String, _ past: PointInTime?, _ client: APIClient
     ) throws -> (DownloadPlan, [FolderJob]) {
         var folder = LocalPath(root: destination)
         // An earlier download may have created this link, so only a trailing slash follows it.
@@ -135,7 +135,7 @@ extension Transfers {
     }
 
     private func planFolder(
-        _ job: FolderJob, _ past: Past?, _ client: CloudClient
+        _ job: FolderJob, _ past: PointInTime?, _ client: APIClient
     ) throws -> (DownloadPlan, [FolderJob]) {
         let folder = job.entry
         guard folder.ancestors.count < Self.depthMax,
@@ -157,7 +157,7 @@ extension Transfers {
     /// Lists a remote folder, which is the last of `ancestors`.
     private func entries(
         in folder: RemoteItem, at path: RemotePath, _ ancestors: [(id: String, name: String)],
-        _ past: Past?, _ client: CloudClient
+        _ past: PointInTime?, _ client: APIClient
     ) throws -> [RemoteEntry] {
         let folders = ancestors.dropFirst().map(\.name)
         let items = try past?.items(in: folder, client) ?? client.items(in: folder)
@@ -179,8 +179,8 @@ extension Transfers {
     }
 
     private func planEntries(
-        _ entries: [RemoteEntry], in folder: LocalPath, isMissing: Bool, _ past: Past?,
-        _ client: CloudClient
+        _ entries: [RemoteEntry], in folder: LocalPath, isMissing: Bool, _ past: PointInTime?,
+        _ client: APIClient
     ) -> (DownloadPlan, [FolderJob]) {
         let entries = withoutCollisions(
             entries, name: { $0.name }, source: { $0.source.text },

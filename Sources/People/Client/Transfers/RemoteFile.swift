@@ -43,7 +43,7 @@ struct RemoteFile: Sendable {
             let byteCount = json["size"]?.integer, (0..<1 << 50).contains(byteCount),
             let etag = json["etag"]?.string, etag.utf8.allSatisfy({ (33...126).contains($0) }),
             hex == nil || checksum != nil
-        else { throw CloudClient.Refused.malformed }
+        else { throw APIClient.Refused.malformed }
         modeText = json["mode"]?.string
         self.id = id
         self.version = version
@@ -76,7 +76,7 @@ struct RemoteFile: Sendable {
     }
 }
 
-extension CloudClient {
+extension APIClient {
     /// Passes the file's bytes to `sink`, which returns false to give up. Throws at the end if they
     /// don't match the checksum.
     package func download(_ item: RemoteItem, _ sink: @escaping ([UInt8]) -> Bool) throws {

@@ -35,9 +35,9 @@ actor RemoteFolder {
     }
 
     /// Finds the folder at `path`, which may be missing, as may the folders above it.
-    static func find(_ path: RemotePath, _ client: CloudClient) throws -> RemoteFolder {
+    static func find(_ path: RemotePath, _ client: APIClient) throws -> RemoteFolder {
         let item: RemoteItem
-        do { item = try client.item(at: path.text) } catch let refusal as CloudClient.Refused {
+        do { item = try client.item(at: path.text) } catch let refusal as APIClient.Refused {
             guard refusal.status == 404, let name = path.names.last else {
                 throw TransferError("\(path.text): \(refusal)")
             }
@@ -57,7 +57,7 @@ actor RemoteFolder {
 
     /// The items with these names. A large folder isn't listed for a few names.
     nonisolated func items(
-        named names: [String], _ client: CloudClient
+        named names: [String], _ client: APIClient
     ) throws -> [String: RemoteItem] {
         guard case .existing(let id, let childCount) = origin, !names.isEmpty,
             client.link?.isUploadOnly != true
@@ -65,7 +65,7 @@ actor RemoteFolder {
         var items: [String: RemoteItem] = [:]
         if names.count * Self.lookupCost < childCount {
             for name in names {
-                items[name] = try client.itemIfThere(at: path.appending(name).text)
+                items[name] = try client.itemIfExists(at: path.appending(name).text)
             }
         } else {
             for item in try client.items(inFolder: id) { items[item.name] = item }
@@ -95,10 +95,10 @@ actor RemoteFolder {
             }
             unusedID = id
             return id
-        } catch let refusal as CloudClient.Refused {
+        } catch let refusal as APIClient.Refused {
             // Another client may have created it since the plan was made.
             if refusal.code == "name_taken",
-                let item = try await transfers.run({ try $0.itemIfThere(at: path) }), item.isFolder
+                let item = try await transfers.run({ try $0.itemIfExists(at: path) }), item.isFolder
             {
                 return item.id
             }

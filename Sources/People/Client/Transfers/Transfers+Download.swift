@@ -59,7 +59,7 @@ extension Transfers {
 
     private static let noFolder = TransferError("its folder could not be created")
 
-    private func download(_ file: DownloadPlan.File, _ client: CloudClient) throws {
+    private func download(_ file: DownloadPlan.File, _ client: APIClient) throws {
         guard !file.isLink else { return try downloadLink(file, client) }
         let partial = try PartialFile(for: file.destination)
         // The file may be private.
@@ -86,7 +86,7 @@ extension Transfers {
         reportDownloaded(file)
     }
 
-    private func downloadLink(_ file: DownloadPlan.File, _ client: CloudClient) throws {
+    private func downloadLink(_ file: DownloadPlan.File, _ client: APIClient) throws {
         var target: [UInt8] = []
         try client.download(file.remote, from: 0) { target += $0 }
         if let checksum = file.remote.checksum, SHA256.digest(array: target) != checksum {
@@ -105,7 +105,7 @@ extension Transfers {
 
     /// Completes the partial file and returns its checksum. A damaged one is fetched once more.
     private func fetch(
-        _ remote: RemoteFile, into partial: PartialFile, _ client: CloudClient
+        _ remote: RemoteFile, into partial: PartialFile, _ client: APIClient
     ) throws -> Digest {
         try partial.resume(byteCountMax: remote.checksum == nil ? 0 : remote.byteCount)
         pool.progress.received.wrappingAdd(partial.byteCount, ordering: .relaxed)

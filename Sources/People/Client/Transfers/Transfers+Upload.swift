@@ -127,9 +127,9 @@ extension Transfers {
             if file.isLink { headers.append("Content-Type: \(RemoteItem.symbolicLinkType)") }
             do {
                 let response = try client.send("PUT", path, .bytes(bytes), headers)
-                let answer = try CloudClient.value(of: response)
+                let answer = try APIClient.value(of: response)
                 return Save(status: source.status, checksum: checksum, answer: .success(answer))
-            } catch let refusal as CloudClient.Refused where refusal.status == 412 {
+            } catch let refusal as APIClient.Refused where refusal.status == 412 {
                 return Save(status: source.status, checksum: checksum, answer: .failure(refusal))
             }
         }
@@ -154,7 +154,7 @@ extension Transfers {
         do {
             let begun = try await run { try $0.ask("POST", "files/upload/init", start) }
             guard let upload = begun["upload_id"]?.string else {
-                throw CloudClient.Refused.malformed
+                throw APIClient.Refused.malformed
             }
             var missing = Set((begun["missing_chunks"]?.items ?? []).compactMap(\.string))
             let wanted = chunks.filter { missing.remove($0.hash) != nil }
@@ -167,7 +167,7 @@ extension Transfers {
                 return try client.ask("POST", "files/upload/complete", end)
             }
             return Save(status: source.status, checksum: checksum, answer: .success(answer))
-        } catch let refusal as CloudClient.Refused where refusal.status == 412 {
+        } catch let refusal as APIClient.Refused where refusal.status == 412 {
             return Save(status: source.status, checksum: checksum, answer: .failure(refusal))
         }
     }
@@ -221,7 +221,7 @@ extension Transfers {
                 _ = try client.send("PATCH", path, .bytes(body), headers)
             }
             report(.unchanged(file.source.text))
-        } catch let refusal as CloudClient.Refused where refusal.status == 412 {
+        } catch let refusal as APIClient.Refused where refusal.status == 412 {
             report(.failed(file.source.text, Self.conflict(file)))
         } catch { report(.failed(file.source.text, error)) }
     }
@@ -277,22 +277,22 @@ extension Transfers {
         do {
             let results = try await run { client in
                 // With the same key, the server doesn't save an entry again that it has saved.
-                let key = CloudClient.newIdempotencyKey()
+                let key = APIClient.newIdempotencyKey()
                 var results: [JSONValue] = []
                 for attempt in 1...Self.attemptCountMax {
                     if attempt > 1 { usleep(500_000) }
                     let response = try client.send("POST", "files/batch", .bytes(body), key: key)
-                    results = try CloudClient.value(of: response)["results"]?.items ?? []
+                    results = try APIClient.value(of: response)["results"]?.items ?? []
                     if !results.contains(where: { $0["error"]?["status"]?.integer == 503 }) {
                         break
                     }
                 }
                 return results
             }
-            guard results.count == count else { throw CloudClient.Refused.malformed }
+            guard results.count == count else { throw APIClient.Refused.malformed }
             return results.map { result in
                 guard let error = result["error"] else { return .success(result) }
-                return .failure(CloudClient.Refused(error, status: error["status"]?.integer ?? 400))
+                return .failure(APIClient.Refused(error, status: error["status"]?.integer ?? 400))
             }
         } catch { return Array(repeating: .failure(error), count: count) }
     }
@@ -309,7 +309,7 @@ extension Transfers {
             }
             await file.folder.keep()
             reportUploaded(file, save.status, isPreview: false)
-        } catch let refusal as CloudClient.Refused where refusal.status == 412 {
+        } catch let refusal as APIClient.Refused where refusal.status == 412 {
             // The concurrent save may have had the same content.
             let current = try? await run { try $0.item(at: file.destination) }
             let isSame = current?.json["checksum"]?.string == save.checksum.hex

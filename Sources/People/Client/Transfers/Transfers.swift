@@ -51,12 +51,12 @@ package final class Transfers: Sendable {
 
     /// Runs blocking work, local or remote, on a thread of the pool.
     func run<Result: Sendable>(
-        _ work: @escaping @Sendable (CloudClient) throws -> Result
+        _ work: @escaping @Sendable (APIClient) throws -> Result
     ) async throws -> Result {
         try await pool.run { client in
             if let error = self.fatalFailure.withLock({ $0 }) { throw error }
             do { return try work(client) } catch {
-                if CloudClient.affectsAllRequests(error) {
+                if APIClient.affectsAllRequests(error) {
                     self.fatalFailure.withLock { $0 = error }
                 }
                 throw error

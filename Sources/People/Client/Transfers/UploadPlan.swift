@@ -72,7 +72,7 @@ extension Transfers {
     }
 
     private func planSources(
-        _ sources: [String], to destination: String, _ client: CloudClient
+        _ sources: [String], to destination: String, _ client: APIClient
     ) throws -> (UploadPlan, [FolderPair]) {
         guard !Self.wasRepaired(destination) else {
             throw TransferError("the destination \(destination) is not valid UTF-8")
@@ -82,7 +82,7 @@ extension Transfers {
         if sources.count == 1, !path.names.isEmpty, destination.lastName != nil,
             !destination.hasTrailingSlash,
             (try? LocalPath(root: sources[0]).status())?.kind != .folder,
-            try client.itemIfThere(at: path.text)?.isFolder != true
+            try client.itemIfExists(at: path.text)?.isFolder != true
         {
             (path, newName) = (path.parent, path.names.last)
         }
@@ -141,7 +141,7 @@ extension Transfers {
         "the name is not valid UTF-8; rename it, for example with convmv")
 
     private func planFolder(
-        _ pair: FolderPair, _ client: CloudClient
+        _ pair: FolderPair, _ client: APIClient
     ) throws -> (UploadPlan, [FolderPair]) {
         let content = try entries(in: pair.local)
         var (plan, pairs) = try planEntries(content.entries, in: pair.remote, client)
@@ -189,7 +189,7 @@ extension Transfers {
     }
 
     private func planEntries(
-        _ entries: [Entry], in folder: RemoteFolder, _ client: CloudClient
+        _ entries: [Entry], in folder: RemoteFolder, _ client: APIClient
     ) throws -> (UploadPlan, [FolderPair]) {
         let entries = withoutCollisions(
             entries, name: { $0.name }, source: { $0.source.text },

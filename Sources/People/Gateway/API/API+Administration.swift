@@ -10,17 +10,17 @@ internal import World
 
 // Handlers for administrators: cluster status, accounts, groups, domains and all links.
 extension API {
-    func showCluster(_ call: Call) async throws -> Response {
+    func showCluster(_ call: APICall) async throws -> Response {
         .json(try await clusterStatus())
     }
 
-    func listAccounts(_ call: Call) async throws -> Response {
+    func listAccounts(_ call: APICall) async throws -> Response {
         let page = try await directory.accounts(
             matching: call.query("q") ?? "", after: call.count("cursor") ?? 0,
             countMax: Int(call.limit(100)), withDisabled: true)
         var items: [JSONValue] = []
-        for item in page.accounts {
-            if let found = try await logins.account(AccountQuery(account: item.account)) {
+        for info in page.accounts {
+            if let found = try await logins.account(AccountQuery(account: info.account)) {
                 items.append(try await described(found))
             }
         }
@@ -29,40 +29,40 @@ extension API {
 
     /// Queries a drive with its owner's rights. Returns nil if the account hasn't used its drive
     /// yet.
-    private func askAsOwner(
+    private func queryAsOwner(
         _ question: DriveQueryQuestion, in drive: UInt64
     ) async throws -> DriveQueryAnswerAnswer? {
         do {
-            return try await files.ask(question, in: drive, Person(ownerOf: drive))
+            return try await files.ask(question, in: drive, Requester(ownerOf: drive))
         } catch let error as DriveError where error.code == .noDrive { return nil }
     }
 
     private func described(_ found: AccountAnswer) async throws -> JSONValue {
-        let item = found.account
+        let info = found.account
         var byteCountUsed: UInt64 = 0
-        if case .driveStat(let stat) = try await askAsOwner(
+        if case .driveStat(let stat) = try await queryAsOwner(
             .driveStat(DriveStatQuery()), in: found.drive)
         {
             byteCountUsed = stat.drive.byteCountUsed
         }
         return object([
-            ("user_id", .string("\(item.account)")), ("name", .string(item.row.name)),
-            ("display_name", .string(item.row.shownName)),
-            ("email", item.row.email.map { .string($0) } ?? .null),
-            ("status", .string("\(item.row.status)")),
-            ("is_administrator", .boolean(item.row.isAdministrator)),
-            ("quota", item.row.byteCountMax.map { number($0) } ?? .null),
+            ("user_id", .string("\(info.account)")), ("name", .string(info.row.name)),
+            ("display_name", .string(info.row.newDisplayName)),
+            ("email", info.row.email.map { .string($0) } ?? .null),
+            ("status", .string("\(info.row.status)")),
+            ("is_administrator", .boolean(info.row.isAdministrator)),
+            ("quota", info.row.byteCountMax.map { number($0) } ?? .null),
             ("effective_quota", number(found.byteCountMax)), ("used", number(byteCountUsed)),
             ("group_ids", array(found.groups.map { JSONValue(.string("\($0.group)")) })),
-            ("created_at", .string(time(item.row.created))),
+            ("created_at", .string(time(info.row.created))),
         ])
     }
 
     /// Creates an account, and returns its first login link and its temporary password.
-    func addAccount(_ call: Call) async throws -> Response {
+    func addAccount(_ call: APICall) async throws -> Response {
         let fields = try await call.body()
         let name = try fields.required("name")
-        let (password, verifier) = try await logins.drawPassword()
+        let (password, verifier) = try await logins.generatePassword()
         let create = CreateAccount(
             name: name, displayName: try fields.text("display_name") ?? name,
             email: try fields.text("email"),
@@ -78,7 +78,7 @@ extension API {
     }
 
     private func firstLogin(
-        of account: UInt64, _ password: String, _ call: Call
+        of account: UInt64, _ password: String, _ call: APICall
     ) -> [(String, JSONValue.Content)] {
         [
             ("password", .string(password)),
@@ -90,7 +90,7 @@ extension API {
         ]
     }
 
-    func changeAccount(_ call: Call) async throws -> Response {
+    func changeAccount(_ call: APICall) async throws -> Response {
         let fields = try await call.body()
         let account = UInt64(call.names[2]) ?? 0
         var change = ChangeAccount()
@@ -111,7 +111,7 @@ extension API {
         var password: String?
         var request = call.requestID
         if try fields.flag("reset_password") == true {
-            let (drawn, verifier) = try await logins.drawPassword()
+            let (drawn, verifier) = try await logins.generatePassword()
             change.password = SetPassword(account: account, password: verifier)
             password = drawn
             request = try call.requestID(keeping: drawn)
@@ -134,56 +134,56 @@ extension API {
 
     // MARK: Groups and domains
 
-    func listGroups(_ call: Call) async throws -> Response {
+    func listGroups(_ call: APICall) async throws -> Response {
         .page(
-            try await directory.allGroups().map { item in
+            try await directory.allGroups().map { info in
                 object([
-                    ("group_id", .string("\(item.group)")), ("name", .string(item.row.name)),
-                    ("member_count", number(item.row.memberCount)),
+                    ("group_id", .string("\(info.group)")), ("name", .string(info.row.name)),
+                    ("member_count", number(info.row.memberCount)),
                 ])
             })
     }
 
-    func addGroup(_ call: Call) async throws -> Response {
+    func addGroup(_ call: APICall) async throws -> Response {
         let create = CreateGroup(name: try await call.body().required("name"), notes: "")
         let made = try await command(.createGroup(create), call)
         return .json(object([("group_id", .string("\(made.number ?? 0)"))]), status: 201)
     }
 
-    func removeGroup(_ call: Call) async throws -> Response {
+    func removeGroup(_ call: APICall) async throws -> Response {
         try await carryOut(.removeGroup(RemoveGroup(group: call.group)), call)
     }
 
-    func addMember(_ call: Call) async throws -> Response {
+    func addMember(_ call: APICall) async throws -> Response {
         try await carryOut(
             .addMembers(AddMembers(group: call.group, accounts: [call.member])), call)
     }
 
-    func removeMember(_ call: Call) async throws -> Response {
+    func removeMember(_ call: APICall) async throws -> Response {
         try await carryOut(
             .removeMembers(RemoveMembers(group: call.group, accounts: [call.member])), call)
     }
 
-    func listDomains(_ call: Call) async throws -> Response {
+    func listDomains(_ call: APICall) async throws -> Response {
         .page(try await directory.allDomains().map { object([("name", .string($0.name))]) })
     }
 
-    func addDomain(_ call: Call) async throws -> Response {
+    func addDomain(_ call: APICall) async throws -> Response {
         try await carryOut(.putDomain(PutDomain(name: call.names[2], notes: "")), call)
     }
 
-    func removeDomain(_ call: Call) async throws -> Response {
+    func removeDomain(_ call: APICall) async throws -> Response {
         try await carryOut(.removeDomain(RemoveDomain(name: call.names[2])), call)
     }
 
-    private func carryOut(_ body: ControlCommandBody, _ call: Call) async throws -> Response {
+    private func carryOut(_ body: ControlCommandBody, _ call: APICall) async throws -> Response {
         _ = try await command(body, call)
         return .noContent
     }
 
     /// The control group checks the administrator's rights.
     private func command(
-        _ body: ControlCommandBody, _ call: Call, keeping secret: String? = nil
+        _ body: ControlCommandBody, _ call: APICall, keeping secret: String? = nil
     ) async throws -> ControlAnswer {
         let request = try secret.flatMap { try call.requestID(keeping: $0) } ?? call.requestID
         return try await logins.command(
@@ -194,7 +194,7 @@ extension API {
 
     /// Scans the drives of all accounts. The cursor holds the last finished account and,
     /// optionally, a position in the next account's drive.
-    func listLinks(_ call: Call) async throws -> Response {
+    func listLinks(_ call: APICall) async throws -> Response {
         let cursor = try (call.query("cursor") ?? "").split(separator: "-").map { part in
             guard let number = UInt64(part) else { throw DriveError(code: .cursorInvalid) }
             return number
@@ -205,12 +205,12 @@ extension API {
         var items: [JSONValue] = []
         for account in page.accounts.map(\.account) {
             guard items.count < countMax else { return .page(items, cursor: "\(finished)") }
-            let drive = OwnDrives.drive(ofAccount: account)
+            let drive = PrincipalDrives.drive(ofAccount: account)
             let query = SharesQuery(before: before.take(), countMax: countMax)
-            if case .shares(let shared) = try await askAsOwner(.shares(query), in: drive) {
-                for node in shared.nodes {
-                    let access = AccessAnswer(owner: account, links: node.links, isCut: false)
-                    items += await shares(in: access, drive, [node.item.entry.node: node.item.name])
+            if case .shares(let shared) = try await queryAsOwner(.shares(query), in: drive) {
+                for item in shared.items {
+                    let access = AccessAnswer(owner: account, links: item.links, isCut: false)
+                    items += await shares(in: access, drive, [item.info.entry.item: item.info.name])
                 }
                 if let rest = shared.before { return .page(items, cursor: "\(finished)-\(rest)") }
             }
@@ -219,14 +219,14 @@ extension API {
         return .page(items, cursor: page.cursor.map { "\($0)" })
     }
 
-    func removeLink(_ call: Call) async throws -> Response {
+    func removeLink(_ call: APICall) async throws -> Response {
         let id = try ShareID(call.names[2], call)
         guard case .link(let token) = id.target else { throw DriveError(code: .noLink) }
-        var owner = Person(ownerOf: id.node.drive)
+        var owner = Requester(ownerOf: id.item.drive)
         // The drive's audit log records this address.
         owner.actor.address = "administrator \(call.person.account)"
         _ = try await files.change(
-            .removeLink(RemoveLink(token: token)), in: id.node.drive, owner, request: call.requestID
+            .removeLink(RemoveLink(token: token)), in: id.item.drive, owner, request: call.requestID
         )
         return .noContent
     }
@@ -234,7 +234,7 @@ extension API {
 
 /// Path parameters of `admin/groups/{group_id}/members/{user_id}`. No group or account has the
 /// number 0.
-extension Call {
+extension APICall {
     fileprivate var group: UInt64 { UInt64(names[2]) ?? 0 }
     fileprivate var member: AccountNumber { AccountNumber(account: UInt64(names[4]) ?? 0) }
 }

@@ -14,7 +14,7 @@ internal import World
 extension API {
     /// Returns the drive that a request refers to: the caller's own, or the one in `?drive=` (the
     /// first part of a file's id).
-    private func drive(_ call: Call) throws(HTTPError) -> UInt64 {
+    private func drive(_ call: APICall) throws(HTTPError) -> UInt64 {
         guard let text = try call.query("drive"), !text.isEmpty else { return call.person.drive }
         guard let drive = UInt64(text, radix: 16) else {
             throw HTTPError(status: 400, code: "bad_query", message: "\(text) is no drive")
@@ -22,12 +22,12 @@ extension API {
         return drive
     }
 
-    func listChanges(_ call: Call) async throws -> Response {
+    func listChanges(_ call: APICall) async throws -> Response {
         .json(try await changes(after: cursor(call), drive(call), call))
     }
 
     /// Answers as soon as there is a change, or after `timeout`.
-    func waitForChanges(_ call: Call) async throws -> Response {
+    func waitForChanges(_ call: APICall) async throws -> Response {
         let drive = try drive(call)
         guard let cursor = try cursor(call) else {
             return .json(try await changes(after: nil, drive, call))
@@ -44,14 +44,14 @@ extension API {
         }
         // The session may have ended meanwhile, or the account may have left a group.
         try requireService()
-        let renewed = Call(call.request, try await logins.session(of: call.request), call.names)
+        let renewed = APICall(call.request, try await logins.session(of: call.request), call.names)
         // A change wakes all clients of the drive together. The backoff spreads their next requests
         // to a hundred per second.
         let backoff = Int.random(in: 0...min(listenerCount / 100, 60))
         return .json(try await changes(after: cursor, drive, renewed, backoff: backoff))
     }
 
-    private func cursor(_ call: Call) throws -> FeedCursor? {
+    private func cursor(_ call: APICall) throws -> FeedCursor? {
         guard let text = try call.query("cursor") ?? call.query("since"), !text.isEmpty else {
             return nil
         }
@@ -59,14 +59,14 @@ extension API {
     }
 
     /// Throws if the drive refuses the cursor.
-    private func hasChanges(after cursor: FeedCursor, _ drive: UInt64, _ person: Person)
+    private func hasChanges(after cursor: FeedCursor, _ drive: UInt64, _ person: Requester)
         async throws -> Bool
     {
         let query = ChangesQuery(after: cursor.sequence, countMax: 0, timeSeen: cursor.time)
         return try await feed(query, of: drive, person).sequenceLast > cursor.sequence
     }
 
-    private func feed(_ query: ChangesQuery, of drive: UInt64, _ person: Person) async throws
+    private func feed(_ query: ChangesQuery, of drive: UInt64, _ person: Requester) async throws
         -> ChangesAnswer
     {
         guard case .changes(let page) = try await files.ask(.changes(query), in: drive, person)
@@ -76,7 +76,7 @@ extension API {
 
     /// Without a cursor, returns no changes and the current cursor.
     private func changes(
-        after cursor: FeedCursor?, _ drive: UInt64, _ call: Call, backoff: Int = 0
+        after cursor: FeedCursor?, _ drive: UInt64, _ call: APICall, backoff: Int = 0
     ) async throws -> JSONValue {
         let countMax = try call.limit(500)
         let query = cursor.map {
@@ -98,8 +98,8 @@ extension API {
         let row = change.change
         return object([
             ("type", .string(row.kind.name)),
-            ("file_id", .string(NodeID(drive: drive, number: row.node).text)),
-            ("parent_folder_id", .string(NodeID(drive: drive, number: row.parent).text)),
+            ("file_id", .string(ItemID(drive: drive, number: row.item).text)),
+            ("parent_folder_id", .string(ItemID(drive: drive, number: row.parent).text)),
             ("name", .string(row.name)), ("version", row.version.map { number($0) } ?? .null),
             ("timestamp", .string(time(row.time))), ("user_id", .string("\(row.user)")),
         ])
@@ -107,10 +107,10 @@ extension API {
 
     // MARK: For people
 
-    func listActivity(_ call: Call) async throws -> Response {
-        let id = call.names.count > 1 ? try call.node(call.names[1]) : nil
+    func listActivity(_ call: APICall) async throws -> Response {
+        let id = call.names.count > 1 ? try call.item(call.names[1]) : nil
         let query = ActivityQuery(
-            node: id?.number, before: try call.count("cursor"), countMax: try call.limit(50))
+            item: id?.number, before: try call.count("cursor"), countMax: try call.limit(50))
         let drive = id?.drive ?? call.person.drive
         guard
             case .activity(let page) = try await files.ask(.activity(query), in: drive, call.person)
@@ -121,7 +121,7 @@ extension API {
             items.append(
                 object([
                     ("type", .string(row.kind.name)),
-                    ("file_id", .string(NodeID(drive: drive, number: row.node).text)),
+                    ("file_id", .string(ItemID(drive: drive, number: row.item).text)),
                     ("name", .string(row.name)), ("time", .string(time(row.time))),
                     ("user_id", .string("\(row.user)")),
                     ("user_name", .string(await directory.name(of: row.user))),
@@ -132,7 +132,7 @@ extension API {
 
     // MARK: Devices
 
-    func registerDevice(_ call: Call) async throws -> Response {
+    func registerDevice(_ call: APICall) async throws -> Response {
         let fields = try await call.body()
         let device = try Random.bytes(count: 8).reduce(0 as UInt64) { $0 << 8 | UInt64($1) }
         let put = PutDevice(
@@ -146,7 +146,7 @@ extension API {
         return .json(object([("device_id", .string(id))]), status: 201)
     }
 
-    func listDevices(_ call: Call) async throws -> Response {
+    func listDevices(_ call: APICall) async throws -> Response {
         let answer = try await files.ask(
             .devices(DevicesQuery()), in: call.person.drive, call.person)
         guard case .devices(let found) = answer else { throw DriveError(code: .malformed) }
@@ -161,7 +161,7 @@ extension API {
         return .json(object([("items", array(items))]))
     }
 
-    func removeDevice(_ call: Call) async throws -> Response {
+    func removeDevice(_ call: APICall) async throws -> Response {
         guard let device = UInt64(call.names[1], radix: 16) else {
             throw DriveError(code: .noDevice)
         }
@@ -173,11 +173,11 @@ extension API {
 
     // MARK: Events
 
-    func openEvents(_ call: Call) async throws -> Response {
+    func openEvents(_ call: APICall) async throws -> Response {
         let drive = try drive(call)
         let seen = Mutex(try await feed(.end, of: drive, call.person).sequenceLast)
         let host = call.request.header("Host") ?? ""
-        let (token, address) = (try Logins.token(of: call.request), call.request.remote.host)
+        let (token, address) = (try Authenticator.token(of: call.request), call.request.remote.host)
         let socket = EventSocket(drive, watch) {
             try requireService()
             let person = try await logins.session(of: token, from: address).person
@@ -198,11 +198,11 @@ extension API {
 
 /// Waits for the next change of a drive.
 private enum DriveEvent {
-    /// Returns after a change of the drive, or after `time`. `hasCome` is called after subscribing,
+    /// Returns after a change of the drive, or after `time`. `hasHappened` is called after subscribing,
     /// so that no change is missed.
     nonisolated(nonsending) static func next(
         of drive: UInt64, _ watch: DriveWatch, for time: Duration,
-        unless hasCome: nonisolated(nonsending) () async -> Bool
+        unless hasHappened: nonisolated(nonsending) () async -> Bool
     ) async {
         let (events, tell) = AsyncStream.makeStream(
             of: Void.self, bufferingPolicy: .bufferingNewest(1))
@@ -211,7 +211,7 @@ private enum DriveEvent {
             try? await Task.sleep(for: time)
             tell.finish()
         }
-        if await !hasCome() {
+        if await !hasHappened() {
             for await _ in events { break }
         }
         timer.cancel()
@@ -220,25 +220,25 @@ private enum DriveEvent {
 }
 
 /// A WebSocket that sends a message whenever the drive has changed. The client fetches the changes
-/// with `sync/changes`. `mayTell` is called before each message. The socket closes if it throws, as
+/// with `sync/changes`. `checkAccess` is called before each message. The socket closes if it throws, as
 /// after a revocation.
 ///
 /// `@unchecked Sendable`: used on the socket's loop only.
 private final class EventSocket: WebSocketHandler, @unchecked Sendable {
     private let drive: UInt64
     private let watch: DriveWatch
-    private var listening: DriveWatch.Listening?
+    private var listening: DriveWatch.Subscription?
     private weak var socket: WebSocket?
-    private let mayTell: @Sendable () async throws -> Bool
+    private let checkAccess: @Sendable () async throws -> Bool
     private var sending: Task<Void, Never>?
     /// Changes during a check lead to one more message.
-    private var hasNews = false
+    private var hasPendingChange = false
 
     init(
         _ drive: UInt64, _ watch: DriveWatch,
-        mayTell: @escaping @Sendable () async throws -> Bool
+        checkAccess: @escaping @Sendable () async throws -> Bool
     ) {
-        self.mayTell = mayTell
+        self.checkAccess = checkAccess
         self.drive = drive
         self.watch = watch
     }
@@ -252,16 +252,16 @@ private final class EventSocket: WebSocketHandler, @unchecked Sendable {
     /// Called on the lane that applies commands.
     private func changed(_ loop: EventLoop) {
         loop.run { [self] in
-            hasNews = true
-            sendNews(on: loop)
+            hasPendingChange = true
+            sendChangeEvent(on: loop)
         }
     }
 
-    private func sendNews(on loop: EventLoop) {
-        guard hasNews, sending == nil, listening != nil else { return }
-        hasNews = false
+    private func sendChangeEvent(on loop: EventLoop) {
+        guard hasPendingChange, sending == nil, listening != nil else { return }
+        hasPendingChange = false
         sending = Task(executorPreference: loop) { [self] in
-            let isTold = try? await mayTell()
+            let isTold = try? await checkAccess()
             loop.run { [self] in
                 guard let socket, listening != nil else { return }
                 guard let isTold else { return socket.close(.goingAway, reason: "connect again") }
@@ -269,7 +269,7 @@ private final class EventSocket: WebSocketHandler, @unchecked Sendable {
                     return socket.abort()
                 }
                 sending = nil
-                sendNews(on: loop)
+                sendChangeEvent(on: loop)
             }
         }
     }

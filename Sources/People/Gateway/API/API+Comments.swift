@@ -6,9 +6,9 @@ internal import Schema
 
 // Comments on files and folders.
 extension API {
-    func listComments(_ call: Call) async throws -> Response {
-        let id = try call.node(call.names[1])
-        let query = CommentsQuery(node: id.number, after: try call.count("cursor"), countMax: 200)
+    func listComments(_ call: APICall) async throws -> Response {
+        let id = try call.item(call.names[1])
+        let query = CommentsQuery(item: id.number, after: try call.count("cursor"), countMax: 200)
         guard
             case .comments(let page) = try await files.ask(
                 .comments(query), in: id.drive, call.person)
@@ -30,12 +30,12 @@ extension API {
         return .page(items, cursor: cursor)
     }
 
-    func putComment(_ call: Call) async throws -> Response {
-        let id = try call.node(call.names[1])
+    func putComment(_ call: APICall) async throws -> Response {
+        let id = try call.item(call.names[1])
         let fields = try await call.body()
         let known = call.names.count > 3 ? try comment(call) : nil
         let put = PutComment(
-            node: NodeReference(number: id.number), comment: known,
+            item: ItemReference(number: id.number), comment: known,
             replyTo: try fields.text("reply_to").flatMap { UInt64($0) },
             text: try fields.required("text"))
         let result = try await files.change(
@@ -45,16 +45,16 @@ extension API {
             status: known == nil ? 201 : 200)
     }
 
-    func removeComment(_ call: Call) async throws -> Response {
-        let id = try call.node(call.names[1])
+    func removeComment(_ call: APICall) async throws -> Response {
+        let id = try call.item(call.names[1])
         let remove = RemoveComment(
-            node: NodeReference(number: id.number), comment: try comment(call))
+            item: ItemReference(number: id.number), comment: try comment(call))
         _ = try await files.change(
             .removeComment(remove), in: id.drive, call.person, request: call.requestID)
         return .noContent
     }
 
-    private func comment(_ call: Call) throws -> UInt64 {
+    private func comment(_ call: APICall) throws -> UInt64 {
         guard let number = UInt64(call.names[3]) else { throw DriveError(code: .noComment) }
         return number
     }

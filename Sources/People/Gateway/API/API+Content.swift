@@ -12,21 +12,21 @@ internal import World
 extension API {
     // MARK: Downloads
 
-    func download(_ call: Call) async throws -> Response {
-        let id = try call.node(call.names[1])
+    func download(_ call: APICall) async throws -> Response {
+        let id = try call.item(call.names[1])
         let version = try self.version(call)
         let content = try await files.content(
             of: id.number, version: version, in: id.drive, call.person)
-        let item = content.item
+        let info = content.info
         let tag = content.tag.etag
         var headers = [
             HeaderField("ETag", tag), HeaderField("Accept-Ranges", "bytes"),
-            HeaderField("Content-Type", item.entry.type ?? "application/octet-stream"),
+            HeaderField("Content-Type", info.entry.type ?? "application/octet-stream"),
             // Uploaded content must never run as a page of this server.
             HeaderField("X-Content-Type-Options", "nosniff"),
             HeaderField("Content-Security-Policy", "sandbox"),
             HeaderField(
-                "Content-Disposition", "attachment; filename*=UTF-8''\(percentEncoded(item.name))"),
+                "Content-Disposition", "attachment; filename*=UTF-8''\(percentEncoded(info.name))"),
         ]
         if let checksum = content.checksum {
             headers.append(HeaderField("Repr-Digest", checksum.reprDigest))
@@ -79,7 +79,7 @@ extension API {
     }
 
     /// Returns the requested version, or nil for the current version.
-    func version(_ call: Call) throws -> UInt64? {
+    func version(_ call: APICall) throws -> UInt64? {
         try call.query("version").map { (text) throws(DriveError) in
             guard let number = UInt64(text) else { throw DriveError(code: .noVersion) }
             return number
@@ -88,8 +88,8 @@ extension API {
 
     /// Counts a download through a link. Media players request many ranges of a file; if the link
     /// has a download limit, each request counts.
-    func countDownload(_ call: Call, _ drive: UInt64, isBegin: Bool) async throws {
-        guard call.isVisitor, call.request.method != "HEAD",
+    func countDownload(_ call: APICall, _ drive: UInt64, isBegin: Bool) async throws {
+        guard call.isGuest, call.request.method != "HEAD",
             isBegin || call.session.hasDownloadLimit
         else { return }
         _ = try await files.change(.countDownload(CountDownload()), in: drive, call.person)
@@ -98,19 +98,19 @@ extension API {
     // MARK: Uploads
 
     /// `PUT folders/ID/files/NAME` creates a file, or a new version of the file with that name.
-    func upload(_ call: Call) async throws -> Response {
-        let folder = try call.node(call.names[1])
-        let target = UploadOrder.Target.name(call.names[3], in: folder.number)
-        return try await upload(UploadOrder(drive: folder.drive, target: target), call)
+    func upload(_ call: APICall) async throws -> Response {
+        let folder = try call.item(call.names[1])
+        let target = UploadRequest.Target.name(call.names[3], in: folder.number)
+        return try await upload(UploadRequest(drive: folder.drive, target: target), call)
     }
 
     /// `PUT files/ID/content` saves a new version.
-    func replace(_ call: Call) async throws -> Response {
-        let id = try call.node(call.names[1])
-        return try await upload(UploadOrder(drive: id.drive, target: .file(id.number)), call)
+    func replace(_ call: APICall) async throws -> Response {
+        let id = try call.item(call.names[1])
+        return try await upload(UploadRequest(drive: id.drive, target: .file(id.number)), call)
     }
 
-    private func upload(_ order: UploadOrder, _ call: Call) async throws -> Response {
+    private func upload(_ order: UploadRequest, _ call: APICall) async throws -> Response {
         var order = order
         let request = call.request
         order.byteCount = request.byteCountDeclared ?? (request.hasBody ? nil : 0)
@@ -162,7 +162,7 @@ extension API {
     }
 }
 
-extension UploadOrder {
+extension UploadRequest {
     mutating func require(_ preconditions: Preconditions) {
         conditions = preconditions.conditions
         copiesOnConflict = preconditions.copiesOnConflict

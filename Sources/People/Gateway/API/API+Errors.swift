@@ -58,7 +58,7 @@ extension FilesError.Kind {
 extension DriveErrorCode {
     fileprivate var status: Int {
         switch self {
-        case .noDrive, .noNode, .noUpload, .noVersion, .noGrant, .noLink, .noComment, .noDevice:
+        case .noDrive, .noItem, .noUpload, .noVersion, .noGrant, .noLink, .noComment, .noDevice:
             404
         case .forbidden, .roleTooHigh, .accessKept, .linkExhausted: 403
         case .nameTaken, .driveExists, .cycle, .notInTrash, .versionCurrent: 409

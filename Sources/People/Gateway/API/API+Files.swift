@@ -12,29 +12,29 @@ extension API {
     // MARK: Looking
 
     /// `GET files?path=/a/b` looks up an item by its path in the caller's drive.
-    func find(_ call: Call) async throws -> Response {
+    func find(_ call: APICall) async throws -> Response {
         guard let path = try call.query("path") else {
             throw HTTPError(
                 status: 400, code: "bad_query", message: "name a file by `?path=/FOLDER/NAME`")
         }
-        let root = try call.node("root")
+        let root = try call.item("root")
         return .json(try await described(stat(path, below: root, call), root.drive, call))
     }
 
-    private func stat(_ path: String, below folder: NodeID, _ call: Call) async throws -> StatAnswer
+    private func stat(_ path: String, below folder: ItemID, _ call: APICall) async throws -> StatAnswer
     {
         let names = path.split(separator: "/").joined(separator: "/")
-        let query = StatQuery(node: folder.number, path: names.isEmpty ? nil : names)
+        let query = StatQuery(item: folder.number, path: names.isEmpty ? nil : names)
         do { return try await files.stat(query, in: folder.drive, call.person) } catch let error
-            as DriveError where error.code == .noNode
+            as DriveError where error.code == .noItem
         {
             throw HTTPError(
                 status: 404, code: error.code.name, message: "no such file or folder: /\(names)")
         }
     }
 
-    func show(_ call: Call) async throws -> Response {
-        let id = try call.node(call.names[1])
+    func show(_ call: APICall) async throws -> Response {
+        let id = try call.item(call.names[1])
         // A path can only start at a folder that the caller sees.
         var answer = try await files.stat(id.number, in: id.drive, call.person)
         if let path = try call.query("path") { answer = try await stat(path, below: id, call) }
@@ -44,12 +44,12 @@ extension API {
             return .json(value)
         }
         var folders: [JSONValue] = []
-        var next = answer.item.parent
+        var next = answer.info.parent
         // The list of ancestors ends at the first folder that the caller can't see.
-        while next != 0, let folder = try? await files.stat(next, in: id.drive, call.person).item {
+        while next != 0, let folder = try? await files.stat(next, in: id.drive, call.person).info {
             folders.append(
                 object([
-                    ("file_id", .string(NodeID(drive: id.drive, number: next).text)),
+                    ("file_id", .string(ItemID(drive: id.drive, number: next).text)),
                     ("name", .string(folder.name)),
                 ]))
             next = folder.parent
@@ -58,16 +58,16 @@ extension API {
         return .json(JSONValue(.object(members + [ancestors])))
     }
 
-    func listFolder(_ call: Call) async throws -> Response {
-        try await list(call, folder: call.node(call.names[1]))
+    func listFolder(_ call: APICall) async throws -> Response {
+        try await list(call, folder: call.item(call.names[1]))
     }
 
-    func listTrash(_ call: Call) async throws -> Response {
-        let trash = NodeID(drive: call.person.drive, number: WellKnown.trash)
+    func listTrash(_ call: APICall) async throws -> Response {
+        let trash = ItemID(drive: call.person.drive, number: WellKnownItem.trash)
         return try await list(call, folder: trash)
     }
 
-    private func list(_ call: Call, folder: NodeID) async throws -> Response {
+    private func list(_ call: APICall, folder: ItemID) async throws -> Response {
         let orders: [String: ListOrder] = [
             "name": .name, "size": .size, "time": .time, "type": .type,
         ]
@@ -100,7 +100,7 @@ extension API {
         let items = answer.items.map { found in
             let name = JSONValue(.string(names[found.entry.user] ?? ""))
             return JSONValue(
-                .object(item(found, folder.drive) + [JSONMember("modified_by_name", name)]))
+                .object(info(found, folder.drive) + [JSONMember("modified_by_name", name)]))
         }
         return .json(
             object([
@@ -112,7 +112,7 @@ extension API {
 
     /// Skips in steps of bounded length, each of which returns the cursor for the next.
     private func list(
-        _ query: ListQuery, skipping offset: Int, in drive: UInt64, _ call: Call
+        _ query: ListQuery, skipping offset: Int, in drive: UInt64, _ call: APICall
     ) async throws -> ListAnswer {
         var (query, rest) = (query, offset)
         while rest > Limits.skippedCountMax {
@@ -129,7 +129,7 @@ extension API {
         return try await files.list(query, in: drive, call.person)
     }
 
-    private func page(_ call: Call) throws -> Int {
+    private func page(_ call: APICall) throws -> Int {
         guard let text = try call.query("page") else { return 1 }
         guard let page = Int(text), (1...10_000).contains(page) else {
             throw HTTPError(
@@ -139,15 +139,15 @@ extension API {
         return page
     }
 
-    func item(_ item: Item, _ drive: UInt64) -> [JSONMember] {
-        let entry = item.entry
-        func id(_ node: UInt64) -> JSONValue.Content {
-            .string(NodeID(drive: drive, number: node).text)
+    func info(_ info: ItemInfo, _ drive: UInt64) -> [JSONMember] {
+        let entry = info.entry
+        func id(_ item: UInt64) -> JSONValue.Content {
+            .string(ItemID(drive: drive, number: item).text)
         }
         var members: [(String, JSONValue.Content)] = [
             ("type", .string(entry.kind == .folder ? "folder" : "file")),
-            ("file_id", id(entry.node)), ("name", .string(item.name)),
-            ("parent_folder_id", item.parent == 0 ? .null : id(item.parent)),
+            ("file_id", id(entry.item)), ("name", .string(info.name)),
+            ("parent_folder_id", info.parent == 0 ? .null : id(info.parent)),
             ("created_at", .string(time(entry.created))),
             ("modified_at", .string(preciseTime(entry.modified))),
             ("modified_by", .string("\(entry.user)")),
@@ -169,8 +169,8 @@ extension API {
         }
         if let blurHash = entry.blurHash { members.append(("blur_hash", .string(blurHash))) }
         if entry.hasAccess == true { members.append(("is_shared", .boolean(true))) }
-        if let path = item.path { members.append(("path", .string("/" + path))) }
-        if let mark = item.trashed {
+        if let path = info.path { members.append(("path", .string("/" + path))) }
+        if let mark = info.trashed {
             members += [
                 ("trashed_at", .string(time(mark.time))), ("trashed_from", id(mark.parent)),
             ]
@@ -179,10 +179,10 @@ extension API {
     }
 
     private func described(
-        _ answer: StatAnswer, _ drive: UInt64, _ call: Call
+        _ answer: StatAnswer, _ drive: UInt64, _ call: APICall
     ) async throws -> JSONValue {
-        var members = item(answer.item, drive)
-        let owner = OwnDrives.account(ofDrive: drive)
+        var members = info(answer.info, drive)
+        let owner = PrincipalDrives.account(ofDrive: drive)
         let details = answer.details
         for (name, value) in [
             ("description", details.description.map { .string($0) } ?? .null),
@@ -191,7 +191,7 @@ extension API {
             ("owner_name", .string(await directory.name(of: owner))),
             ("starred", .boolean(answer.isStarred)),
             ("permissions", .string("\(answer.role)")),
-            ("comment_count", number(answer.item.entry.commentCount ?? 0)),
+            ("comment_count", number(answer.info.entry.commentCount ?? 0)),
         ] as [(String, JSONValue.Content)] {
             members.append(JSONMember(name, JSONValue(value)))
         }
@@ -201,13 +201,13 @@ extension API {
     /// Describes the item as a change left it, even if it has been changed or deleted since. With a
     /// later version's ETag, the client's next save would replace bytes that it has never seen.
     private func described(
-        _ result: DriveResult, _ drive: UInt64, _ call: Call
+        _ result: DriveResult, _ drive: UInt64, _ call: APICall
     ) async throws -> JSONValue {
         guard let stat = result.stat,
             case .object(let members) = try await described(stat, drive, call).content
         else {
             // After the change, the caller can no longer see the item.
-            let id = NodeID(drive: drive, number: result.node ?? 0)
+            let id = ItemID(drive: drive, number: result.item ?? 0)
             return object([("file_id", .string(id.text)), ("name", .string(result.name ?? ""))])
         }
         return JSONValue(.object(members + Self.conflictMark(result)))
@@ -215,9 +215,9 @@ extension API {
 
     // MARK: Changing
 
-    func makeFolder(_ call: Call) async throws -> Response {
+    func makeFolder(_ call: APICall) async throws -> Response {
         let fields = try await call.body()
-        let parent = try call.node(fields.text("parent_folder_id") ?? "root")
+        let parent = try call.item(fields.text("parent_folder_id") ?? "root")
         let made = try await files.makeFolder(
             fields.required("name"), in: parent.number, parent.drive, call.person,
             modified: fields.time("modified_at"), mode: Self.mode(fields.text("mode")),
@@ -225,13 +225,13 @@ extension API {
         return try await created(made, parent.drive, call)
     }
 
-    func created(_ made: DriveResult, _ drive: UInt64, _ call: Call) async throws -> Response {
+    func created(_ made: DriveResult, _ drive: UInt64, _ call: APICall) async throws -> Response {
         if call.session.isUploadOnly {
             // Even the name would reveal whether a file of that name existed before.
             return .json(object([]), status: 201)
         }
         var headers: [HeaderField] = []
-        if let entry = made.stat?.item.entry, entry.kind == .file {
+        if let entry = made.stat?.info.entry, entry.kind == .file {
             headers.append(HeaderField("ETag", entry.tag.etag))
         }
         return .json(try await described(made, drive, call), status: 201, headers)
@@ -242,8 +242,8 @@ extension API {
     }
 
     /// Applies all requested changes atomically.
-    func change(_ call: Call) async throws -> Response {
-        let id = try call.node(call.names[1])
+    func change(_ call: APICall) async throws -> Response {
+        let id = try call.item(call.names[1])
         let fields = try await call.body()
         let answer = try await files.change(in: id.drive, call.person, request: call.requestID) {
             try await operations(changing: id, fields, call)
@@ -253,11 +253,11 @@ extension API {
     }
 
     private func operations(
-        changing id: NodeID, _ fields: Fields, _ call: Call
+        changing id: ItemID, _ fields: Fields, _ call: APICall
     ) async throws -> [DriveOperation] {
-        let node = NodeReference(number: id.number)
+        let item = ItemReference(number: id.number)
         var operations: [DriveOperation] = []
-        let parent = try fields.text("parent_folder_id").map(call.node)
+        let parent = try fields.text("parent_folder_id").map(call.item)
         if let parent, parent.drive != id.drive {
             throw HTTPError(
                 status: 400, code: "cross_drive",
@@ -265,8 +265,8 @@ extension API {
         }
         let name = try fields.text("name")
         if name != nil || parent != nil {
-            let move = MoveNode(
-                node: node, parent: parent.map { NodeReference(number: $0.number) }, name: name,
+            let move = MoveItem(
+                item: item, parent: parent.map { ItemReference(number: $0.number) }, name: name,
                 onClash: .refuse)
             operations.append(DriveOperation(action: .move(move)))
         }
@@ -277,7 +277,7 @@ extension API {
         let mode = try Self.mode(fields.text("mode"))
         if tags != nil || description != nil || modified != nil || type != nil || mode != nil {
             var set = SetDetails(
-                node: node, description: description, tags: tags ?? [], modified: modified,
+                item: item, description: description, tags: tags ?? [], modified: modified,
                 type: type, mode: mode)
             if let tags {
                 let known = try await files.stat(id.number, in: id.drive, call.person).details.tags
@@ -286,7 +286,7 @@ extension API {
             operations.append(DriveOperation(action: .setDetails(set)))
         }
         if let isStarred = try fields.flag("starred") {
-            let set = SetStar(node: node, isStarred: isStarred)
+            let set = SetStar(item: item, isStarred: isStarred)
             operations.append(DriveOperation(action: .setStar(set)))
         }
         guard !operations.isEmpty else {
@@ -300,26 +300,26 @@ extension API {
     }
 
     /// Returns the checks that `If-Match` and `If-None-Match` require.
-    func expectations(_ call: Call, _ id: NodeID) throws -> [Expectation] {
+    func expectations(_ call: APICall, _ id: ItemID) throws -> [Expectation] {
         let conditions = try Preconditions(call).conditions
         guard !conditions.isEmpty else { return [] }
-        return [Expectation(node: NodeReference(number: id.number), conditions: conditions)]
+        return [Expectation(item: ItemReference(number: id.number), conditions: conditions)]
     }
 
     /// Moves an item to the trash. Only `permanent` deletes a trashed item, so that a request
     /// repeated by mistake destroys nothing.
-    func delete(_ call: Call) async throws -> Response {
-        let id = try call.node(call.names[1])
-        let node = NodeReference(number: id.number)
-        let isForGood = try call.query("permanent") == "true"
+    func delete(_ call: APICall) async throws -> Response {
+        let id = try call.item(call.names[1])
+        let item = ItemReference(number: id.number)
+        let isPermanent = try call.query("permanent") == "true"
         _ = try await files.change(in: id.drive, call.person, request: call.requestID) {
             // A command without operations still records the key, so a retry can't undo a restore.
             var operations: [DriveOperation] = []
-            if try await files.stat(id.number, in: id.drive, call.person).item.trashed == nil {
-                operations.append(DriveOperation(action: .trash(TrashNode(node: node))))
+            if try await files.stat(id.number, in: id.drive, call.person).info.trashed == nil {
+                operations.append(DriveOperation(action: .trash(TrashItem(item: item))))
             }
-            if isForGood {
-                operations.append(DriveOperation(action: .deleteNode(DeleteNode(node: node))))
+            if isPermanent {
+                operations.append(DriveOperation(action: .deleteItem(DeleteItem(item: item))))
             }
             if !operations.isEmpty { operations[0].expectations = try expectations(call, id) }
             return operations
@@ -327,18 +327,18 @@ extension API {
         return .noContent
     }
 
-    func restore(_ call: Call) async throws -> Response {
-        let id = try call.node(call.names[1])
-        let parent = try await call.body().text("parent_folder_id").map(call.node)
-        let restore = RestoreNode(
-            node: NodeReference(number: id.number),
-            parent: parent.map { NodeReference(number: $0.number) })
+    func restore(_ call: APICall) async throws -> Response {
+        let id = try call.item(call.names[1])
+        let parent = try await call.body().text("parent_folder_id").map(call.item)
+        let restore = RestoreItem(
+            item: ItemReference(number: id.number),
+            parent: parent.map { ItemReference(number: $0.number) })
         let result = try await files.change(
             .restore(restore), in: id.drive, call.person, request: call.requestID)
         return .json(try await described(result, id.drive, call))
     }
 
-    func emptyTrash(_ call: Call) async throws -> Response {
+    func emptyTrash(_ call: APICall) async throws -> Response {
         // Each command deletes a batch. A retry gets the same counts, and so ends at the same batch.
         for batch in 0... {
             let result = try await files.change(
@@ -349,17 +349,17 @@ extension API {
         return .noContent
     }
 
-    func copy(_ call: Call) async throws -> Response {
-        let id = try call.node(call.names[1])
+    func copy(_ call: APICall) async throws -> Response {
+        let id = try call.item(call.names[1])
         let fields = try await call.body()
-        let parent = try call.node(fields.text("parent_folder_id") ?? "root")
+        let parent = try call.item(fields.text("parent_folder_id") ?? "root")
         guard parent.drive == id.drive else {
             throw HTTPError(
                 status: 400, code: "cross_drive",
                 message: "a copy stays in the same drive; download the file to take it to another")
         }
-        let copy = CopyNode(
-            node: NodeReference(number: id.number), parent: NodeReference(number: parent.number),
+        let copy = CopyItem(
+            item: ItemReference(number: id.number), parent: ItemReference(number: parent.number),
             name: try fields.text("name"), onClash: .rename)
         let made = try await files.change(
             .copy(copy), in: id.drive, call.person, request: call.requestID)
@@ -368,14 +368,14 @@ extension API {
 
     // MARK: Versions
 
-    func versions(_ call: Call) async throws -> Response {
-        let id = try call.node(call.names[1])
+    func versions(_ call: APICall) async throws -> Response {
+        let id = try call.item(call.names[1])
         let before = try call.query("cursor").flatMap { UInt64($0) }
         let answer = try await files.versions(
             of: id.number, before: before, countMax: 100, in: id.drive, call.person)
         let items = answer.versions.map { version in
             let tag = FileTag(
-                node: id.number, version: version.number, saved: version.version.created)
+                item: id.number, version: version.number, saved: version.version.created)
             return object([
                 ("version_id", .string("\(version.number)")),
                 ("modified_at", .string(time(version.version.created))),
@@ -395,10 +395,10 @@ extension API {
             ]))
     }
 
-    func restoreVersion(_ call: Call) async throws -> Response {
-        let id = try call.node(call.names[1])
+    func restoreVersion(_ call: APICall) async throws -> Response {
+        let id = try call.item(call.names[1])
         guard let version = UInt64(call.names[3]) else { throw DriveError(code: .noVersion) }
-        let restore = RestoreVersion(node: NodeReference(number: id.number), version: version)
+        let restore = RestoreVersion(item: ItemReference(number: id.number), version: version)
         let result = try await files.change(
             .restoreVersion(restore), expecting: expectations(call, id), in: id.drive, call.person,
             request: call.requestID)
@@ -406,14 +406,14 @@ extension API {
     }
 }
 
-extension Item {
+extension ItemInfo {
     /// Describes the file as a save left it. Returns nil for the results of other operations.
-    init?(written result: DriveResult, by person: Person) {
-        guard let file = result.written, let node = result.node, let name = result.name else {
+    init?(written result: DriveResult, by person: Requester) {
+        guard let file = result.written, let item = result.item, let name = result.name else {
             return nil
         }
         let entry = EntryRow(
-            node: node, kind: .file, created: file.created, modified: file.modified,
+            item: item, kind: .file, created: file.created, modified: file.modified,
             user: person.account, revision: result.revision ?? 0, byteCount: file.byteCount,
             version: result.version, type: file.type, checksum: file.checksum,
             saved: file.saved, mode: file.mode)

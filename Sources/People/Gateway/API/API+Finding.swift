@@ -8,7 +8,7 @@ internal import World
 
 // Handlers for search, starred items and recent files.
 extension API {
-    func search(_ call: Call) async throws -> Response {
+    func search(_ call: APICall) async throws -> Response {
         var query = SearchQuery(countMax: try call.limit(50))
         if let text = try call.query("q"), !text.isEmpty { query.text = text }
         if let tag = try call.query("tag"), !tag.isEmpty { query.tag = tag }
@@ -29,7 +29,7 @@ extension API {
         query.cursor = try call.cursor()
         var drive = call.person.drive
         if let folder = try call.query("folder_id") {
-            let id = try call.node(folder)
+            let id = try call.item(folder)
             (drive, query.folder) = (id.drive, id.number)
         }
         if query == SearchQuery(countMax: query.countMax, folder: query.folder) {
@@ -42,7 +42,7 @@ extension API {
         return .json(page("results", found, drive))
     }
 
-    func listStarred(_ call: Call) async throws -> Response {
+    func listStarred(_ call: APICall) async throws -> Response {
         let query = StarsQuery(countMax: try call.limit(100), cursor: try call.cursor())
         let drive = call.person.drive
         guard case .found(let found) = try await files.ask(.stars(query), in: drive, call.person)
@@ -52,17 +52,17 @@ extension API {
 
     private func page(_ name: String, _ found: SearchAnswer, _ drive: UInt64) -> JSONValue {
         object([
-            (name, array(found.items.map { JSONValue(.object(item($0, drive))) })),
+            (name, array(found.items.map { JSONValue(.object(info($0, drive))) })),
             ("total", number(found.items.count)), ("has_more", .boolean(found.cursor != nil)),
             ("cursor", found.cursor.map { .string(Base64URL.encode($0)) } ?? .null),
         ])
     }
 
     /// Lists the files that the caller saved most recently.
-    func listRecent(_ call: Call) async throws -> Response {
+    func listRecent(_ call: APICall) async throws -> Response {
         let countMax = Int(try call.limit(20))
         let drive = call.person.drive
-        var (saved, before) = ([] as [(node: UInt64, time: UInt64)], nil as UInt64?)
+        var (saved, before) = ([] as [(item: UInt64, time: UInt64)], nil as UInt64?)
         for _ in 0..<10 where saved.count < countMax {
             let query = ActivityQuery(user: call.person.account, before: before, countMax: 200)
             guard
@@ -71,27 +71,27 @@ extension API {
             else { break }
             for change in page.changes
             where [.created, .content].contains(change.change.kind)
-                && !saved.contains(where: { $0.node == change.change.node })
+                && !saved.contains(where: { $0.item == change.change.item })
             {
-                saved.append((change.change.node, change.change.time))
+                saved.append((change.change.item, change.change.time))
             }
             before = page.before
             if before == nil { break }
         }
         var items: [JSONValue] = []
-        for (node, savedTime) in saved where items.count < countMax {
-            guard let found = try? await files.stat(node, in: drive, call.person).item,
+        for (item, savedTime) in saved where items.count < countMax {
+            guard let found = try? await files.stat(item, in: drive, call.person).info,
                 found.entry.kind == .file, found.trashed == nil
             else { continue }
             let savedAt = JSONMember("saved_at", JSONValue(.string(time(savedTime))))
-            items.append(JSONValue(.object(item(found, drive) + [savedAt])))
+            items.append(JSONValue(.object(info(found, drive) + [savedAt])))
         }
         return .json(
             object([("items", array(items)), ("has_more", .boolean(false)), ("cursor", .null)]))
     }
 }
 
-extension Call {
+extension APICall {
     func limit(_ normal: UInt32) throws(HTTPError) -> UInt32 {
         guard let text = try query("limit") else { return normal }
         guard let limit = UInt32(text), (1...1_000).contains(limit) else {

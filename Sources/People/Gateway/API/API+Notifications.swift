@@ -15,14 +15,14 @@ extension API {
             gives: .json(.fields([.required("items", .list(notification))])), API.listNotifications),
         Route(
             "POST", "notifications/read", "Mark this notification and all earlier ones as read.",
-            takes: .json(.fields([.required("notification_id", .text)])), API.seeNotifications),
+            takes: .json(.fields([.required("notification_id", .text)])), API.markNotificationsRead),
         Route(
             "POST", "access-requests",
             "Ask the owner for access. The answer is the same whether or not the file exists.",
             takes: .json(.fields([.required("resource_id", .text)])), API.requestAccess),
     ]
 
-    private static let notification = Shape.fields([
+    private static let notification = JSONSchema.fields([
         .required("notification_id", .text),
         .required(
             "type", .oneOf(["shared", "commented", "conflict", "quota", "access_requested"])),
@@ -31,7 +31,7 @@ extension API {
         Field("file_id", .text), Field("name", .text),
     ])
 
-    private func listNotifications(_ call: Call) async throws -> Response {
+    private func listNotifications(_ call: APICall) async throws -> Response {
         let countMax = try call.limit(100)
         let last = try await notices(NoticesQuery(after: .max, countMax: 1), call).last
         let query = NoticesQuery(after: last - min(last, UInt64(countMax)), countMax: countMax)
@@ -43,13 +43,13 @@ extension API {
         return .json(object([("items", array(items))]))
     }
 
-    private func notices(_ query: NoticesQuery, _ call: Call) async throws -> NoticesAnswer {
+    private func notices(_ query: NoticesQuery, _ call: APICall) async throws -> NoticesAnswer {
         let answer = try await files.ask(.notices(query), in: call.person.drive, call.person)
         guard case .notices(let page) = answer else { throw DriveError(code: .malformed) }
         return page
     }
 
-    private func described(_ notice: Notice, isSeen: Bool, _ call: Call) async throws -> JSONValue {
+    private func described(_ notice: Notice, isSeen: Bool, _ call: APICall) async throws -> JSONValue {
         let row = notice.row
         let id = FeedCursor(sequence: notice.sequence, time: row.time).text(epoch: epoch)
         var members: [(String, JSONValue.Content)] = [
@@ -57,8 +57,8 @@ extension API {
             ("type", .string(row.kind == .accessRequested ? "access_requested" : "\(row.kind)")),
             ("time", .string(time(row.time))), ("is_read", .boolean(isSeen)),
         ]
-        if let node = row.node {
-            let id = NodeID(drive: row.drive ?? call.person.drive, number: node)
+        if let item = row.item {
+            let id = ItemID(drive: row.drive ?? call.person.drive, number: item)
             members += [("file_id", .string(id.text)), ("name", .string(row.name ?? ""))]
         }
         guard let user = row.user else { return object(members) }
@@ -72,7 +72,7 @@ extension API {
         return object(members)
     }
 
-    private func seeNotifications(_ call: Call) async throws -> Response {
+    private func markNotificationsRead(_ call: APICall) async throws -> Response {
         let last = try FeedCursor(await call.body().required("notification_id"), epoch: epoch)
         _ = try await files.change(
             .seeNotices(SeeNotices(last: last.sequence, time: last.time)), in: call.person.drive,
@@ -80,11 +80,11 @@ extension API {
         return .noContent
     }
 
-    private func requestAccess(_ call: Call) async throws -> Response {
-        let id = try call.node(await call.body().required("resource_id"))
+    private func requestAccess(_ call: APICall) async throws -> Response {
+        let id = try call.item(await call.body().required("resource_id"))
         do {
             _ = try await files.change(
-                .requestAccess(RequestAccess(node: id.number)), in: id.drive, call.person,
+                .requestAccess(RequestAccess(item: id.number)), in: id.drive, call.person,
                 request: call.requestID)
         } catch let error as DriveError where error.code == .noDrive {}
         return .noContent

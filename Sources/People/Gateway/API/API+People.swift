@@ -8,13 +8,13 @@ internal import World
 
 // Handlers for login, logout and the caller's account.
 extension API {
-    func logIn(_ call: Call) async throws -> Response {
+    func logIn(_ call: APICall) async throws -> Response {
         let fields = try await call.body()
         let isBrowser = try fields.flag("cookie") ?? false
-        if isBrowser { try SessionCookie.requireOwnPage(call.request) }
+        if isBrowser { try SessionCookie.requireSameOrigin(call.request) }
         let login = try await logins.logIn(
             fields.required("name"), fields.required("password"), code: fields.text("code"),
-            newPassword: fields.text("new_password"), shownName: fields.text("display_name"),
+            newPassword: fields.text("new_password"), newDisplayName: fields.text("display_name"),
             as: fields.text("client_name") ?? "unnamed", from: call.request.remote.host)
         return .json(
             object([
@@ -25,23 +25,23 @@ extension API {
             ]), isBrowser ? [SessionCookie.header(login.token, for: call.request)] : [])
     }
 
-    func showLoginLink(_ call: Call) async throws -> Response {
+    func showLoginLink(_ call: APICall) async throws -> Response {
         let account = try await logins.account(
             ofLink: call.body().required("code"), from: call.request.remote.host)
         return .json(
             object([
                 ("name", .string(account.row.name)),
-                ("display_name", .string(account.row.shownName)),
+                ("display_name", .string(account.row.newDisplayName)),
             ]))
     }
 
-    func logOut(_ call: Call) async throws -> Response {
+    func logOut(_ call: APICall) async throws -> Response {
         try await logins.revoke(
             call.session.token, of: call.person.account, call.request.remote.host)
         return Response(status: 204, headers: [SessionCookie.header(nil, for: call.request)])
     }
 
-    func me(_ call: Call) async throws -> Response {
+    func me(_ call: APICall) async throws -> Response {
         let answer = try await files.ask(
             .driveStat(DriveStatQuery()), in: call.person.drive, call.person)
         guard case .driveStat(let found) = answer,
@@ -55,27 +55,27 @@ extension API {
         guard
             let account = try await logins.account(AccountQuery(account: call.person.account))?
                 .account.row
-        else { throw Logins.unauthorized }
-        members.append(JSONMember("display_name", JSONValue(.string(account.shownName))))
+        else { throw Authenticator.unauthorized }
+        members.append(JSONMember("display_name", JSONValue(.string(account.newDisplayName))))
         members.append(
             JSONMember("has_two_factor", JSONValue(.boolean(account.hasSecondFactor))))
-        let unseenCount = (found.drive.noticeNext ?? 1) - 1 - (found.drive.noticeSeen ?? 0)
-        members.append(JSONMember("unread_count", JSONValue(number(unseenCount))))
+        let unreadCount = (found.drive.noticeNext ?? 1) - 1 - (found.drive.noticeSeen ?? 0)
+        members.append(JSONMember("unread_count", JSONValue(number(unreadCount))))
         let title = try await logins.settings()[.clusterTitle].text ?? ""
         members.append(JSONMember("cluster_title", JSONValue(.string(title))))
         members.append(JSONMember("quota", quota))
-        members.append(JSONMember("file_count", JSONValue(number(found.drive.nodeCount))))
+        members.append(JSONMember("file_count", JSONValue(number(found.drive.itemCount))))
         return .json(JSONValue(.object(members)))
     }
 
-    private func person(_ person: Person) -> JSONValue {
+    private func person(_ person: Requester) -> JSONValue {
         object([
             ("user_id", .string("\(person.account)")), ("name", .string(person.name)),
             ("is_administrator", .boolean(person.isAdministrator)),
         ])
     }
 
-    func setPassword(_ call: Call) async throws -> Response {
+    func setPassword(_ call: APICall) async throws -> Response {
         let fields = try await call.body()
         try await logins.changePassword(
             of: call.session, fields.required("password"), to: fields.required("new_password"),
@@ -83,14 +83,14 @@ extension API {
         return .noContent
     }
 
-    func drawSecondFactor(_ call: Call) async throws -> Response {
-        let (secret, address) = try logins.drawSecret(for: call.session)
+    func generateTwoFactorSecret(_ call: APICall) async throws -> Response {
+        let (secret, address) = try logins.generateSecret(for: call.session)
         return .json(object([("secret", .string(secret)), ("uri", .string(address))]))
     }
 
-    func setSecondFactor(_ call: Call) async throws -> Response {
+    func setSecondFactor(_ call: APICall) async throws -> Response {
         let fields = try await call.body()
-        let codes = try logins.drawRecoveryCodes()
+        let codes = try logins.generateRecoveryCodes()
         let drawn = codes.joined(separator: " ")
         let answer = try await logins.setSecondFactor(
             fields.required("secret"), code: fields.required("code"),
@@ -101,14 +101,14 @@ extension API {
         return .json(object([("recovery_codes", items)]))
     }
 
-    func removeSecondFactor(_ call: Call) async throws -> Response {
+    func removeSecondFactor(_ call: APICall) async throws -> Response {
         try await logins.removeSecondFactor(
             password: call.body().required("password"), for: call.session,
             from: call.request.remote.host, request: call.requestID)
         return .noContent
     }
 
-    func tokens(_ call: Call) async throws -> Response {
+    func tokens(_ call: APICall) async throws -> Response {
         let items = try await logins.tokens(of: call.person.account).map { item in
             object([
                 ("token_id", .string("\(item.token)")), ("kind", .string("\(item.row.kind)")),
@@ -121,7 +121,7 @@ extension API {
         return .json(object([("items", array(items))]))
     }
 
-    func makeToken(_ call: Call) async throws -> Response {
+    func makeToken(_ call: APICall) async throws -> Response {
         let fields = try await call.body()
         let token = try PersonalToken.draw()
         let answer = try await logins.add(
@@ -132,7 +132,7 @@ extension API {
         return .json(object([("token", .string(text))]), status: 201)
     }
 
-    func revokeToken(_ call: Call) async throws -> Response {
+    func revokeToken(_ call: APICall) async throws -> Response {
         guard let token = UInt64(call.names[2]) else {
             throw HTTPError(status: 404, code: "no_account_token", message: "no such token")
         }

@@ -5,8 +5,8 @@ internal import Storage
 
 extension API {
     /// Any caller who may read a file may see its thumbnail.
-    func thumbnail(_ call: Call) async throws -> Response {
-        let id = try call.node(call.names[1])
+    func thumbnail(_ call: APICall) async throws -> Response {
+        let id = try call.item(call.names[1])
         guard let size = Thumbnails.Size(rawValue: try call.query("size") ?? "medium") else {
             throw HTTPError(
                 status: 400, code: "bad_query", message: "`size` is small, medium or large")
@@ -15,7 +15,7 @@ extension API {
             of: id.number, version: version(call), in: id.drive, call.person)
         guard
             let (kind, parts) = Thumbnails.parts(
-                of: content.item.entry.type, byteCount: content.byteCount)
+                of: content.info.entry.type, byteCount: content.byteCount)
         else {
             throw HTTPError(
                 status: 404, code: "no_thumbnail",
@@ -41,7 +41,7 @@ extension API {
             return Response(status: 304, headers: [headers[0]])
         }
         let (files, person) = (files, call.person)
-        let wantsBlurHash = content.item.entry.blurHash == nil
+        let wantsBlurHash = content.info.entry.blurHash == nil
         let picture = try await thumbnails.picture(
             name, kind, size, wantsBlurHash: wantsBlurHash
         ) { source in
@@ -60,7 +60,7 @@ extension API {
         }
         if let blurHash = picture.blurHash {
             let set = SetBlurHash(
-                node: NodeReference(number: id.number), version: content.version,
+                item: ItemReference(number: id.number), version: content.version,
                 blurHash: blurHash)
             // A failure is harmless: rendering another size stores the BlurHash again.
             Task { try? await files.change(.setBlurHash(set), in: id.drive, person) }

@@ -12,8 +12,8 @@ internal import World
 // Handlers for sharing. A share is either a grant to a user, group or domain, or a link.
 extension API {
     /// `GET shares?resource_id=ID` lists an item's own shares and its inherited shares.
-    func listShares(_ call: Call) async throws -> Response {
-        let id = try call.node(call.query("resource_id") ?? "root")
+    func listShares(_ call: APICall) async throws -> Response {
+        let id = try call.item(call.query("resource_id") ?? "root")
         let stat = try await files.stat(id.number, in: id.drive, call.person)
         let access = try await access(to: id, call)
         return .json(
@@ -27,8 +27,8 @@ extension API {
             ]))
     }
 
-    private func access(to id: NodeID, _ call: Call) async throws -> AccessAnswer {
-        let query = AccessQuery(node: id.number)
+    private func access(to id: ItemID, _ call: APICall) async throws -> AccessAnswer {
+        let query = AccessQuery(item: id.number)
         guard
             case .access(let found) = try await files.ask(.access(query), in: id.drive, call.person)
         else { throw DriveError(code: .malformed) }
@@ -44,11 +44,11 @@ extension API {
 
     /// Returns the names of the shared items: the requested item and its ancestors.
     private func names(
-        in access: AccessAnswer, _ drive: UInt64, _ call: Call
+        in access: AccessAnswer, _ drive: UInt64, _ call: APICall
     ) async -> [UInt64: String] {
         var names: [UInt64: String] = [:]
-        for node in Set(access.grants.map(\.node) + access.links.map(\.link.node)) {
-            names[node] = try? await files.stat(node, in: drive, call.person).item.name
+        for item in Set(access.grants.map(\.item) + access.links.map(\.link.item)) {
+            names[item] = try? await files.stat(item, in: drive, call.person).info.name
         }
         return names
     }
@@ -57,25 +57,25 @@ extension API {
         in access: AccessAnswer, _ drive: UInt64, _ names: [UInt64: String]
     ) async -> [JSONValue] {
         var shares: [JSONValue] = []
-        for item in access.grants {
-            let grant = item.grant
+        for info in access.grants {
+            let grant = info.grant
             let id = ShareID(
-                node: NodeID(drive: drive, number: item.node), .person(grant.principal))
+                item: ItemID(drive: drive, number: info.item), .person(grant.principal))
             var members: [(String, JSONValue.Content)] = [
                 ("kind", .string(grant.principal.kind.name)),
                 ("name", .string(await directory.name(of: grant.principal))),
                 ("permission", .string(grant.role.permission)),
-                ("effective_permission", .string((item.role ?? .denied).permission)),
+                ("effective_permission", .string((info.role ?? .denied).permission)),
             ]
             if grant.principal.kind == .user, let number = grant.principal.number {
                 members.append(("user_id", .string("\(number)")))
             }
             let given = (grant.grantedBy, grant.granted, grant.expires)
-            shares.append(await share(id, names[item.node], members, given))
+            shares.append(await share(id, names[info.item], members, given))
         }
-        for item in access.links {
-            let link = item.link
-            let id = ShareID(node: NodeID(drive: drive, number: link.node), .link(item.token))
+        for info in access.links {
+            let link = info.link
+            let id = ShareID(item: ItemID(drive: drive, number: link.item), .link(info.token))
             let members: [(String, JSONValue.Content)] = [
                 ("kind", .string("link")), ("name", .string("anyone with the link")),
                 (
@@ -88,7 +88,7 @@ extension API {
                 ("is_disabled", .boolean(link.isDisabled)),
             ]
             let given = (link.grantedBy, link.granted, link.expires)
-            shares.append(await share(id, names[link.node], members, given))
+            shares.append(await share(id, names[link.item], members, given))
         }
         return shares
     }
@@ -99,7 +99,7 @@ extension API {
     ) async -> JSONValue {
         object(
             [
-                ("share_id", .string(id.text)), ("resource_id", .string(id.node.text)),
+                ("share_id", .string(id.text)), ("resource_id", .string(id.item.text)),
                 ("resource_name", name.map { .string($0) } ?? .null),
             ] + members + [
                 ("expires_at", given.expires.map { .string(time($0)) } ?? .null),
@@ -108,15 +108,15 @@ extension API {
             ])
     }
 
-    private func share(_ id: ShareID, _ call: Call) async throws -> JSONValue {
-        let access = try await access(to: id.node, call)
+    private func share(_ id: ShareID, _ call: APICall) async throws -> JSONValue {
+        let access = try await access(to: id.item, call)
         var found = access
         found.grants = access.grants.filter {
-            $0.node == id.node.number && id.target == .person($0.grant.principal)
+            $0.item == id.item.number && id.target == .person($0.grant.principal)
         }
         found.links = access.links.filter { id.target == .link($0.token) }
-        let names = await names(in: found, id.node.drive, call)
-        guard let share = await shares(in: found, id.node.drive, names).first else {
+        let names = await names(in: found, id.item.drive, call)
+        guard let share = await shares(in: found, id.item.drive, names).first else {
             throw HTTPError(
                 status: 404, code: "no_share", message: "nothing is shared under this id any more")
         }
@@ -127,8 +127,8 @@ extension API {
     private func shares(madeBy answer: DriveAnswer, _ drive: UInt64) async throws -> [JSONValue] {
         var items: [JSONValue] = []
         for result in answer.results {
-            guard let access = result.access, let node = result.node else { continue }
-            items += await shares(in: access, drive, [node: result.name ?? ""])
+            guard let access = result.access, let item = result.item else { continue }
+            items += await shares(in: access, drive, [item: result.name ?? ""])
         }
         guard !items.isEmpty else { throw DriveError(code: .malformed) }
         return items
@@ -136,9 +136,9 @@ extension API {
 
     // MARK: With people
 
-    func makeShare(_ call: Call) async throws -> Response {
+    func makeShare(_ call: APICall) async throws -> Response {
         let fields = try await call.body()
-        let id = try call.node(fields.required("resource_id"))
+        let id = try call.item(fields.required("resource_id"))
         let role = try AccessRole(permission: fields.text("permission") ?? "read")
         let expires = try fields.time("expiry")
         guard let names = try fields.texts("share_with"), !names.isEmpty, names.count <= 100 else {
@@ -151,7 +151,7 @@ extension API {
             for name in names {
                 let (principal, drive) = try await directory.principal(name)
                 let grant = GrantAccess(
-                    node: NodeReference(number: id.number), principal: principal, role: role,
+                    item: ItemReference(number: id.number), principal: principal, role: role,
                     expires: expires, tell: drive == id.drive ? nil : drive)
                 operations.append(DriveOperation(wantsOutcome: true, action: .grantAccess(grant)))
             }
@@ -163,11 +163,11 @@ extension API {
         return .json(JSONValue(.object(members)), status: 201)
     }
 
-    func showShare(_ call: Call) async throws -> Response {
+    func showShare(_ call: APICall) async throws -> Response {
         .json(try await share(ShareID(call.names[1], call), call))
     }
 
-    func removeShare(_ call: Call) async throws -> Response {
+    func removeShare(_ call: APICall) async throws -> Response {
         let id = try ShareID(call.names[1], call)
         let action: DriveOperationAction =
             switch id.target {
@@ -175,16 +175,16 @@ extension API {
             case .person(let principal):
                 .revokeAccess(
                     RevokeAccess(
-                        node: NodeReference(number: id.node.number), principal: principal))
+                        item: ItemReference(number: id.item.number), principal: principal))
             }
-        _ = try await files.change(action, in: id.node.drive, call.person, request: call.requestID)
+        _ = try await files.change(action, in: id.item.drive, call.person, request: call.requestID)
         return .noContent
     }
 
-    func changeShare(_ call: Call) async throws -> Response {
+    func changeShare(_ call: APICall) async throws -> Response {
         let id = try ShareID(call.names[1], call)
         let fields = try await call.body()
-        let drive = id.node.drive
+        let drive = id.item.drive
         let answer = try await files.change(in: drive, call.person, request: call.requestID) {
             [
                 DriveOperation(
@@ -195,27 +195,27 @@ extension API {
     }
 
     private func action(
-        changing id: ShareID, _ fields: Fields, _ call: Call
+        changing id: ShareID, _ fields: Fields, _ call: APICall
     ) async throws -> DriveOperationAction {
-        let access = try await access(to: id.node, call)
+        let access = try await access(to: id.item, call)
         switch id.target {
         case .person(let principal):
             let known = access.grants.first {
-                $0.node == id.node.number && $0.grant.principal == principal
+                $0.item == id.item.number && $0.grant.principal == principal
             }
             guard let grant = known?.grant else { throw DriveError(code: .noGrant) }
             let role = try fields.text("permission").map { try AccessRole(permission: $0) }
             let expires = fields.has("expiry") ? try fields.time("expiry") : grant.expires
             return .grantAccess(
                 GrantAccess(
-                    node: NodeReference(number: id.node.number), principal: principal,
+                    item: ItemReference(number: id.item.number), principal: principal,
                     role: role ?? grant.role, expires: expires, tell: grant.told))
         case .link(let token):
             guard let link = access.links.first(where: { $0.token == token })?.link else {
                 throw DriveError(code: .noLink)
             }
             // Answers never contain a link's password hash, so the link is looked up.
-            let stored = try await logins.row(ofLink: token, in: id.node.drive).password
+            let stored = try await logins.row(ofLink: token, in: id.item.drive).password
             return .putLink(
                 try await putLink(link, token, password: stored, changedBy: fields))
         }
@@ -223,9 +223,9 @@ extension API {
 
     // MARK: With anyone
 
-    func makeLink(_ call: Call) async throws -> Response {
+    func makeLink(_ call: APICall) async throws -> Response {
         let fields = try await call.body()
-        let id = try call.node(fields.required("resource_id"))
+        let id = try call.item(fields.required("resource_id"))
         let code = try LinkCode(for: id.drive)
         let request = try call.requestID(keeping: code.text)
         let answer = try await files.change(in: id.drive, call.person, request: request) {
@@ -236,7 +236,7 @@ extension API {
                         "public links are disabled in this cluster; share with users instead")
             }
             let empty = LinkRow(
-                node: id.number, role: .viewer, downloadCount: 0, isDisabled: false, grantedBy: 0,
+                item: id.number, role: .viewer, downloadCount: 0, isDisabled: false, grantedBy: 0,
                 granted: 0)
             let put = try await putLink(empty, code.token, password: nil, changedBy: fields)
             return [DriveOperation(wantsOutcome: true, action: .putLink(put))]
@@ -256,7 +256,7 @@ extension API {
         changedBy fields: Fields
     ) async throws -> PutLink {
         var put = PutLink(
-            node: NodeReference(number: link.node), token: token, role: link.role,
+            item: ItemReference(number: link.item), token: token, role: link.role,
             expires: fields.has("expiry") ? try fields.time("expiry") : link.expires,
             password: stored, downloadCountMax: link.downloadCountMax, isDisabled: link.isDisabled,
             isUploadOnly: link.isUploadOnly)
@@ -277,7 +277,7 @@ extension API {
     }
 
     /// `GET links/CODE` describes a link. It needs no account.
-    func showLink(_ call: Call) async throws -> Response {
+    func showLink(_ call: APICall) async throws -> Response {
         let (code, row) = try await logins.link(call.names[1], from: call.request.remote.host)
         var members: [(String, JSONValue.Content)] = [
             ("needs_password", .boolean(row.password != nil)),
@@ -287,35 +287,35 @@ extension API {
         // Names are revealed only to guests who know the password.
         let link = try await logins.link(code, row, for: call.request)
         if let link {
-            let item = try await linkedItem(link, from: call.request.remote.host)
+            let info = try await linkedItem(link, from: call.request.remote.host)
             members += [
-                ("file_id", .string(NodeID(drive: code.drive, number: row.node).text)),
-                ("type", .string(item.entry.kind == .folder ? "folder" : "file")),
-                ("name", .string(item.name)),
+                ("file_id", .string(ItemID(drive: code.drive, number: row.item).text)),
+                ("type", .string(info.entry.kind == .folder ? "folder" : "file")),
+                ("name", .string(info.name)),
                 ("shared_by", .string(await directory.name(of: row.grantedBy))),
             ]
         }
         return .json(object(members))
     }
 
-    private func linkedItem(_ link: Logins.Link, from address: String) async throws -> Item {
-        let (node, drive) = (link.row.node, link.code.drive)
-        var reader = Person(visitorFrom: address)
+    private func linkedItem(_ link: Authenticator.Link, from address: String) async throws -> ItemInfo {
+        let (item, drive) = (link.row.item, link.code.drive)
+        var reader = Requester(guestFrom: address)
         guard link.row.isUploadOnly == true else {
             reader.actor.link = link.actor
-            return try await files.stat(node, in: drive, reader).item
+            return try await files.stat(item, in: drive, reader).info
         }
         // An upload-only link can't read, so its folder is looked up with the rights that back the
         // link.
         reader.actor = Schema.Actor(
-            user: link.row.isFirm == true ? OwnDrives.account(ofDrive: drive) : link.row.grantedBy,
+            user: link.row.isFirm == true ? PrincipalDrives.account(ofDrive: drive) : link.row.grantedBy,
             groups: link.actor.groups, domain: link.actor.domain)
-        let stat = try await files.stat(node, in: drive, reader)
-        guard stat.role == .editor || stat.role == .owner else { throw Logins.noLink }
-        return stat.item
+        let stat = try await files.stat(item, in: drive, reader)
+        guard stat.role == .editor || stat.role == .owner else { throw Authenticator.noLink }
+        return stat.info
     }
 
-    func openLink(_ call: Call) async throws -> Response {
+    func openLink(_ call: APICall) async throws -> Response {
         let password = try await call.body().required("password")
         let key = try await logins.openLink(
             call.names[1], password: password, from: call.request.remote.host)
@@ -324,34 +324,34 @@ extension API {
 
     // MARK: By me
 
-    func listSharedByMe(_ call: Call) async throws -> Response {
+    func listSharedByMe(_ call: APICall) async throws -> Response {
         let drive = call.person.drive
         let before = try call.count("cursor")
         let query = SharesQuery(before: before, countMax: try call.limit(100))
         guard case .shares(let page) = try await files.ask(.shares(query), in: drive, call.person)
         else { throw DriveError(code: .malformed) }
         var items: [JSONValue] = []
-        for node in page.nodes {
+        for item in page.items {
             let access = AccessAnswer(
-                owner: call.person.account, grants: node.grants, links: node.links, isCut: false)
-            let name = [node.item.entry.node: node.item.name]
-            let given = node.grants.map(\.grant.granted) + node.links.map(\.link.granted)
+                owner: call.person.account, grants: item.grants, links: item.links, isCut: false)
+            let name = [item.info.entry.item: item.info.name]
+            let given = item.grants.map(\.grant.granted) + item.links.map(\.link.granted)
             let members = [
                 JSONMember("shared_at", JSONValue(.string(time(given.max() ?? 0)))),
                 JSONMember("shares", JSONValue(array(await shares(in: access, drive, name)))),
             ]
-            items.append(JSONValue(.object(item(node.item, drive) + members)))
+            items.append(JSONValue(.object(info(item.info, drive) + members)))
         }
         return .page(items, cursor: page.before.map { "\($0)" })
     }
 
     // MARK: With me
 
-    func listShared(_ call: Call) async throws -> Response {
+    func listShared(_ call: APICall) async throws -> Response {
         var drives = [call.person.drive]
-        drives += call.person.actor.groups.map { OwnDrives.drive(ofGroup: $0.group) }
+        drives += call.person.actor.groups.map { PrincipalDrives.drive(ofGroup: $0.group) }
         if let domain = call.person.actor.domain {
-            drives.append(OwnDrives.drive(ofDomain: domain))
+            drives.append(PrincipalDrives.drive(ofDomain: domain))
         }
         var seen: Set<String> = []
         var items: [JSONValue] = []
@@ -363,10 +363,10 @@ extension API {
                     case .shared(let page)? = try? await files.ask(
                         .shared(query), in: drive, call.person)
                 else { break }
-                for item in page.items {
-                    let id = NodeID(drive: item.drive, number: item.node)
+                for info in page.items {
+                    let id = ItemID(drive: info.drive, number: info.item)
                     guard seen.insert(id.text).inserted else { continue }
-                    items.append(await described(item, id))
+                    items.append(await described(info, id))
                 }
                 cursor = page.cursor
             } while cursor != nil && items.count < 1_000
@@ -374,8 +374,8 @@ extension API {
         return .page(items)
     }
 
-    private func described(_ item: SharedItem, _ id: NodeID) async -> JSONValue {
-        let shared = item.shared
+    private func described(_ info: SharedItem, _ id: ItemID) async -> JSONValue {
+        let shared = info.shared
         return object([
             ("file_id", .string(id.text)),
             ("type", .string(shared.kind == .folder ? "folder" : "file")),
@@ -386,16 +386,16 @@ extension API {
         ])
     }
 
-    func listPeople(_ call: Call) async throws -> Response {
+    func listRecipients(_ call: APICall) async throws -> Response {
         let text = try call.query("q")?.lowercased() ?? ""
         let found = try await directory.accounts(matching: text, countMax: 20).accounts
         let groups = try await directory.allGroups().map { "group:\($0.row.name)" }
         let domains = try await directory.allDomains().map { "domain:\($0.name)" }
         let others = (groups + domains).filter { text.isEmpty || $0.contains(text) }.prefix(20)
-        let items = found.map { item in
+        let items = found.map { info in
             object([
-                ("user_id", .string("\(item.account)")), ("name", .string(item.row.name)),
-                ("display_name", .string(item.row.shownName)),
+                ("user_id", .string("\(info.account)")), ("name", .string(info.row.name)),
+                ("display_name", .string(info.row.newDisplayName)),
             ])
         }
         let names = others.map { JSONValue(.string($0)) }
@@ -403,11 +403,11 @@ extension API {
     }
 }
 
-extension Person {
+extension Requester {
     /// Acts as the drive's owner, for the gateway's own queries. It never creates the drive, whose
     /// quota isn't known.
     init(ownerOf drive: UInt64) {
-        self.init(account: OwnDrives.account(ofDrive: drive), name: "", drive: 0, byteCountMax: 0)
+        self.init(account: PrincipalDrives.account(ofDrive: drive), name: "", drive: 0, byteCountMax: 0)
     }
 }
 
@@ -418,11 +418,11 @@ struct ShareID {
         case link(FixedBytes<32>)
     }
 
-    let node: NodeID
+    let item: ItemID
     let target: Target
 
-    init(node: NodeID, _ target: Target) {
-        self.node = node
+    init(item: ItemID, _ target: Target) {
+        self.item = item
         self.target = target
     }
 
@@ -438,12 +438,12 @@ struct ShareID {
                 case .link: "a"
                 }
             }
-        return node.text + "." + suffix
+        return item.text + "." + suffix
     }
 
-    init(_ text: String, _ call: Call) throws(HTTPError) {
+    init(_ text: String, _ call: APICall) throws(HTTPError) {
         let parts = text.split(separator: ".", maxSplits: 1)
-        node = try call.node(String(parts.first ?? ""))
+        item = try call.item(String(parts.first ?? ""))
         let value = String(parts.last?.dropFirst() ?? "")
         switch parts.last?.first {
         case "u" where UInt64(value) != nil:

@@ -14,17 +14,17 @@ extension API {
 
     /// Parses the fields that describe a file. They are the same in a form, a batch and a chunked
     /// upload.
-    private func order(_ fields: Fields, _ call: Call) throws -> UploadOrder {
-        var order: UploadOrder
-        if let id = try fields.text("file_id").map(call.node) {
+    private func order(_ fields: Fields, _ call: APICall) throws -> UploadRequest {
+        var order: UploadRequest
+        if let id = try fields.text("file_id").map(call.item) {
             guard try fields.text("name") == nil, try fields.text("parent_folder_id") == nil else {
                 throw HTTPError(
                     status: 400, code: "bad_field",
                     message: "give `file_id`, or `name` and `parent_folder_id`, but not both")
             }
-            order = UploadOrder(drive: id.drive, target: .file(id.number))
+            order = UploadRequest(drive: id.drive, target: .file(id.number))
         } else {
-            let folder = try call.node(fields.text("parent_folder_id") ?? "root")
+            let folder = try call.item(fields.text("parent_folder_id") ?? "root")
             let name = try fields.required("name")
             // A longer name can't be encoded in a command, so it would fail the other files of a
             // batch.
@@ -33,7 +33,7 @@ extension API {
                     code: .nameTooLong, value: UInt64(name.utf8.count),
                     limit: UInt64(Limits.nameByteCountMax))
             }
-            order = UploadOrder(drive: folder.drive, target: .name(name, in: folder.number))
+            order = UploadRequest(drive: folder.drive, target: .name(name, in: folder.number))
         }
         order.modified = try fields.time("modified_at")
         order.type = try Self.mediaType(fields.text("mime_type"))
@@ -52,7 +52,7 @@ extension API {
 
     /// Accepts a form with a file, or JSON that lists the file's chunks. The fields may come in any
     /// order, because the file is saved only after the last field.
-    func uploadForm(_ call: Call) async throws -> Response {
+    func uploadForm(_ call: APICall) async throws -> Response {
         let type = call.request.header("Content-Type") ?? ""
         guard !type.hasPrefix("application/json") else { return try await beginUpload(call) }
         let form = try FormReader(call.request)
@@ -64,11 +64,11 @@ extension API {
             throw Self.badForm("the form has no field `file`")
         }
         // Until the form ends, a very large file reserves its space at the target known so far.
-        let start = try call.node(
+        let start = try call.item(
             fields.text("file_id") ?? fields.text("parent_folder_id") ?? "root")
         var drive = start.drive
         let made = try await files.upload(
-            UploadOrder(drive: drive, target: .file(start.number)), from: FormSource(form: form),
+            UploadRequest(drive: drive, target: .file(start.number)), from: FormSource(form: form),
             call.person
         ) { amended in
             guard try await read(form, into: &fields) == nil else {
@@ -102,8 +102,8 @@ extension API {
     }
 
     private func order(
-        of file: FormReader.Part, _ fields: Fields, _ call: Call
-    ) throws -> UploadOrder {
+        of file: FormReader.Part, _ fields: Fields, _ call: APICall
+    ) throws -> UploadRequest {
         try fields.allowOnly(Self.formFields + ["tags"])
         var fields = fields
         if try fields.text("name") == nil, try fields.text("file_id") == nil {
@@ -134,14 +134,14 @@ extension API {
 
     // MARK: Named chunks
 
-    func beginUpload(_ call: Call) async throws -> Response {
+    func beginUpload(_ call: APICall) async throws -> Response {
         let fields = try await call.body()
         try fields.allowOnly(Self.uploadFields.map(\.name))
         let order = try order(fields, call)
         let upload = try await files.begin(order, try chunks(fields), call.person)
         return .json(
             object([
-                ("upload_id", .string(NodeID(drive: order.drive, number: upload.number).text)),
+                ("upload_id", .string(ItemID(drive: order.drive, number: upload.number).text)),
                 ("chunk_size", number(Self.chunkByteCount)),
                 ("missing_chunks", array(upload.missing.map { JSONValue(.string("\($0)")) })),
             ]))
@@ -168,7 +168,7 @@ extension API {
     }
 
     /// Finds only files of one chunk. `files/upload/init` deduplicates larger files chunk by chunk.
-    func checkHash(_ call: Call) async throws -> Response {
+    func checkHash(_ call: APICall) async throws -> Response {
         let id = try Digest(stated: await call.body().required("checksum"))
         let query = KnownChunksQuery(chunks: (0..<32).map { id.bytes[$0] })
         let answer = try await files.ask(
@@ -177,8 +177,8 @@ extension API {
         return .json(object([("exists", .boolean(found.areKnown.first == 1))]))
     }
 
-    func receiveChunk(_ call: Call) async throws -> Response {
-        let upload = try call.node(call.names[2])
+    func receiveChunk(_ call: APICall) async throws -> Response {
+        let upload = try call.item(call.names[2])
         try await files.receive(
             Digest(stated: call.names[4]), for: upload.number,
             from: BodySource(request: call.request),
@@ -186,9 +186,9 @@ extension API {
         return .noContent
     }
 
-    func completeUpload(_ call: Call) async throws -> Response {
+    func completeUpload(_ call: APICall) async throws -> Response {
         let fields = try await call.body()
-        let upload = try call.node(fields.required("upload_id"))
+        let upload = try call.item(fields.required("upload_id"))
         var completion = UploadCompletion(
             chunks: try fields.texts("chunk_order")?.map { try Digest(stated: $0) })
         completion.checksum = try fields.text("checksum").map { try Digest(stated: $0) }
@@ -202,7 +202,7 @@ extension API {
 
     // MARK: Many files
 
-    func uploadBatch(_ call: Call) async throws -> Response {
+    func uploadBatch(_ call: APICall) async throws -> Response {
         guard try Preconditions(call).conditions.isEmpty else {
             throw Preconditions.bad(
                 "in a batch, give each file its own `if_match` or `if_none_match`")
@@ -227,11 +227,11 @@ extension API {
             do {
                 let drive = try entry.file.get().order.drive
                 guard let made = try saved.popFirst()?.get(),
-                    let written = Item(written: made, by: call.person)
+                    let written = ItemInfo(written: made, by: call.person)
                 else { throw DriveError(code: .malformed) }
                 // The saved name would reveal whether a file of that name existed before.
                 if call.session.isUploadOnly { return object([("name", name)]) }
-                return JSONValue(.object(item(written, drive) + Self.conflictMark(made)))
+                return JSONValue(.object(info(written, drive) + Self.conflictMark(made)))
             } catch {
                 let error = Self.explained(error) as? HTTPError
                 let members = object([
@@ -252,7 +252,7 @@ extension API {
 
     /// Parses a batch. Throws only if it is unclear where an entry ends; any other error fails only
     /// its own entry.
-    private func entries(in body: [UInt8], _ call: Call) throws -> [BatchEntry] {
+    private func entries(in body: [UInt8], _ call: APICall) throws -> [BatchEntry] {
         let known = Self.fileFields.map(\.name) + ["size"]
         var entries: [BatchEntry] = []
         var start = 0

@@ -7,7 +7,7 @@ package import JSON
 internal import Schema
 internal import World
 
-/// The REST API: translates requests into use cases (`Files`, `Logins`) and back. The OpenAPI document
+/// The REST API: translates requests into use cases (`Files`, `Authenticator`) and back. The OpenAPI document
 /// that it serves describes every route.
 ///
 /// Its methods run on the loop of the HTTP server that calls them.
@@ -17,7 +17,7 @@ package struct API: Sendable {
     /// The cluster's epoch, which changes when the cluster is restored from a backup.
     let epoch: UInt64
     let files: Files
-    let logins: Logins
+    let logins: Authenticator
     /// Returns the addresses of the other gateways, so that clients can fail over.
     let gateways: @Sendable () async -> [String]
     let watch: DriveWatch
@@ -26,10 +26,10 @@ package struct API: Sendable {
     private let isDrained: @Sendable () -> Bool
     private let limits: RequestLimits
 
-    var directory: Directory { logins.directory }
+    var directory: UserDirectory { logins.directory }
 
     package init(
-        _ files: Files, _ logins: Logins, _ watch: DriveWatch, _ thumbnails: Thumbnails,
+        _ files: Files, _ logins: Authenticator, _ watch: DriveWatch, _ thumbnails: Thumbnails,
         epoch: UInt64,
         gateways: @escaping @Sendable () async -> [String],
         clusterStatus: @escaping @Sendable () async throws -> JSONValue,
@@ -102,7 +102,7 @@ package struct API: Sendable {
                 message: "only administrators of the cluster may do that")
         }
         if method != "GET" { try route.checkQuery(of: request) }
-        var call = Call(request, session, names)
+        var call = APICall(request, session, names)
         call.knownFields = route.bodyFields
         try await call.readIdempotencyKey(for: route)
         return try await route.run(self)(call)
@@ -137,9 +137,9 @@ package struct API: Sendable {
 
     /// Authenticates the request and applies the rate limit. Invalid tokens and links count against
     /// the client's address.
-    private func admit(_ request: Request, to route: Route) async throws -> Logins.Session? {
+    private func admit(_ request: Request, to route: Route) async throws -> Authenticator.Session? {
         let address = RequestLimits.Caller.address(request.remote.host)
-        let session: Logins.Session?
+        let session: Authenticator.Session?
         do { session = try await self.session(of: request, for: route) } catch let error
             as HTTPError
         {
@@ -151,7 +151,7 @@ package struct API: Sendable {
         return session
     }
 
-    private func session(of request: Request, for route: Route) async throws -> Logins.Session? {
+    private func session(of request: Request, for route: Route) async throws -> Authenticator.Session? {
         if Self.openPaths.contains(route.path) { return nil }
         guard let link = try await logins.link(of: request) else {
             return try await logins.session(of: request)
@@ -163,7 +163,7 @@ package struct API: Sendable {
         // An account may have more rights than the link gives.
         var session =
             (try? await logins.session(of: request))
-            ?? Logins.Session(visitorFrom: request.remote.host)
+            ?? Authenticator.Session(guestFrom: request.remote.host)
         if session.person.account == 0 { session.credential = link.code.text }
         session.person.actor.link = link.actor
         session.isUploadOnly = link.row.isUploadOnly == true
@@ -171,27 +171,27 @@ package struct API: Sendable {
         return session
     }
 
-    func showDocument(_ call: Call) async throws -> Response {
+    func showDocument(_ call: APICall) async throws -> Response {
         Response(
             headers: [HeaderField("Content-Type", "application/json")],
             body: .bytes(Array(Self.document.utf8)))
     }
 
-    func listGateways(_ call: Call) async throws -> Response {
+    func listGateways(_ call: APICall) async throws -> Response {
         .json(object([("gateways", await gatewayURLs(call))]))
     }
 
-    func gatewayURLs(_ call: Call) async -> JSONValue.Content {
+    func gatewayURLs(_ call: APICall) async -> JSONValue.Content {
         let scheme = call.request.isSecure ? "https" : "http"
         return array(await gateways().map { JSONValue(.string("\(scheme)://\($0)")) })
     }
 }
 
 /// A request together with its authenticated caller.
-struct Call {
+struct APICall {
     let request: Request
     /// The caller's session. Nil for routes that need no token.
-    private let known: Logins.Session?
+    private let known: Authenticator.Session?
     /// The path's components after the API prefix.
     let names: [String]
     private(set) var idempotency: Idempotency?
@@ -200,16 +200,16 @@ struct Call {
     /// The fields that the JSON body may have. Nil if the handler checks that itself.
     fileprivate var knownFields: [Field]?
 
-    var session: Logins.Session {
+    var session: Authenticator.Session {
         guard let known else { preconditionFailure("a route without login has no session") }
         return known
     }
 
-    var person: Person { session.person }
+    var person: Requester { session.person }
     /// Whether the caller is a guest who uses a link.
-    var isVisitor: Bool { person.actor.link != nil }
+    var isGuest: Bool { person.actor.link != nil }
 
-    init(_ request: Request, _ session: Logins.Session?, _ names: [String]) {
+    init(_ request: Request, _ session: Authenticator.Session?, _ names: [String]) {
         self.request = request
         var session = session
         if let device = request.header("Cairn-Device").flatMap({ UInt64($0, radix: 16) }) {
@@ -221,8 +221,8 @@ struct Call {
 
     /// Parses an item's id: `root`, or the drive and the item's number, as in
     /// `9e3779b97f4a7c15-17`.
-    func node(_ id: String) throws(HTTPError) -> NodeID {
-        if id == "root" { return NodeID(drive: person.drive, number: WellKnown.root) }
+    func item(_ id: String) throws(HTTPError) -> ItemID {
+        if id == "root" { return ItemID(drive: person.drive, number: WellKnownItem.root) }
         let parts = id.split(separator: "-")
         guard parts.count == 2, parts[0].count <= 16, let drive = UInt64(parts[0], radix: 16),
             let number = UInt64(parts[1])
@@ -230,7 +230,7 @@ struct Call {
             throw HTTPError(
                 status: 404, code: "no_item", message: "\(id) is not a file or folder id")
         }
-        return NodeID(drive: drive, number: number)
+        return ItemID(drive: drive, number: number)
     }
 
     nonisolated(nonsending) mutating func readIdempotencyKey(for route: Route) async throws {
@@ -263,7 +263,7 @@ struct Call {
     }
 }
 
-struct NodeID: Sendable {
+struct ItemID: Sendable {
     let drive: UInt64
     let number: UInt64
 

@@ -20,7 +20,7 @@ extension Digest {
     }
 }
 
-extension Call {
+extension APICall {
     /// The SHA-256 that the request states for its body, in a header or as `?sha256=`.
     func bodyChecksum() throws(HTTPError) -> Digest? {
         var stated: [Digest] = []

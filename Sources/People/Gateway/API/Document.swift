@@ -91,7 +91,7 @@ extension Route {
 
 extension Route.Body {
     fileprivate var content: JSONValue.Content? {
-        func content(_ type: String, _ shape: Shape) -> JSONValue.Content {
+        func content(_ type: String, _ shape: JSONSchema) -> JSONValue.Content {
             object([(type, object([("schema", shape.schema)]).content)]).content
         }
         return switch self {
@@ -112,7 +112,7 @@ extension Field {
     }
 }
 
-extension Shape {
+extension JSONSchema {
     fileprivate var schema: JSONValue.Content {
         switch self {
         case .text: return object([("type", .string("string"))]).content

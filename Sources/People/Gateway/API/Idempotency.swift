@@ -22,7 +22,7 @@ struct Idempotency {
     private let credential: SecretBytes
 
     /// `body` is empty for a streamed body, whose checksum is added once it is known.
-    init(_ text: String, _ request: Request, body: [UInt8], _ session: Logins.Session) {
+    init(_ text: String, _ request: Request, body: [UInt8], _ session: Authenticator.Session) {
         let secret = Array(session.credential.utf8)
         let credential = unsafe SecretBytes(copying: secret.span.bytes)
         // Guests have no account, so their keys are scoped by their link.
@@ -88,7 +88,7 @@ struct Idempotency {
     }
 }
 
-extension Call {
+extension APICall {
     /// Nil if the request has no `Idempotency-Key`.
     var requestID: IdempotencyKey? { idempotency?.key }
 

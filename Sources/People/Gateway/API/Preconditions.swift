@@ -4,13 +4,13 @@ internal import Schema
 // ETags are formatted and parsed only here. Clients treat them as opaque.
 extension FileTag {
     /// The ETag, including its quotes. It changes with the content, but not with the name.
-    var etag: String { "\"\(node)-\(version)-\(saved)\"" }
+    var etag: String { "\"\(item)-\(version)-\(saved)\"" }
 
     /// Parses an ETag. Returns nil for a tag that this server never issues.
     fileprivate init?(etag: String) {
         let numbers = etag.dropFirst().dropLast().split(separator: "-").compactMap { UInt64($0) }
         guard numbers.count == 3 else { return nil }
-        self.init(node: numbers[0], version: numbers[1], saved: numbers[2])
+        self.init(item: numbers[0], version: numbers[1], saved: numbers[2])
         guard self.etag == etag else { return nil }
     }
 }
@@ -24,7 +24,7 @@ struct Preconditions {
     private static let tagCountMax = 16
 
     /// Reads the conditions from the headers and the query, or from the equivalent body fields.
-    init(_ call: Call, _ fields: Fields? = nil) throws(HTTPError) {
+    init(_ call: APICall, _ fields: Fields? = nil) throws(HTTPError) {
         let request = call.request
         // HTTP lets `If-Match` take the place of this header.
         if request.header("If-Unmodified-Since") != nil, request.header("If-Match") == nil {

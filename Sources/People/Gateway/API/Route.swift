@@ -2,7 +2,7 @@ internal import HTTP
 
 /// An operation of the API, with its handler and its part of the OpenAPI document.
 struct Route: Sendable {
-    typealias Answer = @Sendable (API) -> (Call) async throws -> Response
+    typealias Answer = @Sendable (API) -> (APICall) async throws -> Response
 
     let method: String
     /// The path after the API prefix, with parameters in braces.
@@ -19,11 +19,11 @@ struct Route: Sendable {
 
     enum Body: Sendable {
         case none
-        case json(Shape)
+        case json(JSONSchema)
         /// The bytes of a file.
         case bytes
         /// A `multipart/form-data` body.
-        case form(Shape)
+        case form(JSONSchema)
     }
 
     init(
@@ -65,8 +65,8 @@ struct Route: Sendable {
         // Every request may have a link's parameters, and every kind of save may have
         // `on_conflict`.
         let known = query.map(\.name) + ["link", "key", "on_conflict"]
-        for item in (request.target.query ?? "").split(separator: "&") {
-            let name = String(item.prefix { $0 != "=" })
+        for info in (request.target.query ?? "").split(separator: "&") {
+            let name = String(info.prefix { $0 != "=" })
             guard known.contains(name) else {
                 throw HTTPError(
                     status: 400, code: "bad_query",
@@ -87,17 +87,17 @@ struct Route: Sendable {
 /// A member of an object, or a parameter.
 struct Field: Sendable {
     let name: String
-    let shape: Shape
+    let shape: JSONSchema
     var isRequired = false
     let meaning: String
 
-    init(_ name: String, _ shape: Shape, _ meaning: String = "") {
+    init(_ name: String, _ shape: JSONSchema, _ meaning: String = "") {
         self.name = name
         self.shape = shape
         self.meaning = meaning
     }
 
-    static func required(_ name: String, _ shape: Shape, _ meaning: String = "") -> Field {
+    static func required(_ name: String, _ shape: JSONSchema, _ meaning: String = "") -> Field {
         var field = Field(name, shape, meaning)
         field.isRequired = true
         return field
@@ -105,18 +105,18 @@ struct Field: Sendable {
 }
 
 /// The schema of a JSON value.
-indirect enum Shape: Sendable {
+indirect enum JSONSchema: Sendable {
     case text
     case oneOf([String])
     case date
     case integer(ClosedRange<Int>)
     case flag
     case bytes
-    case list(Shape)
+    case list(JSONSchema)
     case fields([Field])
-    case optional(Shape)
+    case optional(JSONSchema)
     /// A reference to a schema in `API.shapes`.
     case named(String)
 
-    static let count = Shape.integer(0...Int.max)
+    static let count = JSONSchema.integer(0...Int.max)
 }

@@ -48,7 +48,7 @@ extension API {
     private static let completionFields: [Field] =
         [Field.required("upload_id", .text), Field("chunk_order", .list(.text)), checksum]
         + conditionFields
-    private static let namedUpload = Route.Body.json(
+    private static let resumableUpload = Route.Body.json(
         .fields([
             .required("upload_id", .text), .required("chunk_size", .count),
             .required("missing_chunks", .list(.text), "The chunks to send, in any order."),
@@ -96,7 +96,7 @@ extension API {
                 .fields([
                     .required("secret", .text),
                     .required("uri", .text, "The `otpauth:` URI, for a QR code."),
-                ])), API.drawSecondFactor),
+                ])), API.generateTwoFactorSecret),
         Route(
             "PUT", "me/two-factor", "Enable two-factor authentication.",
             takes: .json(
@@ -137,7 +137,7 @@ extension API {
             "Start or resume a chunked upload. Its conditions also hold at its "
                 + "completion. The drive's owner is trusted to state the `checksum`. Another "
                 + "user's is verified up to 1 GiB and 4,096 chunks, and not stored beyond that.",
-            headers: conditions, takes: .json(.fields(uploadFields)), gives: namedUpload,
+            headers: conditions, takes: .json(.fields(uploadFields)), gives: resumableUpload,
             API.beginUpload),
         Route(
             "PUT", "files/upload/{upload_id}/chunks/{hash}", "Send a missing chunk.", takes: .bytes,
@@ -316,7 +316,7 @@ extension API {
         Route(
             "GET", "users", "Find users, groups and domains to share with.",
             query: [Field("q", .text, "A part of a name.")],
-            gives: .json(.fields([.required("items", .list(.fields([])))])), API.listPeople),
+            gives: .json(.fields([.required("items", .list(.fields([])))])), API.listRecipients),
         Route(
             "GET", "links/{code}",
             "Get a link. Requests for its files carry `?link=CODE`, and `&key=` if it has a "
@@ -396,7 +396,7 @@ extension API {
         "SHA-256 of the bytes, in hex digits. Null if an upload in several chunks has stated "
             + "none, or was too large to verify.")
 
-    private static let permission = Shape.oneOf([
+    private static let permission = JSONSchema.oneOf([
         "read", "comment", "write", "owner", "none", "upload",
     ])
     private static let linkFields = [
@@ -424,7 +424,7 @@ extension API {
         "login", "login/link", "openapi.json", "links/{code}", "links/{code}/open",
     ]
 
-    static let shapes: [(String, Shape)] = [
+    static let shapes: [(String, JSONSchema)] = [
         (
             "File",
             .fields([

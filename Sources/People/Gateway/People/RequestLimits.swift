@@ -28,10 +28,10 @@ final class RequestLimits: Sendable {
     /// With more callers, the buckets of addresses are dropped.
     private static let callerCountMax = 100_000
 
-    private let logins: Logins
+    private let logins: Authenticator
     private let state = Mutex(State())
 
-    init(_ logins: Logins) { self.logins = logins }
+    init(_ logins: Authenticator) { self.logins = logins }
 
     func admit(_ caller: Caller) async throws {
         try await readSettingsIfOld()

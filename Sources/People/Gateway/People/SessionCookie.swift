@@ -13,15 +13,15 @@ enum SessionCookie {
         for cookie in cookies {
             let cookie = cookie.drop { $0 == " " }
             guard cookie.hasPrefix(name + "=") else { continue }
-            try requireOwnPage(request)
+            try requireSameOrigin(request)
             return String(cookie.dropFirst(name.count + 1))
         }
-        throw Logins.unauthorized
+        throw Authenticator.unauthorized
     }
 
     /// Rejects cross-site requests. This includes logins: another website could log a browser in to
     /// the attacker's account, and receive the user's uploads.
-    static func requireOwnPage(_ request: Request) throws(HTTPError) {
+    static func requireSameOrigin(_ request: Request) throws(HTTPError) {
         guard isSafe(request) else {
             throw HTTPError(
                 status: 403, code: "cross_site",

@@ -49,13 +49,13 @@ package final class Thumbnails: Sendable {
     private static let endByteCount: UInt64 = 16 << 20
     private static let box = "/usr/bin/bwrap"
 
-    private let makers: [PictureMaker]
+    private let makers: [ThumbnailRenderer]
     private let next = Atomic<Int>(0)
 
     /// Each lane renders one thumbnail at a time.
     package init(in folder: String, on lanes: [any Lane]) {
-        let cache = PictureCache(in: folder)
-        makers = lanes.map { PictureMaker(in: folder, cache, on: $0) }
+        let cache = ThumbnailCache(in: folder)
+        makers = lanes.map { ThumbnailRenderer(in: folder, cache, on: $0) }
     }
 
     static func hasPrograms(for kind: Kind) -> Bool {
@@ -74,7 +74,7 @@ package final class Thumbnails: Sendable {
         return (kind, [0..<beginningByteCount, byteCount - endByteCount..<byteCount])
     }
 
-    struct Picture {
+    struct Thumbnail {
         let bytes: [UInt8]
         /// The BlurHash, if it was requested and the thumbnail didn't come from the cache.
         var blurHash: String?
@@ -83,8 +83,8 @@ package final class Thumbnails: Sendable {
     /// Returns nil if no thumbnail can be rendered. `name` identifies the file's version.
     func picture(
         _ name: String, _ kind: Kind, _ size: Size, wantsBlurHash: Bool,
-        _ source: @escaping @Sendable (PictureSource) async throws -> Void
-    ) async throws -> Picture? {
+        _ source: @escaping @Sendable (ThumbnailSource) async throws -> Void
+    ) async throws -> Thumbnail? {
         let maker = makers[next.wrappingAdd(1, ordering: .relaxed).newValue % makers.count]
         return try await maker.picture(
             "\(name)-\(size)", kind, size, wantsBlurHash: wantsBlurHash, source)
@@ -93,7 +93,7 @@ package final class Thumbnails: Sendable {
     /// Wraps a command in the sandbox (invariant 1). The program can write only to `folder`.
     ///
     /// The sandbox has no `/proc`: the kernel refuses that mount under a hardened systemd unit.
-    private static func boxed(_ words: [String], in folder: String) -> [String] {
+    private static func sandboxed(_ words: [String], in folder: String) -> [String] {
         [
             box, "--unshare-all", "--die-with-parent", "--new-session", "--ro-bind", "/usr", "/usr",
             "--symlink", "usr/lib", "/lib", "--symlink", "usr/lib64", "/lib64", "--ro-bind-try",
@@ -124,12 +124,12 @@ package final class Thumbnails: Sendable {
                         + ":force_original_aspect_ratio=decrease,thumbnail=10", "picture.webp",
                 ]
             }
-        return boxed(tool, in: folder)
+        return sandboxed(tool, in: folder)
     }
 
     /// Returns the command that converts `picture.webp` to `colours.ppm`.
-    static func wordsForColours(in folder: String) -> [String] {
-        boxed(
+    static func blurHashCommand(in folder: String) -> [String] {
+        sandboxed(
             [
                 Kind.image.program, "picture.webp", "--size", "32x32", "-o", "colours.ppm[strip]",
             ], in: folder)
@@ -137,7 +137,7 @@ package final class Thumbnails: Sendable {
 }
 
 /// Receives the bytes of the file that a thumbnail is rendered from.
-actor PictureSource {
+actor ThumbnailSource {
     private let file: any File
     private let lane: any Lane
     private var byteCount = 0
@@ -171,9 +171,9 @@ actor PictureSource {
 }
 
 /// Renders one thumbnail at a time, on a blocking lane.
-private actor PictureMaker {
+private actor ThumbnailRenderer {
     private let folder: String
-    private let cache: PictureCache
+    private let cache: ThumbnailCache
     private let lane: any Lane
     private var workLast = 0
 
@@ -181,7 +181,7 @@ private actor PictureMaker {
         unsafe lane.asUnownedSerialExecutor()
     }
 
-    init(in folder: String, _ cache: PictureCache, on lane: any Lane) {
+    init(in folder: String, _ cache: ThumbnailCache, on lane: any Lane) {
         self.folder = folder
         self.cache = cache
         self.lane = lane
@@ -189,33 +189,33 @@ private actor PictureMaker {
 
     func picture(
         _ name: String, _ kind: Thumbnails.Kind, _ size: Thumbnails.Size, wantsBlurHash: Bool,
-        _ source: @Sendable (PictureSource) async throws -> Void
-    ) async throws -> Thumbnails.Picture? {
-        if let known = cache.picture(name) { return Thumbnails.Picture(bytes: known) }
+        _ source: @Sendable (ThumbnailSource) async throws -> Void
+    ) async throws -> Thumbnails.Thumbnail? {
+        if let known = cache.picture(name) { return Thumbnails.Thumbnail(bytes: known) }
         workLast += 1
         let work = "\(folder)/work-\(lane.clock.now().nanoseconds)-\(workLast)"
         try SmallFile.makeFolder(work)
         let files = try SystemFiles(root: work)
-        defer { PictureCache.remove(work) }
+        defer { ThumbnailCache.remove(work) }
         let file = try files.open("file", OpenMode(.mustBeNew))
-        try await source(PictureSource(file, on: lane))
+        try await source(ThumbnailSource(file, on: lane))
         let words = Thumbnails.words(for: kind, size, in: work)
         guard HelperProcess.run(words, within: .seconds(30)) == 0,
-            let picture = PictureCache.bytes(of: "\(work)/picture.webp")
+            let picture = ThumbnailCache.bytes(of: "\(work)/picture.webp")
         else { return nil }
         cache.put(picture, name)
-        guard wantsBlurHash else { return Thumbnails.Picture(bytes: picture) }
-        let colours = Thumbnails.wordsForColours(in: work)
+        guard wantsBlurHash else { return Thumbnails.Thumbnail(bytes: picture) }
+        let colours = Thumbnails.blurHashCommand(in: work)
         let hasColours = HelperProcess.run(colours, within: .seconds(30)) == 0
-        let pixels = hasColours ? PictureCache.bytes(of: "\(work)/colours.ppm") : nil
-        return Thumbnails.Picture(bytes: picture, blurHash: pixels.flatMap(BlurHash.text))
+        let pixels = hasColours ? ThumbnailCache.bytes(of: "\(work)/colours.ppm") : nil
+        return Thumbnails.Thumbnail(bytes: picture, blurHash: pixels.flatMap(BlurHash.text))
     }
 }
 
 /// A disk cache of thumbnails with two generations, each in a folder. New entries go into the young
 /// generation. When that is full, the old generation is emptied and the two swap. A hit in the old
 /// generation is promoted.
-private final class PictureCache: Sendable {
+private final class ThumbnailCache: Sendable {
     private static let byteCountMaxOfEach = 512 << 20
     private let folders: [String]
     private let byteCount = Mutex(0)

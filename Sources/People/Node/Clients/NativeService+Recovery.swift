@@ -8,7 +8,7 @@ internal import Schema
 extension NativeService {
     func recoveryReports() async -> RecoveryReports {
         let groups = await replicas.look { host in
-            host.groupsHere.compactMap { group -> GroupRecoveryReport? in
+            host.localGroups.compactMap { group -> GroupRecoveryReport? in
                 guard let report = host.recoveryReport(of: group) else { return nil }
                 return GroupRecoveryReport(
                     group: group, incarnation: report.incarnation.rawValue,
@@ -22,7 +22,7 @@ extension NativeService {
         }
         var nodes: [RecoveryNode] = []
         let query = NodesQuery(after: 0, countMax: 1000)
-        if case .nodes(let page)? = try? await control.askHere(.nodes(query)) {
+        if case .nodes(let page)? = try? await control.queryLocal(.nodes(query)) {
             nodes = page.nodes.filter { $0.row.state != .removed }.map {
                 RecoveryNode(
                     node: $0.node, name: $0.row.name,

@@ -20,35 +20,35 @@ package import World
 /// 3. A client that doesn't read its answers is disconnected. A client with more than `waitingMax`
 ///    pending requests gets a refusal.
 /// 4. An unauthenticated request may become a command of the control group, and continues after its
-///    connection closes. So all connections together have at most `strangerRequestCountMax` of them
+///    connection closes. So all connections together have at most `unauthenticatedRequestCountMax` of them
 ///    pending.
 package final class NativeService: Sendable {
     static let version: UInt32 = 1
     static let waitingMax = 4096
     private static let linkCountMax = 1024
-    static let strangerRequestCountMax = 64
+    static let unauthenticatedRequestCountMax = 64
 
     let replicas: Replicas
     let control: ControlGroup
-    let admission: Admission
+    let admission: NodeAdmission
     /// The node's chunk storage. Nil in tests of connections.
     let storage: NodeStorage?
     let record: NodeRecord
     let metrics: NodeMetrics
     private let software: String
     let isReady: @Sendable () -> Bool
-    let look: @Sendable () async -> NodeLook
+    let look: @Sendable () async -> NodeSnapshot
     private let registry: Registry
     private let listener = Mutex<(any Listener)?>(nil)
     /// The authenticated connections, including those checked only against this node's local data.
-    private let links = Mutex<[ObjectIdentifier: (link: NativeLink, secret: AccountSecret)]>([:])
-    private let strangerRequestCount = Mutex(0)
+    private let links = Mutex<[ObjectIdentifier: (link: NativeConnection, secret: AccountSecret)]>([:])
+    private let unauthenticatedRequestCount = Mutex(0)
 
     package init(
         _ record: NodeRecord, _ replicas: Replicas, _ metrics: NodeMetrics, software: String,
-        admission: Admission, storage: NodeStorage? = nil, registry: Registry,
+        admission: NodeAdmission, storage: NodeStorage? = nil, registry: Registry,
         isReady: @escaping @Sendable () -> Bool,
-        look: @escaping @Sendable () async -> NodeLook
+        look: @escaping @Sendable () async -> NodeSnapshot
     ) {
         self.record = record
         self.replicas = replicas
@@ -66,13 +66,13 @@ package final class NativeService: Sendable {
         at endpoint: Endpoint, tls: TLS, on loop: EventLoop,
         refused: @escaping @Sendable (Endpoint, NetworkError) -> Void
     ) throws(NetworkError) -> Endpoint {
-        let network = LinkNetwork(over: SystemStreams(tls: tls))
-        var settings = LinkSettings()
+        let network = FramedNetwork(over: SystemStreams(tls: tls))
+        var settings = ConnectionSettings()
         settings.stream.connectionCountMax = Self.linkCountMax
         settings.byteCountMessageMax = ClusterClient.byteCountMessageMax
         let listening = try network.listen(
             at: endpoint, settings: settings, on: loop,
-            accept: { [self] link in NativeLink(self, link, on: loop) }, refused: refused)
+            accept: { [self] link in NativeConnection(self, link, on: loop) }, refused: refused)
         listener.withLock { $0 = listening }
         return listening.endpoint
     }
@@ -81,26 +81,26 @@ package final class NativeService: Sendable {
         listener.withLock { $0 }?.close()
     }
 
-    func opened(_ link: NativeLink, by secret: AccountSecret) {
+    func opened(_ link: NativeConnection, by secret: AccountSecret) {
         links.withLock { $0[ObjectIdentifier(link)] = (link, secret) }
     }
 
-    func closed(_ link: NativeLink) {
+    func closed(_ link: NativeConnection) {
         _ = links.withLock { $0.removeValue(forKey: ObjectIdentifier(link)) }
     }
 
     /// Reserves capacity for an unauthenticated request (invariant 4). If this returns true, call
-    /// `strangerRequestEnded`.
-    func beginsStrangerRequest() -> Bool {
-        strangerRequestCount.withLock { count in
-            guard count < Self.strangerRequestCountMax else { return false }
+    /// `endUnauthenticatedRequest`.
+    func beginUnauthenticatedRequest() -> Bool {
+        unauthenticatedRequestCount.withLock { count in
+            guard count < Self.unauthenticatedRequestCountMax else { return false }
             count += 1
             return true
         }
     }
 
-    func strangerRequestEnded() {
-        strangerRequestCount.withLock { $0 -= 1 }
+    func endUnauthenticatedRequest() {
+        unauthenticatedRequestCount.withLock { $0 -= 1 }
     }
 
     /// Checks the accounts of open connections again (invariant 1). Call it when the control group
@@ -137,7 +137,7 @@ package final class NativeService: Sendable {
             // admitted.
             let answer =
                 byItself
-                ? try await control.askHere(.account(query))
+                ? try await control.queryLocal(.account(query))
                 : try await control.ask(.account(query), within: .milliseconds(750))
             guard case .account(let found) = answer, found.account.account == secret.account,
                 found.account.row.isAdministrator, found.account.row.status == .active,
@@ -177,7 +177,7 @@ package final class NativeService: Sendable {
             let group = host.status(of: GroupMachines.control)?.membership.configuration
             return group.map { $0.incoming.voters.contains(own) || $0.learners.contains(own) }
         }
-        if isThere ?? false, await !control.hasLetGo(of: own.rawValue) { return nil }
+        if isThere ?? false, await !control.hasReleased(of: own.rawValue) { return nil }
         let others = await replicas.tasks.reconciler?.map?.nodes.filter {
             $0.row.state == .active && $0.node != record.node.rawValue
         }
@@ -216,7 +216,7 @@ package final class NativeService: Sendable {
         NodeStatus(
             node: record.node.rawValue, software: software, isReady: isReady(),
             disk: host.ownDisk,
-            groups: host.groupsHere.compactMap { host.status(of: $0).map(NodeGroupStatus.init) })
+            groups: host.localGroups.compactMap { host.status(of: $0).map(NodeGroupStatus.init) })
     }
 }
 

@@ -36,7 +36,7 @@ package struct BackupExport {
         _ archive: BackupArchive, _ manifest: BackupManifest, at time: UInt64, to folder: String,
         account: String?, path: String
     ) async throws -> Counts {
-        try SmallFile.makeFolder(folder, isForAll: true)
+        try SmallFile.makeFolder(folder, isWorldReadable: true)
         let files = try SystemFiles(root: folder)
         let lane = try EventLoop(name: "export", mayBlock: true)
         defer { lane.stop() }
@@ -45,7 +45,7 @@ package struct BackupExport {
             try export.removeScratch()
             try files.makeFolder(scratch)
             defer { try? export.removeScratch() }
-            let applier = Restoration.applier(
+            let applier = ClusterRestore.applier(
                 on: try RocksStore(in: "\(folder)/\(scratch)"), files, folder: scratch, lane)
             return try applier.assumeIsolated { applier in
                 for group in manifest.groups where group.group != GroupMachines.map {
@@ -87,27 +87,27 @@ package struct BackupExport {
         _ drive: RestoredDrive, _ path: String, to name: String, _ applier: isolated Applier
     ) throws {
         let names = path.split(separator: "/")
-        let start: Item
+        let start: ItemInfo
         do {
             let query = StatQuery(path: names.isEmpty ? nil : names.joined(separator: "/"))
             guard case .stat(let answer) = try drive.ask(.stat(query), applier) else { return }
-            start = answer.item
+            start = answer.info
         } catch let error as DriveError where error.code == .noDrive {
             return  // The user has never used the drive.
-        } catch let error as DriveError where error.code == .noNode {
+        } catch let error as DriveError where error.code == .noItem {
             return counts.failures.append(
                 "\(name): there was no \(path) at that time; try an earlier one")
         } catch { return counts.failures.append("\(name): \(path): \(error)") }
         try makeFolder(name)
         var items = [(start, names.isEmpty ? name : "\(name)/\(start.name)")]
-        while let (item, path) = items.popLast() {
+        while let (info, path) = items.popLast() {
             do {
-                guard item.entry.kind == .folder else {
-                    try export(item, to: path, drive, applier)
+                guard info.entry.kind == .folder else {
+                    try export(info, to: path, drive, applier)
                     continue
                 }
                 try makeFolder(path)
-                items += try drive.children(of: item.entry.node, applier).reversed().map {
+                items += try drive.children(of: info.entry.item, applier).reversed().map {
                     ($0, "\(path)/\($0.name)")
                 }
             } catch let error as FileError where error.kind == .full {
@@ -125,10 +125,10 @@ package struct BackupExport {
     // MARK: Files
 
     private mutating func export(
-        _ item: Item, to path: String, _ drive: RestoredDrive, _ applier: isolated Applier
+        _ info: ItemInfo, to path: String, _ drive: RestoredDrive, _ applier: isolated Applier
     ) throws {
-        let byteCount = Int(item.entry.byteCount ?? 0)
-        let modified = timespec(tv_sec: Int(item.entry.modified / 1_000_000_000), tv_nsec: 0)
+        let byteCount = Int(info.entry.byteCount ?? 0)
+        let modified = timespec(tv_sec: Int(info.entry.modified / 1_000_000_000), tv_nsec: 0)
         var known = stat()
         if unsafe lstat("\(folder)/\(path)", &known) == 0 {
             guard known.st_size == byteCount, known.st_mtim.tv_sec == modified.tv_sec else {
@@ -142,8 +142,8 @@ package struct BackupExport {
         try file.truncate(byteCount: 0)
         var offset = 0
         var page: UInt32 = 0
-        while item.entry.version != nil {
-            let query = ManifestQuery(node: item.entry.node, page: page)
+        while info.entry.version != nil {
+            let query = ManifestQuery(item: info.entry.item, page: page)
             guard case .manifest(let answer) = try drive.ask(.manifest(query), applier) else {
                 break
             }

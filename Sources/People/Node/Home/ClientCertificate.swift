@@ -11,18 +11,18 @@ extension DataFolder {
     ) throws -> (chain: String, key: String)? {
         let certificates = try readCertificates()
         guard let authorityKey = certificates.authorityKey else { return nil }
-        let authority = try Authority(
+        let authority = try ClusterAuthority(
             certificate: certificates.authority, key: authorityKey, of: readRecord().cluster)
-        let (request, key) = try KeyRequest.make()
+        let (request, key) = try SigningRequest.make()
         let issued = try authority.issue(
             for: request, toHosts: hosts, at: SystemClock.shared.wallTime())
         return (issued.pem + certificates.authority, key)
     }
 }
 
-extension Authority {
+extension ClusterAuthority {
     fileprivate func issue(
-        for request: KeyRequest, toHosts hosts: [String], at now: WallTime
+        for request: SigningRequest, toHosts hosts: [String], at now: WallTime
     ) throws -> Issued {
         let names = Set(hosts + ["localhost", "127.0.0.1", "::1"]).sorted().map { host in
             host.contains(":") || host.allSatisfy { $0.isNumber || $0 == "." }

@@ -42,7 +42,7 @@ package struct DataFolder: Sendable {
     private func tls(_ name: String) -> String { "\(path)/tls/\(name)" }
 
     /// The reason why a data folder can't be used.
-    package enum Unfit: Error, CustomStringConvertible {
+    package enum UnusableFolder: Error, CustomStringConvertible {
         case inUse(String, [String])
         case noNode(String)
         case halfMade(String)
@@ -53,7 +53,7 @@ package struct DataFolder: Sendable {
         case signsNothing(String, NodeID)
 
         /// Whether restarting the node is pointless.
-        package var isForGood: Bool { if case .removed = self { true } else { false } }
+        package var isPermanent: Bool { if case .removed = self { true } else { false } }
 
         package var description: String {
             switch self {
@@ -97,8 +97,8 @@ package struct DataFolder: Sendable {
             guard error.kind == .notFound else { throw error }
         }
         names.removeAll { ignoredNames.contains($0) }
-        if names.contains("node.json") { throw Unfit.belongsTo(path) }
-        guard names.isEmpty else { throw Unfit.inUse(path, names) }
+        if names.contains("node.json") { throw UnusableFolder.belongsTo(path) }
+        guard names.isEmpty else { throw UnusableFolder.inUse(path, names) }
     }
 
     package var isNodes: Bool {
@@ -109,12 +109,12 @@ package struct DataFolder: Sendable {
         let names = try SmallFile.names(in: path)
         guard names.contains("node.json") else {
             throw names.contains("tls") || names.contains("replicas")
-                ? Unfit.halfMade(path) : Unfit.noNode(path)
+                ? UnusableFolder.halfMade(path) : UnusableFolder.noNode(path)
         }
         guard let read = try NodeRecord(SmallFile.text(at: record)) else {
-            throw Unfit.damaged(record)
+            throw UnusableFolder.damaged(record)
         }
-        guard !read.isRemoved else { throw Unfit.removed(path, read.node) }
+        guard !read.isRemoved else { throw UnusableFolder.removed(path, read.node) }
         return read
     }
 
@@ -122,7 +122,7 @@ package struct DataFolder: Sendable {
     func readRecord(peers: [String: Endpoint]) throws -> NodeRecord {
         let kept = try readRecord()
         var record = kept
-        try record.placePeers(at: peers)
+        try record.updatePeers(at: peers)
         if record != kept { try write(record) }
         return record
     }
@@ -148,9 +148,9 @@ package struct DataFolder: Sendable {
     /// beside the journal are moved aside.
     ///
     /// Throws if no other node could have the groups: the disk may only be unmounted.
-    package func beginAnew(_ record: NodeRecord) throws -> NodeRecord {
+    package func startNewIncarnation(_ record: NodeRecord) throws -> NodeRecord {
         guard record.clientAddresses.keys.contains(where: { $0 != record.node }) else {
-            throw Unfit.lostAlone(replicas, record.node)
+            throw UnusableFolder.lostAlone(replicas, record.node)
         }
         var record = record
         record.former.append(
@@ -183,7 +183,7 @@ package struct DataFolder: Sendable {
     /// Restores the node's former incarnation when its missing disk is back. Returns nil if there
     /// is none, or if the node has since taken part in a group. Going back would then lose its
     /// newer promises.
-    package func goBack(_ record: NodeRecord) throws -> NodeRecord? {
+    package func restoreFormerIncarnation(_ record: NodeRecord) throws -> NodeRecord? {
         guard !record.former.isEmpty, try SmallFile.names(in: path).contains("replicas"),
             let owner = try Node.owner(of: SystemFiles(root: replicas)),
             let place = record.former.firstIndex(where: {
@@ -251,10 +251,10 @@ package struct DataFolder: Sendable {
         let record = try folder.readRecord()
         let certificates = try folder.readCertificates()
         guard let key = certificates.authorityKey else {
-            throw Unfit.signsNothing(path, record.node)
+            throw UnusableFolder.signsNothing(path, record.node)
         }
         return (
-            Authority.peerName(of: record.node, in: record.cluster),
+            ClusterAuthority.peerName(of: record.node, in: record.cluster),
             AccessToken(
                 .admin, authority: try fingerprint(ofAuthority: certificates.authority),
                 secret: Secrets.ofOwner(authorityKey: key, nodeKey: certificates.key))

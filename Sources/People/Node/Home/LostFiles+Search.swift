@@ -13,7 +13,7 @@ extension LostFiles {
     ) throws {
         self.init()
         for drive in drives where !missing.isEmpty {
-            for root in [WellKnown.root, WellKnown.trash] {
+            for root in [WellKnownItem.root, WellKnownItem.trash] {
                 do {
                     try search(root, of: drive, for: missing, applier)
                 } catch let error as DriveError where error.code == .noDrive {
@@ -29,23 +29,23 @@ extension LostFiles {
         _ root: UInt64, of drive: RestoredDrive, for missing: Set<Digest>,
         _ applier: isolated Applier
     ) throws {
-        var folders = [(node: root, path: "")]
+        var folders = [(item: root, path: "")]
         while let folder = folders.popLast() {
-            for item in try drive.children(of: folder.node, applier) {
-                let (node, path) = (item.entry.node, "\(folder.path)/\(item.name)")
-                guard item.entry.kind != .folder else {
-                    folders.append((node, path))
+            for info in try drive.children(of: folder.item, applier) {
+                let (item, path) = (info.entry.item, "\(folder.path)/\(info.name)")
+                guard info.entry.kind != .folder else {
+                    folders.append((item, path))
                     continue
                 }
-                for version in try drive.versions(of: node, applier) {
-                    let lacking = try drive.chunks(of: node, version, applier)
+                for version in try drive.versions(of: item, applier) {
+                    let lacking = try drive.chunks(of: item, version, applier)
                         .filter(missing.contains)
                     guard !lacking.isEmpty else { continue }
                     add(
                         Version(
                             owner: drive.ownerName, path: path, number: version,
-                            isCurrent: version == item.entry.version,
-                            isInTrash: root == WellKnown.trash), lacking: lacking)
+                            isCurrent: version == info.entry.version,
+                            isInTrash: root == WellKnownItem.trash), lacking: lacking)
                 }
             }
         }
@@ -56,7 +56,7 @@ extension RestoredDrive {
     fileprivate func versions(of file: UInt64, _ applier: isolated Applier) throws -> [UInt64] {
         var numbers: [UInt64] = []
         while true {
-            let query = VersionsQuery(node: file, before: numbers.last, countMax: 1000)
+            let query = VersionsQuery(item: file, before: numbers.last, countMax: 1000)
             guard case .versions(let answer) = try ask(.versions(query), applier) else {
                 throw DriveError(code: .malformed)
             }
@@ -71,7 +71,7 @@ extension RestoredDrive {
         var ids: [Digest] = []
         var page: UInt32 = 0
         while true {
-            let query = ManifestQuery(node: file, version: version, page: page)
+            let query = ManifestQuery(item: file, version: version, page: page)
             guard case .manifest(let answer) = try ask(.manifest(query), applier) else {
                 throw DriveError(code: .malformed)
             }

@@ -59,14 +59,14 @@ package struct NodeRecord: Equatable, Sendable {
 
     /// Updates addresses of peers, by node number. Ignores this node and unknown ones, so that all
     /// nodes can get the same list.
-    package mutating func placePeers(at addresses: [String: Endpoint]) throws(NoNumber) {
+    package mutating func updatePeers(at addresses: [String: Endpoint]) throws(InvalidNodeNumber) {
         for (name, address) in addresses {
-            guard let number = UInt64(name) else { throw NoNumber(name: name) }
+            guard let number = UInt64(name) else { throw InvalidNodeNumber(name: name) }
             if peers[NodeID(number)] != nil { peers[NodeID(number)] = address }
         }
     }
 
-    package struct NoNumber: Error, CustomStringConvertible {
+    package struct InvalidNodeNumber: Error, CustomStringConvertible {
         let name: String
         package var description: String {
             "--peers \(name): specify nodes by number, as in 2=10.0.0.2:7401"

@@ -23,11 +23,11 @@ struct RestoredDrive {
             guard case .accounts(let answer) = try control(.accounts(query), applier) else {
                 throw RestoreError.refused("its accounts can't be read")
             }
-            for item in answer.accounts {
-                let shard = slots.shard(of: OwnDrives.drive(ofAccount: item.account))
+            for info in answer.accounts {
+                let shard = slots.shard(of: PrincipalDrives.drive(ofAccount: info.account))
                 drives.append(
                     RestoredDrive(
-                        ownerName: item.row.name, owner: item.account, shard: shard, time: time))
+                        ownerName: info.row.name, owner: info.account, shard: shard, time: time))
             }
             guard answer.hasMore else { return drives }
         }
@@ -46,7 +46,7 @@ struct RestoredDrive {
         _ question: DriveQueryQuestion, _ applier: isolated Applier
     ) throws -> DriveQueryAnswerAnswer {
         let query = DriveQuery(
-            drive: OwnDrives.drive(ofAccount: owner), actor: Actor(user: owner), time: time,
+            drive: PrincipalDrives.drive(ofAccount: owner), actor: Actor(user: owner), time: time,
             question: question)
         let bytes = try applier.ask(shard, encoded(ShardQuery(question: .drive(query))))
         switch try ShardQueryAnswer(decoding: bytes).answer {
@@ -58,8 +58,8 @@ struct RestoredDrive {
         }
     }
 
-    func children(of folder: UInt64, _ applier: isolated Applier) throws -> [Item] {
-        var items: [Item] = []
+    func children(of folder: UInt64, _ applier: isolated Applier) throws -> [ItemInfo] {
+        var items: [ItemInfo] = []
         var cursor: [UInt8]?
         repeat {
             let query = ListQuery(

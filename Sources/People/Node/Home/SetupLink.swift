@@ -58,7 +58,7 @@ package struct SetupLink: Sendable {
 
     /// Returns nil if the first account was deleted, disabled or demoted.
     private func administrator() async throws -> CredentialsAnswer? {
-        let query = CredentialsQuery(account: AccountQuery(name: Founding.administrator))
+        let query = CredentialsQuery(account: AccountQuery(name: ClusterBootstrap.administrator))
         do {
             guard case .credentials(let found) = try await control.ask(.credentials(query)),
                 found.account.row.status == .active, found.account.row.isAdministrator

@@ -12,8 +12,8 @@ package import World
 /// The tasks run a few times a second.
 package actor NodeMaintenance {
     /// The dependencies that the node's process provides.
-    package struct Surroundings: Sendable {
-        var admission: Admission
+    package struct Environment: Sendable {
+        var admission: NodeAdmission
         var storage: NodeStorage
         var readiness: Readiness
         var loop: EventLoop
@@ -21,7 +21,7 @@ package actor NodeMaintenance {
         var whenReady: @Sendable () -> Void
         /// Checks the credentials of open connections after the control group has changed. Returns
         /// false if the check failed and has to be repeated.
-        var recheckLinks: @Sendable () async -> Bool
+        var recheckConnections: @Sendable () async -> Bool
         /// Called when the folder has new certificates.
         var reload: @Sendable () throws -> Void
         /// Called when the cluster has removed the node.
@@ -43,9 +43,9 @@ package actor NodeMaintenance {
     private let control: ControlGroup
     private let versions: FormatVersions
     private var addresses: [Endpoint] = []
-    private let surroundings: Surroundings
+    private let environment: Environment
     private let peerCalls: PeerCalls
-    private let renewal: Renewal
+    private let renewal: CertificateRenewer
     private var quorums = QuorumWatch()
     private var task: Task<Void, Never>?
     /// The cluster map that the reconciler read last.
@@ -53,7 +53,7 @@ package actor NodeMaintenance {
     private var seen: LogIndex?
     private var lostNodes: Set<UInt64> = []
     private var failedDisks: Set<UInt64> = []
-    private var areLinksChecked = true
+    private var areConnectionsChecked = true
     private var isUpgradedByHand = false
     /// Each group's commit index at the last check.
     private var committed: [UInt64: LogIndex] = [:]
@@ -61,20 +61,20 @@ package actor NodeMaintenance {
 
     package init(
         _ folder: DataFolder, _ record: NodeRecord, _ certificates: DataFolder.Certificates,
-        _ replicas: Replicas, versions: FormatVersions, in surroundings: Surroundings
+        _ replicas: Replicas, versions: FormatVersions, in environment: Environment
     ) throws {
         self.folder = folder
         self.record = record
         self.replicas = replicas
         self.versions = versions
         control = ControlGroup(replicas)
-        self.surroundings = surroundings
+        self.environment = environment
         knownPeers = record.peers
         peerCalls = try PeerCalls(
-            of: certificates.authority, for: record.node, on: surroundings.loop)
-        renewal = try Renewal(
-            folder, record, certificates, surroundings.admission, peerCalls,
-            reload: surroundings.reload)
+            of: certificates.authority, for: record.node, on: environment.loop)
+        renewal = try CertificateRenewer(
+            folder, record, certificates, environment.admission, peerCalls,
+            reload: environment.reload)
     }
 
     /// Starts the tasks, and announces `addresses` to the other nodes.
@@ -84,8 +84,8 @@ package actor NodeMaintenance {
             // Readiness has its own task, because the other jobs wait for answers from other nodes,
             // which may take long while this node is cut off.
             async let isWatched: Void = self.watchReadiness()
-            async let isAsked: Void = self.askWhetherRemoved()
-            async let areDrivesSettled: Void = AccountDrives(self.replicas).run()
+            async let isAsked: Void = self.watchForRemoval()
+            async let areDrivesSettled: Void = AccountDriveReconciler(self.replicas).run()
             await self.work()
             await isWatched
             await isAsked
@@ -100,7 +100,7 @@ package actor NodeMaintenance {
 
     private func watchReadiness() async {
         while !Task.isCancelled {
-            await lookReady()
+            await checkReadiness()
             try? await Task.sleep(for: Self.interval)
         }
     }
@@ -109,14 +109,14 @@ package actor NodeMaintenance {
         var failedLast: [Int: String] = [:]
         while !Task.isCancelled {
             // Renew the certificate first: the other jobs fail with an expired one.
-            let duties = [lookAtCertificate, lookAround]
+            let duties = [checkCertificate, reconcile]
             for (place, duty) in duties.enumerated() where !record.isRemoved {
                 do {
                     try await duty()
                     failedLast[place] = nil
                 } catch {
                     // Usually a leader is missing for a moment. Log each error only once.
-                    if failedLast[place] != "\(error)" { surroundings.note("\(error)") }
+                    if failedLast[place] != "\(error)" { environment.note("\(error)") }
                     failedLast[place] = "\(error)"
                 }
             }
@@ -126,7 +126,7 @@ package actor NodeMaintenance {
 
     private var now: Instant { SystemClock.shared.now() }
 
-    private func lookReady() async {
+    private func checkReadiness() async {
         let before = committed
         var obstacle: String?
         let watched: [QuorumWatch.Group]
@@ -140,7 +140,7 @@ package actor NodeMaintenance {
             let statuses = home.keys.compactMap { host.status(of: $0) }
             let obstacle = Readiness.obstacle(statuses, in: home, through: before)
             let committed = Dictionary(uniqueKeysWithValues: statuses.map { ($0.group, $0.commit) })
-            for group in host.groupsHere {
+            for group in host.localGroups {
                 guard let status = host.status(of: group) else { continue }
                 watched.append(
                     QuorumWatch.Group(
@@ -148,7 +148,7 @@ package actor NodeMaintenance {
                         voters: status.membership.configuration.incoming.voters))
             }
             return (
-                obstacle, committed, watched, host.peersReached, reconciler?.isKnown == true
+                obstacle, committed, watched, host.connectedPeers, reconciler?.isKnown == true
             )
         }
         switch map?.node(record.node)?.state {
@@ -158,20 +158,20 @@ package actor NodeMaintenance {
             obstacle = obstacle ?? "the cluster doesn't know this node's address yet; wait a moment"
         default: break
         }
-        if obstacle != nil, await control.hasLetGo(of: record.node.rawValue) {
+        if obstacle != nil, await control.hasReleased(of: record.node.rawValue) {
             obstacle = Readiness.drained
         }
         if !record.former.isEmpty { obstacle = missing }
         if record.isRemoved { obstacle = "the node was removed from its cluster" }
-        let wasDrained = surroundings.readiness.obstacle == Readiness.drained
-        if surroundings.readiness.set(obstacle), obstacle == nil { surroundings.whenReady() }
+        let wasDrained = environment.readiness.obstacle == Readiness.drained
+        if environment.readiness.set(obstacle), obstacle == nil { environment.whenReady() }
         // Waiting clients retry, and are sent to other nodes.
-        if obstacle == Readiness.drained, !wasDrained { replicas.watch.tellAllListeners() }
+        if obstacle == Readiness.drained, !wasDrained { replicas.watch.notifyAllListeners() }
         let here = links.union([record.node])
-        for text in quorums.look(watched, reached: here, at: now) { surroundings.warn(text) }
+        for text in quorums.look(watched, reached: here, at: now) { environment.warn(text) }
     }
 
-    /// The not-ready reason that is reported while the node waits for `leaveFormer`.
+    /// The not-ready reason that is reported while the node waits for `dropFormerIncarnations`.
     private var missing: String {
         "this node's replica data is missing: if a disk belongs at \(folder.replicas), stop "
             + "the node, mount it, and start again; if it is lost, start other nodes, since each of "
@@ -179,8 +179,8 @@ package actor NodeMaintenance {
             + "recover-quorum` shows what is left; or empty the node's folder, and join it again"
     }
 
-    private func lookAround() async throws {
-        try await leaveFormer()
+    private func reconcile() async throws {
+        try await dropFormerIncarnations()
         var settings = GroupReconciler.Settings(versions: versions.min...versions.max)
         settings.unlisted = [GroupMachines.map]
         settings.addresses = addresses.map(NodeAddress.init)
@@ -198,32 +198,32 @@ package actor NodeMaintenance {
         guard let applied, applied > .zero, let latest else { return }
         map = latest
         // New peers come first: one of them may lead the groups that are queried below.
-        try await meetPeers(latest.nodes)
-        let failed = surroundings.storage.failedDisks
+        try await updatePeerAddresses(latest.nodes)
+        let failed = environment.storage.failedDisks
         if applied != seen || leadsControl && (lost != lostNodes || failed != failedDisks) {
-            areLinksChecked = false
-            isUpgradedByHand = try await control.flag(of: .upgradesByHand)
-            try await lookAtVersion()
-            try await surroundings.storage.follow(latest.nodes)
-            if leadsControl { try await surroundings.storage.plan(latest.nodes, without: lost) }
+            areConnectionsChecked = false
+            isUpgradedByHand = try await control.flag(of: .manualUpgrades)
+            try await checkVersion()
+            try await environment.storage.follow(latest.nodes)
+            if leadsControl { try await environment.storage.plan(latest.nodes, without: lost) }
             (seen, lostNodes, failedDisks) = (applied, lost, failed)
         }
-        if !areLinksChecked { areLinksChecked = await surroundings.recheckLinks() }
+        if !areConnectionsChecked { areConnectionsChecked = await environment.recheckConnections() }
         if leadsControl { try await raiseVersion(latest.nodes) }
     }
 
     /// A node whose disk is missing starts no replica until each of its groups answers, which shows
     /// that the group works without the lost data. If a majority's disks are only unmounted, no
     /// answer comes, and each node can return to its former incarnation.
-    private func leaveFormer() async throws {
+    private func dropFormerIncarnations() async throws {
         guard !record.former.isEmpty else { return }
         let question = encoded(ShardQuery(question: .due(DueQuery())))
         // A shard that is still starting has no data to lose.
-        for item in try await DistantControlGroup(replicas: replicas).shards()
+        for item in try await RemoteControlGroup(replicas: replicas).shards()
         where item.shard != GroupMachines.control && item.row.state != .starting
             && item.row.members.contains(where: { $0.node == record.node.rawValue })
         {
-            _ = try await replicas.queryElsewhere(item.shard, question)
+            _ = try await replicas.queryRemote(item.shard, question)
         }
         record.former = []
         try folder.write(record)
@@ -231,18 +231,18 @@ package actor NodeMaintenance {
 
     // MARK: This node
 
-    private func lookAtCertificate() async throws {
+    private func checkCertificate() async throws {
         guard try await renewal.look(asking: otherClientAddresses) else { return }
-        surroundings.note("the certificate was renewed")
+        environment.note("the certificate was renewed")
     }
 
     /// Checks periodically whether the cluster has removed this node. Removed nodes may be
     /// connected only to each other, and may even form a majority. So this asks the nodes that
     /// aren't connected to this one, in turn, most often after startup.
-    private func askWhetherRemoved() async {
+    private func watchForRemoval() async {
         var last = NodeID(0)
         while !Task.isCancelled, !record.isRemoved {
-            let links = await replicas.look { $0.peersReached }
+            let links = await replicas.look { $0.connectedPeers }
             let strange = record.clientAddresses.filter {
                 $0.key != record.node && !links.contains($0.key)
             }
@@ -253,7 +253,7 @@ package actor NodeMaintenance {
                 record.isRemoved = true
                 // If the write fails, the node asks again at its next start.
                 try? folder.write(record)
-                surroundings.whenRemoved()
+                environment.whenRemoved()
             }
             try? await Task.sleep(for: Self.doubt)
         }
@@ -276,7 +276,7 @@ package actor NodeMaintenance {
 
     // MARK: Other nodes
 
-    private func meetPeers(_ nodes: [ClusterNodeItem]) async throws {
+    private func updatePeerAddresses(_ nodes: [ClusterNodeInfo]) async throws {
         let keys = Dictionary(
             uniqueKeysWithValues: nodes.map { item in
                 (NodeID(item.node), (0..<32).map { item.row.key[$0] })
@@ -318,21 +318,21 @@ package actor NodeMaintenance {
 
     // MARK: Format version
 
-    private func lookAtVersion() async throws {
+    private func checkVersion() async throws {
         let version = try await control.cluster().formatVersion
         guard version > record.clusterVersion else { return }
         // Persist the version first: a release that doesn't support it exits, and must not start
         // again.
         record.clusterVersion = version
         try folder.write(record)
-        await replicas.look { $0.clusterWorks(at: version) }
-        surroundings.note("the cluster is at format version \(version)")
+        await replicas.look { $0.setClusterVersion(at: version) }
+        environment.note("the cluster is at format version \(version)")
     }
 
     /// Raises the format version, at the leader of the control group. This happens automatically,
     /// so that upgrades need no further step. The setting `upgrade.manual` is for operators who
     /// want to be able to roll back for a while.
-    private func raiseVersion(_ nodes: [ClusterNodeItem]) async throws {
+    private func raiseVersion(_ nodes: [ClusterNodeInfo]) async throws {
         let speaking = nodes.filter { $0.row.state != .removed }.map { FormatVersions($0.row) }
         guard !isUpgradedByHand, let agreed = FormatVersions.agreed(by: speaking),
             agreed > record.clusterVersion

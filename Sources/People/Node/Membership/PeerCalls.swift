@@ -31,8 +31,8 @@ struct PeerCalls: Sendable {
     }
 
     /// Requests a certificate, in PEM, for the key that the request is signed with.
-    func renew(_ request: KeyRequest, at addresses: [Endpoint]) async throws -> String {
-        guard !addresses.isEmpty else { throw NobodyKnown() }
+    func renew(_ request: SigningRequest, at addresses: [Endpoint]) async throws -> String {
+        guard !addresses.isEmpty else { throw NoKnownSigner() }
         let renew = ClientRenew(node: node.rawValue, request: try request.der)
         guard case .renewed(let renewed) = try await ask(addresses, .renew(renew)) else {
             throw ClientError.malformed(addresses[0])
@@ -43,14 +43,14 @@ struct PeerCalls: Sendable {
     /// Whether the cluster has removed the node.
     func isRemoved(at addresses: [Endpoint]) async throws -> Bool {
         guard !addresses.isEmpty else { return false }
-        let standing = ClientStanding(node: node.rawValue)
+        let standing = ClientNodeStateQuery(node: node.rawValue)
         guard case .stood(let stood) = try await ask(addresses, .standing(standing)) else {
             throw ClientError.malformed(addresses[0])
         }
         return stood.state == .removed
     }
 
-    private struct NobodyKnown: Error, CustomStringConvertible {
+    private struct NoKnownSigner: Error, CustomStringConvertible {
         let description = "no other node is known that could sign a certificate"
     }
 }

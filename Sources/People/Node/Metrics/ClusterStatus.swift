@@ -35,7 +35,7 @@ extension NodeServer {
     }
 
     /// One node's entry in the status. `report` is nil if the node doesn't answer.
-    private static func json(of item: ClusterNodeItem, _ report: NodeProblems?) -> JSONValue {
+    private static func json(of item: ClusterNodeInfo, _ report: NodeProblems?) -> JSONValue {
         let groups = (report?.ledGroups ?? []).map { led in
             let kind =
                 switch led.group {
@@ -87,7 +87,7 @@ extension NodeServer {
             problems.append(
                 "less than 10% of the disk space is free; add a node, or delete files")
         }
-        let led = await replicas.look { host in host.groupsHere.filter { host.leads($0) } }
+        let led = await replicas.look { host in host.localGroups.filter { host.leads($0) } }
         return NodeProblems(
             sentences: problems, storage: report,
             ledGroups: led.prefix(64).map { LedGroup(group: $0) }, ledGroupCount: UInt32(led.count))

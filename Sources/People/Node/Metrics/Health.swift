@@ -56,12 +56,12 @@ package struct Health: Sendable {
         problems.append(Problem(part: part, severity: severity, message: message))
     }
 
-    package init(_ look: NodeLook) {
+    package init(_ look: NodeSnapshot) {
         node = look.node
         if let obstacle = look.obstacle { add("replicas", .critical, obstacle) }
-        lookAtGroups(look)
-        lookAtDisk(look)
-        lookAtLinks(look)
+        checkGroups(look)
+        checkDisk(look)
+        checkConnections(look)
         if look.host.isClockOff {
             add(
                 "clock", .high,
@@ -84,7 +84,7 @@ package struct Health: Sendable {
         }
     }
 
-    private mutating func lookAtGroups(_ look: NodeLook) {
+    private mutating func checkGroups(_ look: NodeSnapshot) {
         if !look.host.fenced.isEmpty {
             add(
                 "replicas", .high,
@@ -123,7 +123,7 @@ package struct Health: Sendable {
     /// The follower lag above which a warning is raised, in entries. This is a few seconds of work.
     private static let lagMax = 100_000
 
-    private mutating func lookAtDisk(_ look: NodeLook) {
+    private mutating func checkDisk(_ look: NodeSnapshot) {
         switch look.host.disk {
         case .well: break
         case .full: add("disk", .critical, "this node's disk \(look.host.disk)")
@@ -135,10 +135,10 @@ package struct Health: Sendable {
                 "the disk with the chunks is out of service, and its replicas don't count "
                     + "(\(failure)); repair or replace it, and restart the node")
         }
-        lookAtRoom(look.room, needed: 0, where: "data folder")
-        if look.chunkRoom?.byteCount != look.room?.byteCount {
+        checkSpace(look.room, needed: 0, where: "data folder")
+        if look.chunkSpace?.byteCount != look.room?.byteCount {
             // The last part of the disk is reserved for metadata.
-            lookAtRoom(look.chunkRoom, needed: 512 << 20, where: "chunks")
+            checkSpace(look.chunkSpace, needed: 512 << 20, where: "chunks")
         }
         if let journal = look.host.journal, journal.segmentCountMax > 0 {
             if journal.segmentCount > journal.segmentCountMax / 10 * 9 {
@@ -147,10 +147,10 @@ package struct Health: Sendable {
                     "\(journal.segmentCount) of \(journal.segmentCountMax) segments are in use; a "
                         + "member that is far behind, or a store that can't be flushed, holds them")
             }
-            if journal.rottenCount > 0 {
+            if journal.corruptEntryCount > 0 {
                 add(
                     "journal", .high,
-                    "\(journal.rottenCount) entries were found damaged when read back; replace "
+                    "\(journal.corruptEntryCount) entries were found damaged when read back; replace "
                         + "the disk")
             }
         }
@@ -165,8 +165,8 @@ package struct Health: Sendable {
         }
     }
 
-    private mutating func lookAtRoom(
-        _ room: FolderRoom?, needed byteCount: Int, where place: String
+    private mutating func checkSpace(
+        _ room: DiskSpace?, needed byteCount: Int, where place: String
     ) {
         guard let room, room.byteCount > 0,
             room.byteCountFree < max(room.byteCount / 10, byteCount)
@@ -177,7 +177,7 @@ package struct Health: Sendable {
                 + "free up space before writes are refused")
     }
 
-    private mutating func lookAtLinks(_ look: NodeLook) {
+    private mutating func checkConnections(_ look: NodeSnapshot) {
         for peer in look.host.peers {
             if let mismatch = peer.mismatch { add("links", .high, mismatch) }
         }

@@ -4,16 +4,16 @@ internal import Schema
 package import Telemetry
 internal import World
 
-/// A node's Prometheus metrics. Events are counted as they happen (`ReplicaMeter`, notices,
+/// A node's Prometheus metrics. Events are counted as they happen (`ReplicaMetricsSink`, notices,
 /// requests). Gauges are sampled on each scrape (`show`).
 ///
 /// Only the node's first `groupCountMax` groups have their own series. Totals and maxima cover all
 /// groups.
-package final class NodeMetrics: ReplicaMeter {
+package final class NodeMetrics: ReplicaMetricsSink {
     static let groupCountMax = 48
 
-    let levels: NodeLevels
-    private let slow: SlowCommands
+    let levels: NodeGauges
+    private let slow: SlowCommandLog
     private let spans: (any SpanSink)?
 
     private let journalWrite, journalSync, journalBatch: Histogram
@@ -32,11 +32,11 @@ package final class NodeMetrics: ReplicaMeter {
     private let nativeDone: Counter
 
     package init(
-        _ registry: Registry, slow: SlowCommands, spans: (any SpanSink)? = nil
+        _ registry: Registry, slow: SlowCommandLog, spans: (any SpanSink)? = nil
     ) {
         self.slow = slow
         self.spans = spans
-        levels = NodeLevels(registry)
+        levels = NodeGauges(registry)
         journalWrite = registry.histogram(
             "cairn_journal_write_seconds", "Time to make a batch of the journal durable.", .latency)
         journalSync = registry.histogram(
@@ -89,20 +89,20 @@ package final class NodeMetrics: ReplicaMeter {
         nativeDone = nativeAnswers.child("done")
         // The series are created at startup, so that rates have a first value.
         for role in ["leader", "candidate", "follower"] { _ = roles.child(role) }
-        for kind in NodeNotice.alarmKinds { _ = alarms.child(kind) }
-        for reason in Raft.Notice.GiveUp.kinds { _ = giveUps.child(reason) }
+        for kind in NodeEvent.alarmKinds { _ = alarms.child(kind) }
+        for reason in Raft.Notice.StepDownReason.kinds { _ = giveUps.child(reason) }
         for outcome in ["succeeded", "failed"] { _ = transfers.child(outcome) }
     }
 
     // MARK: Events
 
-    package func logWorked(_ work: LogWork) {
+    package func logWorked(_ work: JournalWriteSample) {
         journalWrite.observe(work.time)
         journalSync.observe(work.syncTime)
         journalBatch.observe(UInt64(work.entryCount))
     }
 
-    package func stateWorked(_ work: StateWork) {
+    package func stateWorked(_ work: StateBatchSample) {
         apply.observe(work.time)
         appliedCount.add(UInt64(work.entryCount))
         queryCount.add(UInt64(work.queryCount))
@@ -129,7 +129,7 @@ package final class NodeMetrics: ReplicaMeter {
         readTime.observe(time)
     }
 
-    func note(_ notice: NodeNotice) {
+    func note(_ notice: NodeEvent) {
         switch notice {
         case .core(_, .roleChanged(let role, _, _)):
             switch role {
@@ -206,7 +206,7 @@ extension CommandTimes {
     }
 }
 
-extension Raft.Notice.GiveUp {
+extension Raft.Notice.StepDownReason {
     static let kinds = ["quorum_lost", "disk_stalled", "disk_full", "removed", "priority"]
 
     var kind: String {
@@ -220,7 +220,7 @@ extension Raft.Notice.GiveUp {
     }
 }
 
-extension NodeNotice {
+extension NodeEvent {
     static let alarmKinds = [
         "journal", "rolled_back", "store", "fenced", "clock", "no_space", "disk", "distrusted",
         "rebuild", "version", "inconsistent", "halted",

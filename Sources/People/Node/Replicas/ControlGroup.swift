@@ -6,7 +6,7 @@ package import Schema
 internal import World
 
 /// The node's own client of the control group. It acts as the cluster itself.
-package struct ControlGroup: ControlCommanding {
+package struct ControlGroup: ControlCommandClient {
     private let replicas: Replicas
     /// The timeout for requests. It spans several elections.
     private static let patience = Duration.seconds(5)
@@ -42,18 +42,18 @@ package struct ControlGroup: ControlCommanding {
     }
 
     /// Reads from this node's replica, which may be stale.
-    func askHere(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
-        try await ask(question) { try await replicas.queryHere(GroupMachines.control, $0) }
+    func queryLocal(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
+        try await ask(question) { try await replicas.queryLocal(GroupMachines.control, $0) }
     }
 
     /// Whether this node is drained and no longer in the control group. The node isn't notified:
     /// the last state in its own replica is *draining*.
-    func hasLetGo(of own: UInt64) async -> Bool {
+    func hasReleased(of own: UInt64) async -> Bool {
         let isHeard = await replicas.look { host in
             host.status(of: GroupMachines.control).map { $0.isVoter || $0.leader != nil } ?? true
         }
         guard !isHeard,
-            case .nodes(let found)? = try? await askHere(.node(NodeQuery(node: own))),
+            case .nodes(let found)? = try? await queryLocal(.node(NodeQuery(node: own))),
             let state = found.nodes.first?.row.state
         else { return false }
         return state == .draining || state == .drained
@@ -80,10 +80,10 @@ package struct ControlGroup: ControlCommanding {
 }
 
 /// A client of the control group for a node that has no replica of it.
-struct DistantControlGroup: ControlAsking {
+struct RemoteControlGroup: ControlClient {
     let replicas: Replicas
 
     func ask(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
-        try await ask(question) { try await replicas.queryElsewhere(GroupMachines.control, $0) }
+        try await ask(question) { try await replicas.queryRemote(GroupMachines.control, $0) }
     }
 }

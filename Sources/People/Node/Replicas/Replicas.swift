@@ -19,11 +19,11 @@ package final class Replicas: Sendable {
     package var host: ReplicaHost { client.host }
     /// Reports changes to drives.
     package let watch: DriveWatch
-    private let waiting: Waiting
+    private let waiting: PendingCalls
     private let store: OpenStore
 
     private init(
-        _ client: LocalClient, _ tasks: ClusterTasks, _ waiting: Waiting, _ store: OpenStore,
+        _ client: LocalClient, _ tasks: ClusterTasks, _ waiting: PendingCalls, _ store: OpenStore,
         _ watch: DriveWatch
     ) {
         self.watch = watch
@@ -34,7 +34,7 @@ package final class Replicas: Sendable {
     }
 
     /// The store's statistics. May block for a moment.
-    package var storeFigures: [String: Double] { store.figures }
+    package var storeStatistics: [String: Double] { store.figures }
 
     /// The default size of the store's read cache.
     package static let cacheByteCount = RocksStore.Settings().byteCountCached
@@ -45,7 +45,7 @@ package final class Replicas: Sendable {
         _ folder: DataFolder, _ record: NodeRecord, founding groups: [UInt64] = firstGroups,
         speaking versions: FormatVersions = .program, at endpoint: Endpoint, tls: TLS,
         cacheByteCount: Int = cacheByteCount, whenFailed: @escaping @Sendable (NodeFailure) -> Void,
-        whenNoticed: @escaping @Sendable (NodeNotice) -> Void
+        whenNoticed: @escaping @Sendable (NodeEvent) -> Void
     ) async throws -> Replicas {
         var setup = NodeSetup(
             identity: NodeIdentity(
@@ -61,10 +61,10 @@ package final class Replicas: Sendable {
         // The control group has a member on each node.
         setup.settings.raft.memberCountMax = 64
         let cluster = record.cluster
-        setup.peerName = { Authority.peerName(of: $0, in: cluster) }
+        setup.peerName = { ClusterAuthority.peerName(of: $0, in: cluster) }
         let world = try World.system(folder: folder.replicas, tls: tls)
         let place = folder.replicas
-        let (store, waiting, watch) = (OpenStore(), Waiting(), DriveWatch())
+        let (store, waiting, watch) = (OpenStore(), PendingCalls(), DriveWatch())
         var settings = RocksStore.Settings()
         // Half of the cache holds rows that the drives' state machines read often. They take a
         // tenth of the memory of the store's blocks that contain them. The blocks get the other
@@ -127,7 +127,7 @@ package final class Replicas: Sendable {
     }
 
     /// Stops gracefully: hands over leadership, and flushes all data.
-    package func stop() async throws(NotDone) {
+    package func stop() async throws(RequestRefusal) {
         let answer = await waiting.ask(host) { host, ticket, client in
             host.stop { client.answered(ticket, .done([])) }
         }
@@ -143,17 +143,17 @@ package final class Replicas: Sendable {
     }
 
     /// Reads from this node's replica, which may be stale.
-    func queryHere(_ group: UInt64, _ query: [UInt8]) async throws(NotDone) -> [UInt8] {
+    func queryLocal(_ group: UInt64, _ query: [UInt8]) async throws(RequestRefusal) -> [UInt8] {
         let answer = await waiting.ask(host) { host, ticket, client in
-            host.queryHere(group, query, ticket: ticket, client: client)
+            host.queryLocal(group, query, ticket: ticket, client: client)
         }
         if case .done(let bytes) = answer { return bytes }
         throw answer.refusal
     }
 
     /// A linearizable read of a group that has no replica here, through any node that has one.
-    func queryElsewhere(_ group: UInt64, _ query: [UInt8]) async throws(NotDone) -> [UInt8] {
-        let peerCount = await look { $0.peersReached.count }
+    func queryRemote(_ group: UInt64, _ query: [UInt8]) async throws(RequestRefusal) -> [UInt8] {
+        let peerCount = await look { $0.connectedPeers.count }
         for _ in 0..<peerCount where !Task.isCancelled {
             let answer = await waiting.ask(host) { host, ticket, client in
                 host.ask(
@@ -175,7 +175,7 @@ package final class Replicas: Sendable {
 }
 
 extension Answer {
-    fileprivate var refusal: NotDone {
+    fileprivate var refusal: RequestRefusal {
         switch self {
         case .refused(let reason): reason
         case .forgotten(let reason): .refused(reason: "\(reason)")
@@ -202,7 +202,7 @@ private final class OpenStore: Sendable {
 }
 
 /// The callers that wait for an answer from the host, by ticket.
-private final class Waiting: RequestClient {
+private final class PendingCalls: RequestClient {
     private struct State {
         var next: UInt64 = 0
         var waiters: [UInt64: CheckedContinuation<Answer, Never>] = [:]

@@ -19,9 +19,9 @@ package final class NodeStorage: Sendable {
     package let client: StorageClient
     package let endpoint: Endpoint
     let disk: StorageNode
-    private let upkeep: StorageUpkeep
+    private let maintenance: StorageMaintenance
     private let control: ControlGroup
-    private let groups: StorageUpkeep.Groups
+    private let groups: StorageMaintenance.Groups
     private let node: UInt64
     /// The public keys of the cluster's nodes. No other peer may request chunks.
     private let members: Members
@@ -43,21 +43,21 @@ package final class NodeStorage: Sendable {
     private final class Members: Sendable {
         let keys = Mutex<[PeerName: [UInt8]]>([:])
 
-        func has(_ link: any MessageLink) -> Bool {
+        func has(_ link: any MessageConnection) -> Bool {
             keys.withLock { $0[link.peer] == link.peerKey }
         }
     }
 
     /// The memory budget for chunks that pass through a gateway.
     private static let byteCountMax = 96 << 20
-    private static let byteCountMaxForUpkeep = 32 << 20
+    private static let byteCountMaxForMaintenance = 32 << 20
 
     static func start(
         _ folder: DataFolder, _ record: NodeRecord, _ replicas: Replicas, tls: TLS,
         at endpoint: Endpoint, refused: @escaping @Sendable (Endpoint, NetworkError) -> Void
     ) async throws -> NodeStorage {
         let lane = try EventLoop(name: "storage")
-        let network = LinkNetwork(over: SystemStreams(tls: tls))
+        let network = FramedNetwork(over: SystemStreams(tls: tls))
         let (node, cluster, members) = (record.node.rawValue, record.cluster, Members())
         let disk = try await StorageNode.start(
             node, place(in: folder), on: lane,
@@ -67,16 +67,16 @@ package final class NodeStorage: Sendable {
         let listening = try await disk.listen(
             at: endpoint, over: network, isMember: members.has, refused: refused)
         @Sendable func peerName(_ node: UInt64) -> PeerName? {
-            Authority.peerName(of: NodeID(node), in: cluster)
+            ClusterAuthority.peerName(of: NodeID(node), in: cluster)
         }
         let client = StorageClient(
             node, local: disk, on: lane, over: network, byteCountMax: byteCountMax,
             peerName: peerName)
         // Maintenance has its own thread and connections, so that users' chunks never queue behind
         // repairs.
-        let upkeepClient = StorageClient(
+        let maintenanceClient = StorageClient(
             node, local: disk, on: try EventLoop(name: "upkeep", isBackground: true), over: network,
-            byteCountMax: byteCountMaxForUpkeep, isForUpkeep: true, peerName: peerName)
+            byteCountMax: byteCountMaxForMaintenance, isForMaintenance: true, peerName: peerName)
         let control = ControlGroup(replicas)
         let (shards, clock) = (replicas.client, SystemClock.shared)
         @Sendable func areReferenced(_ chunks: [Digest], isOfFiles: Bool) async -> [Bool]? {
@@ -84,7 +84,7 @@ package final class NodeStorage: Sendable {
             return await shards.areReferenced(
                 ids, isOfFiles: isOfFiles, until: clock.now() + .seconds(30))
         }
-        let asked = StorageUpkeep.Groups(
+        let asked = StorageMaintenance.Groups(
             confirm: { epoch, partitions in
                 let confirm = ConfirmPartitions(epoch: epoch, node: node, partitions: partitions)
                 return (try? await control.command(.confirmPartitions(confirm))) != nil
@@ -97,14 +97,14 @@ package final class NodeStorage: Sendable {
                 )?.map { name in Digest(bytes: .init { name[$0] }) }
             },
             areInFiles: { await areReferenced($0, isOfFiles: true) })
-        let upkeep = StorageUpkeep(of: disk, upkeepClient, asked)
+        let maintenance = StorageMaintenance(of: disk, maintenanceClient, asked)
         let storage = NodeStorage(
-            client, listening, disk, upkeep, control, asked, node, members, cluster)
+            client, listening, disk, maintenance, control, asked, node, members, cluster)
         await disk.serve(until: clock.now())
-        Task { await upkeep.run() }
+        Task { await maintenance.run() }
         Task { [weak storage] in
             while let storage, !Task.isCancelled {
-                await storage.hearControlGroup()
+                await storage.renewStorageLease()
                 await storage.findFailedDisks()
                 try? await Task.sleep(for: .seconds(5))
             }
@@ -114,18 +114,18 @@ package final class NodeStorage: Sendable {
 
     /// A node that is considered lost isn't consulted when its chunks are deleted or moved.
     /// Therefore it stops acknowledging chunks well before that can happen.
-    private func hearControlGroup() async {
+    private func renewStorageLease() async {
         let began = SystemClock.shared.now()
         guard let lostTime = try? await control.duration(of: .nodeLostTime) else { return }
         await disk.serve(until: began + lostTime * 2 / 3)
-        guard let verificationTime = try? await control.duration(of: .scrubTime),
-            let collectionInterval = try? await control.duration(of: .garbageSearchTime),
+        guard let scrubInterval = try? await control.duration(of: .scrubTime),
+            let garbageCollectionInterval = try? await control.duration(of: .garbageCollectionInterval),
             let repairRate = try? await control.number(of: .repairRate),
             let repairRateBusy = try? await control.number(of: .repairRateBusy)
         else { return }
-        await upkeep.change { settings in
-            settings.verificationTime = verificationTime
-            settings.collectionInterval = collectionInterval
+        await maintenance.change { settings in
+            settings.scrubInterval = scrubInterval
+            settings.garbageCollectionInterval = garbageCollectionInterval
             settings.repairRate = Int(clamping: repairRate)
             settings.repairRateBusy = Int(clamping: repairRateBusy)
         }
@@ -152,7 +152,7 @@ package final class NodeStorage: Sendable {
         let isReferenced = await groups.areReferenced([id])?.first
         return LocatedChunk(
             copies: nodes.map {
-                ChunkCopy(node: $0, isOwner: owners.contains($0), state: states[$0])
+                ChunkReplica(node: $0, isOwner: owners.contains($0), state: states[$0])
             }, isReferenced: isReferenced, isInFile: await groups.areInFiles([id])?.first)
     }
 
@@ -160,14 +160,14 @@ package final class NodeStorage: Sendable {
 
     private init(
         _ client: StorageClient, _ endpoint: Endpoint, _ disk: StorageNode,
-        _ upkeep: StorageUpkeep, _ control: ControlGroup, _ groups: StorageUpkeep.Groups,
+        _ maintenance: StorageMaintenance, _ control: ControlGroup, _ groups: StorageMaintenance.Groups,
         _ node: UInt64, _ members: Members, _ cluster: ClusterID
     ) {
         self.groups = groups
         self.client = client
         self.endpoint = endpoint
         self.disk = disk
-        self.upkeep = upkeep
+        self.maintenance = maintenance
         self.control = control
         self.node = node
         self.members = members
@@ -178,13 +178,13 @@ package final class NodeStorage: Sendable {
     package func countRequest() { disk.demand.countRequest() }
 
     /// Starts a scrub of all chunks on this node.
-    func verify() async { await upkeep.verify() }
+    func verify() async { await maintenance.verify() }
 
     /// Statistics about this node's chunks.
-    package func report() async -> StorageReport { await upkeep.report() }
+    package func report() async -> StorageReport { await maintenance.report() }
 
     func stop() async {
-        await upkeep.end()
+        await maintenance.end()
         await disk.stopListening()
         try? await disk.checkpoint()
     }
@@ -192,13 +192,13 @@ package final class NodeStorage: Sendable {
     // MARK: Placement
 
     /// Updates the placement and the nodes' addresses. Call it when the control group has changed.
-    func follow(_ nodes: [ClusterNodeItem]) async throws {
+    func follow(_ nodes: [ClusterNodeInfo]) async throws {
         let present = nodes.filter { $0.row.state != .removed }
         members.keys.withLock { keys in
             keys = Dictionary(
                 uniqueKeysWithValues: present.map { item in
                     (
-                        Authority.peerName(of: NodeID(item.node), in: cluster),
+                        ClusterAuthority.peerName(of: NodeID(item.node), in: cluster),
                         (0..<32).map { item.row.key[$0] }
                     )
                 })
@@ -212,16 +212,16 @@ package final class NodeStorage: Sendable {
             epoch: placement.epochNext ?? placement.epoch, current: current,
             next: placement.next.flatMap { PlacementTable($0) }, addresses: addresses)
         await client.follow(view)
-        await upkeep.follow(view)
+        await maintenance.follow(view)
         await disk.follow(view.epoch)
-        await disk.closeStrangers(members.has)
+        await disk.closeRemovedPeers(members.has)
     }
 
     /// Plans a new placement whenever storage nodes join, leave or change. Runs on the leader of
     /// the control group. Chunks of a node that has been lost for long get another replica
     /// elsewhere. So do the chunks of a failed disk, if enough other nodes are left for all
     /// replicas.
-    func plan(_ nodes: [ClusterNodeItem], without lost: Set<UInt64>) async throws {
+    func plan(_ nodes: [ClusterNodeInfo], without lost: Set<UInt64>) async throws {
         let present = nodes.placementMembers.filter { !lost.contains($0.node) }
         let failed = failedDisks
         let working = present.filter { !failed.contains($0.node) }

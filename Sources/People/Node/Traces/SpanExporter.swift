@@ -139,12 +139,12 @@ package final class SpanExporter: SpanSink {
     }
 
     private func enqueue(_ spans: [Span]) {
-        let hasRoom = queue.withLock { queue in
+        let hasSpace = queue.withLock { queue in
             guard queue.count + spans.count <= Self.spanCountMax else { return false }
             queue += spans
             return true
         }
-        if !hasRoom { dropped.add(UInt64(spans.count)) }
+        if !hasSpace { dropped.add(UInt64(spans.count)) }
     }
 
     // MARK: Sending

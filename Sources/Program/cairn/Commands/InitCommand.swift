@@ -6,7 +6,7 @@ internal import Node
 
 func makeCluster(_ settings: Settings) async throws {
     let path = settings[InitKeys.data]
-    var founding = Founding(nodeName: settings[InitKeys.name], addresses: LocalNodes.addresses)
+    var founding = ClusterBootstrap(nodeName: settings[InitKeys.name], addresses: LocalNodes.addresses)
     founding.versions = ServerKeys.versions(settings)
     let folder = try DataFolder(path)
     let made = try await founding.found(in: folder)
@@ -14,7 +14,7 @@ func makeCluster(_ settings: Settings) async throws {
         return Terminal.put(
             object([
                 ("cluster", .string(made.cluster.hex)), ("node", .number(JSONNumber(1))),
-                ("administrator", .string(Founding.administrator)),
+                ("administrator", .string(ClusterBootstrap.administrator)),
                 ("token", .string(made.token.text)),
             ]).text + "\n")
     }

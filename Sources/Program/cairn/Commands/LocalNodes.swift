@@ -22,14 +22,14 @@ struct LocalNodes: NodeFolders {
     func requireShards(
         of manifest: BackupManifest, in archive: BackupArchive, _ files: any FileSystem
     ) async throws {
-        try await Restoration.requireShards(of: manifest, in: archive, files)
+        try await ClusterRestore.requireShards(of: manifest, in: archive, files)
     }
 
     func restore(
         _ archive: BackupArchive, _ manifest: BackupManifest, at time: UInt64,
         to folder: String, naming node: String
     ) async throws -> RestoredCluster {
-        let made = try await Restoration(nodeName: node, addresses: Self.addresses)
+        let made = try await ClusterRestore(nodeName: node, addresses: Self.addresses)
             .restore(archive, manifest, at: time, as: DataFolder(folder))
         return RestoredCluster(
             cluster: made.cluster.hex, node: made.node, administrator: made.administrator,

@@ -14,9 +14,9 @@ enum ManualCommand {
 
     static func run(_ settings: Settings) throws {
         let folder = settings[Self.folder]
-        try SmallFile.makeFolder(folder, isForAll: true)
+        try SmallFile.makeFolder(folder, isWorldReadable: true)
         for page in program.manual {
-            try SmallFile.write(page.text, to: "\(folder)/\(page.file)", isForAll: true)
+            try SmallFile.write(page.text, to: "\(folder)/\(page.file)", isWorldReadable: true)
         }
     }
 }

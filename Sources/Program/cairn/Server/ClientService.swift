@@ -76,8 +76,8 @@ final class ClientService: Sendable {
         let lanes = try (0..<EventLoop.coreCount).map {
             try EventLoop(name: "hashing-\($0)", mayBlock: true)
         }
-        let files = Files(groups, storage, Hashing(on: lanes), clock: clock)
-        let logins = Logins(
+        let files = Files(groups, storage, ChunkHasher(on: lanes), clock: clock)
+        let logins = Authenticator(
             groups, clock: clock, on: try EventLoop(name: "passwords", mayBlock: true))
         let drawingLanes = try (0..<max(1, EventLoop.coreCount / 2)).map {
             try EventLoop(name: "pictures-\($0)", mayBlock: true)
@@ -97,7 +97,7 @@ final class ClientService: Sendable {
         // Half of the file descriptors are reserved for files and peers, without which a node
         // exits.
         let countMax = min(
-            settings[ServerKeys.connectionsMax], (ProcessFigures().descriptorCountMax ?? .max) / 2)
+            settings[ServerKeys.connectionsMax], (ProcessStatistics().descriptorCountMax ?? .max) / 2)
         server.connectionCountMax = (countMax + serverCount - 1) / serverCount
         server.byteCountHeaderMax = settings[ServerKeys.requestHeaderMax]
         server.byteCountConnection = max(server.byteCountConnection, 2 * server.byteCountHeaderMax)

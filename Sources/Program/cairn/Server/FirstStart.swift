@@ -26,7 +26,7 @@ struct FirstStart {
     /// because the temporary node that creates the cluster keeps its threads and its database lock.
     func createClusterIfNeeded() async throws {
         guard try !folder.isNodes else { return }
-        var founding = Founding(
+        var founding = ClusterBootstrap(
             nodeName: settings[ServerKeys.name] ?? "node-1", addresses: LocalNodes.addresses)
         founding.versions = ServerKeys.versions(settings)
         founding.wantsSetupLink = true
@@ -80,7 +80,7 @@ struct FirstStart {
             address = Endpoint(host: host, port: endpoint.port)
         }
         let url = "\(settings[ServerKeys.clientPlain] ? "http" : "https")://\(address)"
-        var login = "cairn login \(url) --user \(Founding.administrator)"
+        var login = "cairn login \(url) --user \(ClusterBootstrap.administrator)"
         var certificate = ""
         if ServerKeys.usesClusterCertificate(settings) {
             let fingerprint = try folder.readFingerprint()
@@ -96,7 +96,7 @@ struct FirstStart {
         }
         return """
 
-            Cairn is ready. Open this link to set the password of the user "\(Founding.administrator)":
+            Cairn is ready. Open this link to set the password of the user "\(ClusterBootstrap.administrator)":
 
                 \(link.address(at: url))
 

@@ -34,12 +34,12 @@ struct NodeProcess {
     }
 
     func runUntilStopped() async throws {
-        Descriptors.allowAsManyAsPossible()
+        FileDescriptorLimit.raiseLimit()
         let folder = try DataFolder(settings[ServerKeys.data])
         let firstStart = FirstStart(settings, folder)
         try await firstStart?.createClusterIfNeeded()
         let loops = try makeLoops()
-        try await joinIfAsked(folder, on: loops[0])
+        try await joinIfRequested(folder, on: loops[0])
         let (log, logger) = (log, logger)
         let node = try await NodeServer(
             folder, nodeSettings, on: loops[0], log: log, registry: registry,
@@ -53,7 +53,7 @@ struct NodeProcess {
             settings, folder, node: node, registry: registry, log: log, on: loops)
         // A full disk must not stop the node. Admin commands then need --address.
         try? LocalAdminAccess(in: folder.path).write(address: node.nativeEndpoint.reachableLocally)
-        await node.begin(servingPeopleAt: clients.endpoints[0])
+        await node.begin(servingHTTPAt: clients.endpoints[0])
         logger.info(
             "started",
             [
@@ -112,7 +112,7 @@ struct NodeProcess {
 
     /// Does nothing if the node already belongs to a cluster, so the join flags may stay in place
     /// after the first start.
-    private func joinIfAsked(_ folder: DataFolder, on loop: EventLoop) async throws {
+    private func joinIfRequested(_ folder: DataFolder, on loop: EventLoop) async throws {
         guard let seeds = settings[ServerKeys.join], let text = settings[ServerKeys.token],
             try !folder.isNodes
         else { return }
@@ -128,11 +128,11 @@ struct NodeProcess {
         let addresses = endpoints.map(nodeSettings.advertised)
         // The other nodes would wait for a node that they can't reach.
         if !seeds.contains(where: \.isLoopback), let own = addresses.first(where: \.isLoopback) {
-            throw OutOfReach(address: own)
+            throw UnreachableAddress(address: own)
         }
         // Ports that the system chooses are reported after the node has started.
         let known = further.prefix(2).prefix { $0.port != 0 }.map(nodeSettings.advertised)
-        var joining = Joining(addresses: addresses + known)
+        var joining = ClusterJoin(addresses: addresses + known)
         joining.nodeName = settings[ServerKeys.name]
         joining.roles = NodeRoles(settings[ServerKeys.roles])
         joining.versions = nodeSettings.versions
@@ -145,7 +145,7 @@ struct NodeProcess {
             "--token is an administrator's; make one for nodes with `cairn token create`"
     }
 
-    private struct OutOfReach: Error, CustomStringConvertible {
+    private struct UnreachableAddress: Error, CustomStringConvertible {
         let address: Endpoint
         var description: String {
             "other machines can't reach this node at \(address); let --node-listen and "

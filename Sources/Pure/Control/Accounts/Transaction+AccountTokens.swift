@@ -23,7 +23,7 @@ extension Transaction {
             let end = time + (try number(of: .sessionTime))
             expires = min(expires ?? end, end)
         }
-        try makeRoom(for: create)
+        try makeSpace(for: create)
         let token = AccountTokenRow(
             kind: create.kind, hash: create.hash, name: create.name, created: time,
             expires: expires, isReadOnly: create.isReadOnly, origin: origin)
@@ -37,7 +37,7 @@ extension Transaction {
         return answer
     }
 
-    private func makeRoom(for create: CreateAccountToken) throws(Failure) {
+    private func makeSpace(for create: CreateAccountToken) throws(Failure) {
         let tokens = try tokens(of: create.account)
         guard tokens.count >= limits.accountTokenCountMax else { return }
         guard create.kind == .session, let oldest = tokens.first(where: { $0.row.kind == .session })
@@ -83,12 +83,12 @@ extension Transaction {
     }
 
     /// Returns the account's tokens, oldest first.
-    func tokens(of account: UInt64) throws(Failure) -> [AccountTokenItem] {
+    func tokens(of account: UInt64) throws(Failure) -> [AccountTokenInfo] {
         let prefix = ControlKeys.accountTokens(of: account)
-        var tokens: [AccountTokenItem] = []
+        var tokens: [AccountTokenInfo] = []
         try scan(prefix) { (rest, value) throws(Failure) in
             let row = try decode(AccountTokenRow.self, value, at: prefix + rest)
-            tokens.append(AccountTokenItem(token: try Self.number(rest), row: row))
+            tokens.append(AccountTokenInfo(token: try Self.number(rest), row: row))
             return true
         }
         return tokens
@@ -98,7 +98,7 @@ extension Transaction {
     /// expiry as well.
     func accountToken(
         _ hash: FixedBytes<32>
-    ) throws(Failure) -> (account: UInt64, item: AccountTokenItem) {
+    ) throws(Failure) -> (account: UInt64, item: AccountTokenInfo) {
         let key = ControlKeys.accountToken(withHash: hash)
         guard let place = try bytes(at: key) else { throw refusal(.noAccountToken) }
         var reader = KeyReader(place[...])
@@ -107,7 +107,7 @@ extension Transaction {
                 AccountTokenRow.self, at: ControlKeys.accountToken(number, of: account))
         else { throw damaged("a token's hash", key) }
         if let expires = row.expires, expires <= time { throw refusal(.noAccountToken, number) }
-        return (account, AccountTokenItem(token: number, row: row))
+        return (account, AccountTokenInfo(token: number, row: row))
     }
 
     func expiredAccountTokens(

@@ -55,9 +55,9 @@ package struct Setting: Sendable {
     /// All settings, sorted by name.
     package static let all = [
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
-        auditTime, clusterTitle, garbageSearchTime, linksAllowed, nodeLostTime, repairRate,
-        repairRateBusy, requestsOfAccount, requestsOfAddress, scrubTime, replicaCount, movesAtOnce,
-        upgradesByHand,
+        auditTime, clusterTitle, garbageCollectionInterval, linksAllowed, nodeLostTime, repairRate,
+        repairRateBusy, requestsOfAccount, requestsOfAddress, scrubTime, replicaCount, concurrentMovesMax,
+        manualUpgrades,
     ]
 
     static let lockTime = Setting(
@@ -107,7 +107,7 @@ package struct Setting: Sendable {
     package static let requestsOfAddress = Setting(
         "requests.per-minute-address", .count(0...1_000_000, default: 0),
         "The rate limit of unauthenticated requests from each address; 0 for no limit.")
-    package static let garbageSearchTime = Setting(
+    package static let garbageCollectionInterval = Setting(
         "gc.interval", .duration(60 * second...30 * day, default: 6 * hour),
         "The time between two garbage collection runs.")
     package static let scrubTime = Setting(
@@ -117,10 +117,10 @@ package struct Setting: Sendable {
     package static let replicaCount = Setting(
         "shard.replicas", .count(1...7, default: 7),
         "The target number of voters in each shard, if there are enough nodes.")
-    static let movesAtOnce = Setting(
+    static let concurrentMovesMax = Setting(
         "slot.max-concurrent-moves", .count(1...64, default: 4),
         "The maximum number of slots that move between shards at the same time.")
-    package static let upgradesByHand = Setting(
+    package static let manualUpgrades = Setting(
         "upgrade.manual", .flag(default: false),
         "Whether the format version is raised only by `cairn admin upgrade finish`, instead of "
             + "automatically.")

@@ -31,13 +31,13 @@ extension Transaction {
         }
         try forEach(in: .node) { (number, node: ClusterNodeRow) throws(Failure) in
             guard node.state != .removed else { return }
-            try requireSpeaks(raise.version, number, node.versionMin, node.versionMax)
+            try requireSupportsVersion(raise.version, number, node.versionMin, node.versionMax)
         }
         cluster.formatVersion = raise.version
         return try record(.versionRaised, value: UInt64(raise.version))
     }
 
-    func requireSpeaks(
+    func requireSupportsVersion(
         _ version: UInt32, _ node: UInt64?, _ min: UInt32, _ max: UInt32
     ) throws(Failure) {
         guard min <= version, version <= max else {

@@ -30,7 +30,7 @@ extension Transaction {
         if cluster.placementNext != nil { remove(ControlKeys.placementChange) }
         cluster.placementEpoch = 0
         cluster.placementNext = nil
-        try voidTokens()
+        try revokeAllTokens()
         let identity = try checked(restore.node)
         guard identity.roles.metadata else { throw refusal(.roleMissing) }
         let node = try add(identity, state: .joining, token: nil)
@@ -48,7 +48,7 @@ extension Transaction {
     }
 
     /// Revokes all tokens (invariant 3).
-    private func voidTokens() throws(Failure) {
+    private func revokeAllTokens() throws(Failure) {
         var tokens: [UInt64] = []
         try forEach(in: .token) { (number, _: JoinTokenRow) throws(Failure) in
             tokens.append(number)

@@ -23,7 +23,7 @@ extension Transaction {
         try put(kept, at: key)
         put(bytes: [], at: ControlKeys.answered(time, key.dropFirst()))
         cluster.requestCount = (cluster.requestCount ?? 0) + 1
-        try forgetOldRequests()
+        try evictOldRequests()
     }
 
     private func isForgotten(_ answered: UInt64) -> Bool {
@@ -31,7 +31,7 @@ extension Transaction {
     }
 
     /// Removes up to two old requests for each new one, so that an excess shrinks.
-    private func forgetOldRequests() throws(Failure) {
+    private func evictOldRequests() throws(Failure) {
         let prefix = ControlKeys.table(.answered)
         var old: [(key: [UInt8], time: UInt64)] = []
         try scan(prefix) { (rest, _) throws(Failure) in

@@ -125,7 +125,7 @@ extension Transaction {
         if set.state == .removed {
             node.zone = nil
             node.certificates = []
-            try leaveHomes(set.node)
+            try unpinShards(set.node)
         }
         try replace(before, with: node, set.node)
         return try record(
@@ -242,7 +242,7 @@ extension Transaction {
         guard 1 <= min, min <= max else {
             throw refusal(.versionMalformed, node, value: UInt64(min), limit: UInt64(max))
         }
-        try requireSpeaks(cluster.formatVersion, node, min, max)
+        try requireSupportsVersion(cluster.formatVersion, node, min, max)
     }
 
     private func check(_ certificate: NodeCertificate) throws(Failure) {

@@ -7,7 +7,7 @@ extension Transaction {
         guard let domain = query.domain else {
             let page = try numberedPage(
                 of: .account, after: query.after, countMax: query.countMax
-            ) { AccountItem(account: $0, row: $1) }
+            ) { AccountInfo(account: $0, row: $1) }
             return AccountsAnswer(accounts: page.items, hasMore: page.hasMore)
         }
         let name = try Names.checked(domain: domain)
@@ -26,7 +26,7 @@ extension Transaction {
         below prefix: [UInt8], after start: UInt64, _ countMax: UInt32
     ) throws(Failure) -> AccountsAnswer {
         let page = try page(of: prefix, after: [UInt8](fixed: start), countMax: countMax) {
-            (key, _) throws(Failure) in try accountItem(Self.number(key))
+            (key, _) throws(Failure) in try accountInfo(Self.number(key))
         }
         return AccountsAnswer(accounts: page.items, hasMore: page.hasMore)
     }
@@ -41,12 +41,12 @@ extension Transaction {
         return AccountAnswer(
             account: item,
             groups: try groups(of: item.account).map {
-                GroupNumber(group: $0, drive: OwnDrives.drive(ofGroup: $0))
+                GroupNumber(group: $0, drive: PrincipalDrives.drive(ofGroup: $0))
             },
             domain: knownDomain, byteCountMax: item.row.byteCountMax ?? defaultQuota,
             lockedUntil: try login(of: item.account).lockedUntil,
-            drive: OwnDrives.drive(ofAccount: item.account),
-            domainDrive: knownDomain.map(OwnDrives.drive(ofDomain:)),
+            drive: PrincipalDrives.drive(ofAccount: item.account),
+            domainDrive: knownDomain.map(PrincipalDrives.drive(ofDomain:)),
             token: try query.token.map { (hash) throws(Failure) in try accountToken(hash).item },
             needsSecondFactor: isFactorWanted && !item.row.hasSecondFactor ? true : nil)
     }
@@ -63,7 +63,7 @@ extension Transaction {
             login: try row(at: ControlKeys.login(item.account)))
     }
 
-    private func found(_ query: AccountQuery) throws(Failure) -> AccountItem {
+    private func found(_ query: AccountQuery) throws(Failure) -> AccountInfo {
         let number: UInt64? =
             if let account = query.account {
                 account
@@ -78,20 +78,20 @@ extension Transaction {
             }
         guard let number, let row = try row(AccountRow.self, at: ControlKeys.account(number))
         else { throw refusal(.noAccount, number, name: query.name ?? query.email) }
-        return AccountItem(account: number, row: row)
+        return AccountInfo(account: number, row: row)
     }
 
-    private func accountItem(_ number: UInt64) throws(Failure) -> AccountItem {
+    private func accountInfo(_ number: UInt64) throws(Failure) -> AccountInfo {
         let key = ControlKeys.account(number)
         guard let row = try row(AccountRow.self, at: key) else { throw damaged("an account", key) }
-        return AccountItem(account: number, row: row)
+        return AccountInfo(account: number, row: row)
     }
 
     // MARK: Groups and domains
 
     func groups(_ query: GroupsQuery) throws(Failure) -> GroupsAnswer {
         let page = try numberedPage(of: .group, after: query.after, countMax: query.countMax) {
-            GroupItem(group: $0, row: $1)
+            AccountGroupInfo(group: $0, row: $1)
         }
         return GroupsAnswer(groups: page.items, hasMore: page.hasMore)
     }
@@ -103,13 +103,13 @@ extension Transaction {
         }
         guard let number, let row = try row(AccountGroupRow.self, at: ControlKeys.group(number))
         else { throw refusal(.noGroup, number, name: query.name) }
-        return GroupsAnswer(groups: [GroupItem(group: number, row: row)], hasMore: false)
+        return GroupsAnswer(groups: [AccountGroupInfo(group: number, row: row)], hasMore: false)
     }
 
     func domains(_ query: DomainsQuery) throws(Failure) -> DomainsAnswer {
         let page = try page(
             of: .domain, after: Array(query.after.utf8), countMax: query.countMax
-        ) { (key, row) throws(Failure) in DomainItem(name: Self.text(key), row: row) }
+        ) { (key, row) throws(Failure) in DomainInfo(name: Self.text(key), row: row) }
         return DomainsAnswer(domains: page.items, hasMore: page.hasMore)
     }
 }

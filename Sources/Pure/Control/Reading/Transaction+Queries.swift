@@ -6,11 +6,11 @@ extension Transaction {
     func clusterAnswer() -> ClusterAnswer { ClusterAnswer(cluster: cluster) }
 
     func settings() throws(Failure) -> SettingsAnswer {
-        var items: [SettingItem] = []
+        var items: [SettingInfo] = []
         for setting in Setting.all {
             let row = try row(SettingRow.self, at: ControlKeys.setting(setting.name))
             items.append(
-                SettingItem(
+                SettingInfo(
                     name: setting.name, value: row?.value ?? setting.defaultValue, row: row))
         }
         return SettingsAnswer(settings: items)
@@ -19,7 +19,7 @@ extension Transaction {
     func audit(_ query: AuditQuery) throws(Failure) -> AuditAnswer {
         let page = try numberedPage(
             of: .audit, after: query.before, countMax: query.countMax, descending: true
-        ) { AuditItem(sequence: $0, row: $1) }
+        ) { AuditRowInfo(sequence: $0, row: $1) }
         return AuditAnswer(changes: page.items, hasMore: page.hasMore)
     }
 
@@ -27,7 +27,7 @@ extension Transaction {
 
     func nodes(_ query: NodesQuery) throws(Failure) -> NodesAnswer {
         let page = try numberedPage(of: .node, after: query.after, countMax: query.countMax) {
-            ClusterNodeItem(node: $0, row: $1)
+            ClusterNodeInfo(node: $0, row: $1)
         }
         return NodesAnswer(nodes: page.items, hasMore: page.hasMore)
     }
@@ -47,13 +47,13 @@ extension Transaction {
             }
         guard let number, let row = try row(ClusterNodeRow.self, at: ControlKeys.node(number))
         else { throw refusal(.noNode, number, name: query.name) }
-        return NodesAnswer(nodes: [ClusterNodeItem(node: number, row: row)], hasMore: false)
+        return NodesAnswer(nodes: [ClusterNodeInfo(node: number, row: row)], hasMore: false)
     }
 
     func tokens(_ query: TokensQuery) throws(Failure) -> TokensAnswer {
         let page = try numberedPage(of: .token, after: query.after, countMax: query.countMax) {
             (number, token: JoinTokenRow) in
-            TokenItem(
+            JoinTokenInfo(
                 token: number, roles: token.roles, useCountLeft: token.useCountLeft,
                 expires: token.expires, isRevoked: token.isRevoked, notes: token.notes,
                 createdBy: token.createdBy, created: token.created, revision: token.revision)
@@ -64,7 +64,7 @@ extension Transaction {
     func zones(_ query: ZonesQuery) throws(Failure) -> ZonesAnswer {
         let page = try page(
             of: .zone, after: Array(query.after.utf8), countMax: query.countMax
-        ) { (key, row) throws(Failure) in ZoneItem(name: Self.text(key), row: row) }
+        ) { (key, row) throws(Failure) in ZoneInfo(name: Self.text(key), row: row) }
         return ZonesAnswer(zones: page.items, hasMore: page.hasMore)
     }
 
@@ -74,7 +74,7 @@ extension Transaction {
         let page = try numberedPage(of: .shard, after: query.after, countMax: query.countMax) {
             (number, row: ShardRow) in
             let isWanted = query.node == nil || row.members.contains { $0.node == query.node }
-            return isWanted ? ShardItem(shard: number, row: row) : nil
+            return isWanted ? ShardInfo(shard: number, row: row) : nil
         }
         return ShardsAnswer(shards: page.items, hasMore: page.hasMore)
     }
@@ -98,7 +98,7 @@ extension Transaction {
     func moves(_ query: MovesQuery) throws(Failure) -> MovesAnswer {
         let page = try numberedPage(of: .move, after: query.after, countMax: query.countMax) {
             (number, row: SlotMoveRow) in
-            query.isActive && row.state == .planned ? nil : MoveItem(move: number, row: row)
+            query.isActive && row.state == .planned ? nil : SlotMoveInfo(move: number, row: row)
         }
         return MovesAnswer(moves: page.items, hasMore: page.hasMore)
     }

@@ -129,7 +129,7 @@ extension Transaction {
 
     /// Counts a move that begins, within the limit (invariant 3).
     private func countActive() throws(Failure) {
-        let countMax = try number(of: .movesAtOnce)
+        let countMax = try number(of: .concurrentMovesMax)
         guard cluster.moveActiveCount < countMax else {
             throw refusal(.tooManyMoves, limit: countMax)
         }

@@ -54,7 +54,7 @@ extension Transaction {
     }
 
     /// Drops a removed node from the chosen nodes of all shards (invariant 6).
-    func leaveHomes(_ node: UInt64) throws(Failure) {
+    func unpinShards(_ node: UInt64) throws(Failure) {
         var left: [(number: UInt64, shard: ShardRow)] = []
         try forEach(in: .shard) { (number, shard: ShardRow) throws(Failure) in
             if shard.homes.contains(ChosenNode(node: node)) { left.append((number, shard)) }

@@ -1,7 +1,7 @@
 internal import KeyValue
 package import Schema
 
-// Permission checks. An actor without access gets `noNode`, as if the item were deleted.
+// Permission checks. An actor without access gets `noItem`, as if the item were deleted.
 //
 // 1. The drive's owner may do everything.
 // 2. For others, grants decide. Grants by owners are **firm**. For the account, each of its groups
@@ -19,7 +19,7 @@ package import Schema
 //    as invariant 2 lets them edit it in its former place.
 // 5. Grants on a file count for its conflicted copies too, as `Transaction+Copies` says.
 extension Transaction {
-    func role(on walk: Walk) throws(Failure) -> AccessRole? {
+    func role(on walk: AncestorWalk) throws(Failure) -> AccessRole? {
         guard !walk.isDoomed else { return nil }
         if isOwner { return .owner }
         guard walk.isInTree else {
@@ -36,12 +36,12 @@ extension Transaction {
 
     var isOwner: Bool { actor.user == drive.owner }
 
-    func require(_ role: AccessRole, on walk: Walk) throws(Failure) {
+    func require(_ role: AccessRole, on walk: AncestorWalk) throws(Failure) {
         guard let found = try self.role(on: walk) else {
-            throw refusal(.noNode, node: walk.number)
+            throw refusal(.noItem, item: walk.number)
         }
         guard found.includes(role) else {
-            throw refusal(.forbidden, node: walk.number)
+            throw refusal(.forbidden, item: walk.number)
         }
     }
 
@@ -50,26 +50,26 @@ extension Transaction {
         return try role(on: walk(from: number)) != nil
     }
 
-    func isVisible(_ child: UInt64, in folder: Walk) throws(Failure) -> Bool {
+    func isVisible(_ child: UInt64, in folder: AncestorWalk) throws(Failure) -> Bool {
         guard !isOwner else { return true }
-        guard let node = try row(NodeRow.self, at: keys.node(child)) else {
-            throw damaged("a child", keys.node(child))
+        guard let item = try row(ItemRow.self, at: keys.item(child)) else {
+            throw damaged("a child", keys.item(child))
         }
-        let step = Walk.Step(number: child, node: node)
-        return try role(on: Walk(steps: [step] + folder.steps)) != nil
+        let step = AncestorWalk.Step(number: child, item: item)
+        return try role(on: AncestorWalk(steps: [step] + folder.steps)) != nil
     }
 
-    func visible(_ number: UInt64) throws(Failure) -> Walk {
+    func visible(_ number: UInt64) throws(Failure) -> AncestorWalk {
         let walk = try walk(from: number)
         try require(.viewer, on: walk)
         return walk
     }
 
-    func visible(_ reference: NodeReference) throws(Failure) -> Walk {
+    func visible(_ reference: ItemReference) throws(Failure) -> AncestorWalk {
         try visible(resolved(reference))
     }
 
-    func resolved(_ reference: NodeReference) throws(Failure) -> UInt64 {
+    func resolved(_ reference: ItemReference) throws(Failure) -> UInt64 {
         if let number = reference.number { return number }
         guard let operation = reference.operation, operation < made.count,
             let number = made[Int(operation)]
@@ -80,7 +80,7 @@ extension Transaction {
     // MARK: Grants
 
     /// The actor's role from grants (invariant 2), and its expiry.
-    struct Right {
+    struct AccessRight {
         var role: AccessRole
         /// Nil if the right never expires.
         var expires: UInt64?
@@ -88,9 +88,9 @@ extension Transaction {
 
     /// The actor's right from grants; nil if there is none, or a denial. Ignores the account's own
     /// grant on the item `except`.
-    func grantedRight(on walk: Walk, exceptOwnOn except: UInt64? = nil) throws(Failure) -> Right? {
+    func grantedRight(on walk: AncestorWalk, exceptOwnOn except: UInt64? = nil) throws(Failure) -> AccessRight? {
         guard actor.user != 0 else { return nil }
-        let places = try grantedPlaces(on: walk)
+        let places = try grantSources(on: walk)
         let right = try right(by: places, exceptOwnOn: except)
         guard right != nil, places.contains(where: \.isDeleted) else { return right }
         return .lower(
@@ -99,10 +99,10 @@ extension Transaction {
     }
 
     private func right(
-        by places: [GrantedPlace], exceptOwnOn except: UInt64?
-    ) throws(Failure) -> Right? {
-        var (firm, added, counted) = (nil as Right?, nil as Right?, [] as [Principal])
-        var addedBelowFirm: Right?
+        by places: [GrantSource], exceptOwnOn except: UInt64?
+    ) throws(Failure) -> AccessRight? {
+        var (firm, added, counted) = (nil as AccessRight?, nil as AccessRight?, [] as [Principal])
+        var addedBelowFirm: AccessRight?
         for place in places {
             let found = try rights(on: place.number, withOwn: place.number != except)
             guard !found.isClosed else { return .higher(firm, addedBelowFirm) }
@@ -118,7 +118,7 @@ extension Transaction {
     }
 
     /// An item whose grants count.
-    struct GrantedPlace {
+    struct GrantSource {
         let number: UInt64
         /// The item is deleted, and only its grants remain.
         var isDeleted = false
@@ -126,27 +126,27 @@ extension Transaction {
 
     /// The items whose grants count, nearest first. Includes the originals of conflicted copies
     /// (invariant 5).
-    func grantedPlaces(on walk: Walk) throws(Failure) -> [GrantedPlace] {
-        var places: [GrantedPlace] = []
+    func grantSources(on walk: AncestorWalk) throws(Failure) -> [GrantSource] {
+        var places: [GrantSource] = []
         for step in walk.steps {
-            if step.node.grantCount ?? 0 > 0 { places.append(GrantedPlace(number: step.number)) }
-            if let original = try original(of: step.node) { places.append(original) }
+            if step.item.grantCount ?? 0 > 0 { places.append(GrantSource(number: step.number)) }
+            if let original = try original(of: step.item) { places.append(original) }
         }
         return places
     }
 
     /// The rights that one item's grants give the actor.
-    struct NodeRights {
-        var firm: [(Principal, Right)] = []
+    struct ItemRights {
+        var firm: [(Principal, AccessRight)] = []
         /// The highest right that editors granted.
-        var added: Right?
+        var added: AccessRight?
         /// The search for grants ends at this item.
         var isLast = false
         var isClosed: Bool { isLast && firm.isEmpty }
         var isEmpty: Bool { firm.isEmpty && added == nil && !isLast }
 
         mutating func add(_ grant: GrantRow, to principal: Principal) {
-            let right = Right(role: grant.role, expires: grant.expires)
+            let right = AccessRight(role: grant.role, expires: grant.expires)
             if grant.isFirm == true {
                 firm.append((principal, right))
             } else {
@@ -155,22 +155,22 @@ extension Transaction {
         }
     }
 
-    func rights(on node: UInt64, withOwn: Bool = true) throws(Failure) -> NodeRights {
-        var rights = NodeRights()
+    func rights(on item: UInt64, withOwn: Bool = true) throws(Failure) -> ItemRights {
+        var rights = ItemRights()
         let own = Principal.user(actor.user)
-        if withOwn, let grant = try liveGrant(to: own, on: node) {
+        if withOwn, let grant = try liveGrant(to: own, on: item) {
             rights.isLast = grant.isFirm == true
             guard grant.role != .denied else { return rights }
             rights.add(grant, to: own)
             if rights.isLast { return rights }
         }
         for group in actor.groups.map({ Principal.group($0.group) }) {
-            guard let grant = try liveGrant(to: group, on: node) else { continue }
-            guard grant.role != .denied else { return NodeRights(isLast: true) }
+            guard let grant = try liveGrant(to: group, on: item) else { continue }
+            guard grant.role != .denied else { return ItemRights(isLast: true) }
             rights.add(grant, to: group)
         }
         guard let domain = actor.domain.map(Principal.domain),
-            let grant = try liveGrant(to: domain, on: node)
+            let grant = try liveGrant(to: domain, on: item)
         else { return rights }
         if grant.role == .denied {
             rights.isLast = true
@@ -180,27 +180,27 @@ extension Transaction {
         return rights
     }
 
-    func liveGrant(to principal: Principal, on node: UInt64) throws(Failure) -> GrantRow? {
+    func liveGrant(to principal: Principal, on item: UInt64) throws(Failure) -> GrantRow? {
         try countLookups(1)
-        guard let grant = try knownRow(GrantRow.self, at: keys.grant(node, principal)),
+        guard let grant = try cachedRow(GrantRow.self, at: keys.grant(item, principal)),
             !isOver(grant.expires)
         else { return nil }
         return grant
     }
 
     /// The ancestors that a trashed item had before it was trashed. They may be in the trash too.
-    func formerWalk(of walk: Walk) throws(Failure) -> Walk {
+    func formerWalk(of walk: AncestorWalk) throws(Failure) -> AncestorWalk {
         guard var mark = walk.trashed else { return walk }
         var steps = Array(walk.steps.dropLast())
-        while steps.count <= limits.depthMax, try node(mark.parent) != nil {
+        while steps.count <= limits.depthMax, try item(mark.parent) != nil {
             let above = try self.walk(from: mark.parent)
             guard let next = above.trashed else {
-                return Walk(steps: steps + (above.isInTree ? above.steps : []))
+                return AncestorWalk(steps: steps + (above.isInTree ? above.steps : []))
             }
             steps += above.steps.dropLast()
             mark = next
         }
-        return Walk(steps: steps)
+        return AncestorWalk(steps: steps)
     }
 
     func isOver(_ expires: UInt64?) -> Bool { expires.map { $0 <= time } ?? false }
@@ -208,7 +208,7 @@ extension Transaction {
     // MARK: Links
 
     /// The role that the actor's link gives (invariant 3).
-    func linkRole(on walk: Walk) throws(Failure) -> AccessRole? {
+    func linkRole(on walk: AncestorWalk) throws(Failure) -> AccessRole? {
         guard let token = actor.link?.token, let link = try usableLink(token),
             link.isUploadOnly != true
         else { return nil }
@@ -216,24 +216,24 @@ extension Transaction {
     }
 
     /// Whether the actor's link lets them add files to the folder, which they may not see.
-    func hasUploadLink(to folder: NodeReference) throws(Failure) -> Bool {
+    func hasUploadLink(to folder: ItemReference) throws(Failure) -> Bool {
         guard let token = actor.link?.token, let link = try usableLink(token),
-            link.isUploadOnly == true, folder.number == link.node
+            link.isUploadOnly == true, folder.number == link.item
         else { return false }
-        let walk = try walk(from: link.node)
+        let walk = try walk(from: link.item)
         guard walk.isInTree else { return false }
         return try role(of: link, on: walk) != nil
     }
 
-    private func role(of link: LinkRow, on walk: Walk) throws(Failure) -> AccessRole? {
+    private func role(of link: LinkRow, on walk: AncestorWalk) throws(Failure) -> AccessRole? {
         var isBelow = false
         for step in walk.steps {
-            if step.node.grantCount ?? 0 > 0, try liveGrant(to: .link, on: step.number) != nil {
+            if step.item.grantCount ?? 0 > 0, try liveGrant(to: .link, on: step.number) != nil {
                 return nil
             }
-            isBelow = isBelow || step.number == link.node
+            isBelow = isBelow || step.number == link.item
             if isBelow, link.isFirm == true { break }
-            if let original = try original(of: step.node),
+            if let original = try original(of: step.item),
                 try liveGrant(to: .link, on: original.number) != nil
             {
                 return nil
@@ -256,16 +256,16 @@ extension Transaction {
         guard link.isFirm != true, link.grantedBy != drive.owner else { return true }
         let maker = Actor(
             user: link.grantedBy, groups: actor.link?.groups ?? [], domain: actor.link?.domain)
-        let walk = try walk(from: link.node)
+        let walk = try walk(from: link.item)
         return try asked(as: maker) { () throws(Failure) in
             try grantedRight(on: walk)?.role.includes(.editor) == true
         }
     }
 }
 
-extension Walk {
+extension AncestorWalk {
     /// The mark of the item or ancestor that is directly in the trash.
-    var trashed: TrashMark? { steps.count > 1 ? steps[steps.count - 2].node.trashed : nil }
+    var trashed: TrashMark? { steps.count > 1 ? steps[steps.count - 2].item.trashed : nil }
 }
 
 extension AccessRole {
@@ -273,7 +273,7 @@ extension AccessRole {
     func includes(_ other: AccessRole) -> Bool { rawValue >= other.rawValue }
 }
 
-extension Transaction.Right {
+extension Transaction.AccessRight {
     static func higher(_ left: Self?, _ right: Self?) -> Self? {
         guard let left, let right else { return left ?? right }
         guard left.role == right.role else { return left.role.includes(right.role) ? left : right }
@@ -313,7 +313,7 @@ extension Principal {
             bytes.append(fixed: number)
         case .domain:
             guard let domain, !domain.isEmpty, number == nil else { return nil }
-            bytes += Folding.folded(domain).utf8
+            bytes += UnicodeFolding.folded(domain).utf8
         case .link:
             guard number == nil, domain == nil else { return nil }
         }

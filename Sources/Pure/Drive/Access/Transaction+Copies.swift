@@ -10,12 +10,12 @@ internal import Schema
 // 3. A file with copies has a row that counts them.
 extension Transaction {
     /// The original of a conflicted copy, if the original has grants.
-    func original(of copy: NodeRow) throws(Failure) -> GrantedPlace? {
+    func original(of copy: ItemRow) throws(Failure) -> GrantSource? {
         guard let number = copy.accessOf else { return nil }
-        guard let node = try node(number) else {
-            return GrantedPlace(number: number, isDeleted: true)
+        guard let item = try item(number) else {
+            return GrantSource(number: number, isDeleted: true)
         }
-        return node.grantCount ?? 0 > 0 ? GrantedPlace(number: number) : nil
+        return item.grantCount ?? 0 > 0 ? GrantSource(number: number) : nil
     }
 
     /// Updates the count of copies (invariant 3). The last copy of a deleted file takes the file's
@@ -25,7 +25,7 @@ extension Transaction {
         let count = Int(try counter(key)) + change
         guard count <= 0 else { return try putCounter(UInt64(count), at: key) }
         try remove(key)
-        if try node(original) == nil { try removeAllGrants(on: original) }
+        if try item(original) == nil { try removeAllGrants(on: original) }
     }
 
     /// Removes a deleted item from other users' lists of shared items. Its grants stay.

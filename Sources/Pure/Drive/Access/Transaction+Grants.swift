@@ -15,23 +15,23 @@ internal import Schema
 //    Expired ones are counted until the limit is reached.
 extension Transaction {
     func grant(_ grant: GrantAccess) throws(Failure) -> DriveResult {
-        let walk = try shareable(grant.node)
+        let walk = try shareable(grant.item)
         guard let principalKey = grant.principal.keyBytes else {
             throw refusal(.principalMalformed)
         }
         // A link's role is stored in the link. A grant on an item can only deny links.
         guard grant.principal.kind != .link || grant.role == .denied && grant.tell == nil
         else { throw refusal(.principalMalformed) }
-        if let domain = grant.principal.domain, Folding.hasTooNewCharacter(domain) {
+        if let domain = grant.principal.domain, UnicodeFolding.hasTooNewCharacter(domain) {
             throw refusal(.nameTooNew, name: domain)
         }
-        let isFirm = try requireMayLetIn(
+        let isFirm = try requireMayAdmit(
             grant.principal, grant.role, until: grant.expires, on: walk)
         let key = keys.grants(on: walk.number) + principalKey
         let before = try row(GrantRow.self, at: key)
         if let before, !isOver(before.expires) { try requireMayChange(before, on: walk) }
         var change = before == nil ? 1 : 0
-        if before == nil, Int(walk.node.grantCount ?? 0) >= limits.grantCountMax {
+        if before == nil, Int(walk.item.grantCount ?? 0) >= limits.grantCountMax {
             change -= try removeGrants(on: walk.number, onlyExpired: true)
         }
         let granted = GrantRow(
@@ -44,14 +44,14 @@ extension Transaction {
     }
 
     func revoke(_ revoke: RevokeAccess) throws(Failure) -> DriveResult {
-        let walk = try visible(revoke.node)
+        let walk = try visible(revoke.item)
         try requireInTreeOrRoot(walk)
         guard let principalKey = revoke.principal.keyBytes else {
             throw refusal(.principalMalformed)
         }
         let key = keys.grants(on: walk.number) + principalKey
         guard let grant = try row(GrantRow.self, at: key) else {
-            throw refusal(.noGrant, node: walk.number)
+            throw refusal(.noGrant, item: walk.number)
         }
         if try !mayGiveUp(grant, on: walk) { try requireMayChange(grant, on: walk) }
         try remove(key)
@@ -62,7 +62,7 @@ extension Transaction {
 
     /// Notifies the principal that gained or lost access.
     private func tell(
-        of walk: Walk, _ before: GrantRow?, _ after: GrantRow?
+        of walk: AncestorWalk, _ before: GrantRow?, _ after: GrantRow?
     ) throws(Failure) {
         let after = after?.role == .denied ? nil : after
         if let told = before?.told, told != after?.told {
@@ -70,14 +70,14 @@ extension Transaction {
         }
         if let after, let told = after.told {
             let shared = SharedRow(
-                role: after.role, name: walk.node.name, kind: try entry(of: walk).kind,
+                role: after.role, name: walk.item.name, kind: try entry(of: walk).kind,
                 grantedBy: after.grantedBy, granted: after.granted, expires: after.expires)
             try tell(told, of: walk.number, shared, after.principal)
         }
     }
 
-    func liveGrants(on number: UInt64, _ node: NodeRow) throws(Failure) -> [GrantRow] {
-        try node.grantCount ?? 0 > 0 ? liveGrants(on: number) : []
+    func liveGrants(on number: UInt64, _ item: ItemRow) throws(Failure) -> [GrantRow] {
+        try item.grantCount ?? 0 > 0 ? liveGrants(on: number) : []
     }
 
     func liveGrants(on number: UInt64) throws(Failure) -> [GrantRow] {
@@ -101,83 +101,83 @@ extension Transaction {
 
     /// Adds a copy of an item with these grants of the original. Other drives aren't notified.
     func add(
-        _ node: NodeRow, _ entry: EntryRow, grants: [GrantRow]
+        _ item: ItemRow, _ entry: EntryRow, grants: [GrantRow]
     ) throws(Failure) -> DriveResult {
-        var node = node
+        var item = item
         var entry = entry
-        node.grantCount = grants.isEmpty ? nil : UInt32(grants.count)
+        item.grantCount = grants.isEmpty ? nil : UInt32(grants.count)
         entry.hasAccess = grants.isEmpty ? nil : true
-        let result = try add(node, entry)
+        let result = try add(item, entry)
         for var grant in grants {
             guard let principal = grant.principal.keyBytes else { continue }
             grant.told = nil
-            try put(grant, at: keys.grants(on: entry.node) + principal, isNew: true)
+            try put(grant, at: keys.grants(on: entry.item) + principal, isNew: true)
         }
         if !grants.isEmpty { drive.grantCount = (drive.grantCount ?? 0) + UInt64(grants.count) }
         return result
     }
 
     private func audit(
-        of walk: Walk, _ kind: DriveAuditKind, _ principal: Principal, _ role: AccessRole
+        of walk: AncestorWalk, _ kind: DriveAuditKind, _ principal: Principal, _ role: AccessRole
     ) throws(Failure) {
-        var row = audit(kind, walk.number, walk.node)
+        var row = audit(kind, walk.number, walk.item)
         row.principal = principal
         row.role = role
         try put(row)
     }
 
     private func audit(
-        of walk: Walk, _ kind: DriveAuditKind, _ token: FixedBytes<32>, _ role: AccessRole
+        of walk: AncestorWalk, _ kind: DriveAuditKind, _ token: FixedBytes<32>, _ role: AccessRole
     ) throws(Failure) {
-        var row = audit(kind, walk.number, walk.node)
+        var row = audit(kind, walk.number, walk.item)
         row.link = token
         row.role = role
         try put(row)
     }
 
-    private func shareable(_ reference: NodeReference) throws(Failure) -> Walk {
+    private func shareable(_ reference: ItemReference) throws(Failure) -> AncestorWalk {
         let walk = try visible(reference)
         try requireInTreeOrRoot(walk)
         return walk
     }
 
-    private func requireInTreeOrRoot(_ walk: Walk) throws(Failure) {
-        guard walk.isInTree else { throw refusal(.noNode, node: walk.number) }
+    private func requireInTreeOrRoot(_ walk: AncestorWalk) throws(Failure) {
+        guard walk.isInTree else { throw refusal(.noItem, item: walk.number) }
     }
 
     /// Checks the actor's permission to grant (invariants 1 and 2). Returns the actor's own right
     /// on the item.
     @discardableResult
-    private func requireMayGive(_ role: AccessRole, on walk: Walk) throws(Failure) -> Right {
-        let own = isOwner ? Right(role: .owner) : try grantedRight(on: walk)
+    private func requireMayGrant(_ role: AccessRole, on walk: AncestorWalk) throws(Failure) -> AccessRight {
+        let own = isOwner ? AccessRight(role: .owner) : try grantedRight(on: walk)
         guard let own, own.role.includes(.editor) else {
-            throw refusal(.forbidden, node: walk.number)
+            throw refusal(.forbidden, item: walk.number)
         }
         guard own.role == .owner || role != .owner && role != .denied else {
-            throw refusal(.roleTooHigh, node: walk.number)
+            throw refusal(.roleTooHigh, item: walk.number)
         }
         return own
     }
 
     /// Checks that the actor may grant this access. Returns whether the grant is firm.
-    private func requireMayLetIn(
-        _ principal: Principal, _ role: AccessRole, until expires: UInt64?, on walk: Walk
+    private func requireMayAdmit(
+        _ principal: Principal, _ role: AccessRole, until expires: UInt64?, on walk: AncestorWalk
     ) throws(Failure) -> Bool {
-        let own = try requireMayGive(role, on: walk)
-        guard !isOver(expires) else { throw refusal(.expiryInPast, node: walk.number) }
+        let own = try requireMayGrant(role, on: walk)
+        guard !isOver(expires) else { throw refusal(.expiryInPast, item: walk.number) }
         if let limit = own.expires, expires ?? .max > limit {
-            throw refusal(.expiryTooLate, node: walk.number, value: expires, limit: limit)
+            throw refusal(.expiryTooLate, item: walk.number, value: expires, limit: limit)
         }
         guard own.role != .owner else { return true }
-        guard principal != .user(actor.user), try !isKeptOut(principal, of: walk) else {
-            throw refusal(.roleTooHigh, node: walk.number)
+        guard principal != .user(actor.user), try !isDeniedByOwner(principal, of: walk) else {
+            throw refusal(.roleTooHigh, item: walk.number)
         }
         return false
     }
 
     /// Whether the nearest grant by an owner to exactly this principal is a denial.
-    private func isKeptOut(_ principal: Principal, of walk: Walk) throws(Failure) -> Bool {
-        for step in walk.steps where step.node.grantCount ?? 0 > 0 {
+    private func isDeniedByOwner(_ principal: Principal, of walk: AncestorWalk) throws(Failure) -> Bool {
+        for step in walk.steps where step.item.grantCount ?? 0 > 0 {
             if let grant = try liveGrant(to: principal, on: step.number), grant.isFirm == true {
                 return grant.role == .denied
             }
@@ -186,15 +186,15 @@ extension Transaction {
     }
 
     /// Checks that the actor may change or revoke this grant (invariant 1).
-    private func requireMayChange(_ grant: GrantRow, on walk: Walk) throws(Failure) {
-        let own = try requireMayGive(grant.role, on: walk)
+    private func requireMayChange(_ grant: GrantRow, on walk: AncestorWalk) throws(Failure) {
+        let own = try requireMayGrant(grant.role, on: walk)
         guard own.role == .owner || grant.isFirm != true else {
-            throw refusal(.roleTooHigh, node: walk.number)
+            throw refusal(.roleTooHigh, item: walk.number)
         }
     }
 
     /// Whether the actor may give up this grant (invariant 3).
-    private func mayGiveUp(_ grant: GrantRow, on walk: Walk) throws(Failure) -> Bool {
+    private func mayGiveUp(_ grant: GrantRow, on walk: AncestorWalk) throws(Failure) -> Bool {
         guard grant.principal == .user(actor.user), grant.role != .denied else { return false }
         guard grant.isFirm == true else { return true }
         let rest = try grantedRight(on: walk, exceptOwnOn: walk.number)
@@ -203,7 +203,7 @@ extension Transaction {
 
     /// Checks the actor's permission to move an item (invariant 4). `walk` is the item's current or
     /// former location, and `folder` is its destination.
-    func requireMayMove(_ walk: Walk, to folder: Walk) throws(Failure) {
+    func requireMayMove(_ walk: AncestorWalk, to folder: AncestorWalk) throws(Failure) {
         if isOwner { return }
         if try grantedRight(on: walk)?.role == .owner { return }
         let old = Array(walk.steps.dropFirst())
@@ -214,7 +214,7 @@ extension Transaction {
             // belong to it.
             var (roles, keptOut) = ([:] as [[UInt8]: AccessRole], [] as Set<[UInt8]>)
             var areManyOwners = false
-            for step in steps.reversed() where step.node.grantCount ?? 0 > 0 {
+            for step in steps.reversed() where step.item.grantCount ?? 0 > 0 {
                 let areManyOwnersAbove = areManyOwners
                 let prefix = keys.grants(on: step.number)
                 try scan(prefix) { (rest, value) throws(Failure) in
@@ -229,7 +229,7 @@ extension Transaction {
                         role == .owner || role == .denied
                         || grant.isFirm == true && (isNarrower || keptOut.contains(key))
                     guard kept.contains(step.number) || !isDecisive else {
-                        throw refusal(.accessKept, node: step.number)
+                        throw refusal(.accessKept, item: step.number)
                     }
                     if !above.includes(role) { roles[key] = role }
                     if !isOfOne, role == .owner { areManyOwners = true }
@@ -246,48 +246,48 @@ extension Transaction {
 
     /// Updates the item's count of grants (invariant 5), and records the change in the feed.
     private func changeAccess(
-        of walk: Walk, grants change: Int, _ principal: Principal? = nil
+        of walk: AncestorWalk, grants change: Int, _ principal: Principal? = nil
     ) throws(Failure) -> DriveResult {
-        var node = walk.node
-        let count = Int(node.grantCount ?? 0) + change
+        var item = walk.item
+        let count = Int(item.grantCount ?? 0) + change
         // A copy takes over the denials of two items, so it may start above the limit.
         guard count <= limits.grantCountMax || change < 0 else {
             throw refusal(
-                .tooManyGrants, node: walk.number, limit: UInt64(limits.grantCountMax))
+                .tooManyGrants, item: walk.number, limit: UInt64(limits.grantCountMax))
         }
-        node.grantCount = count == 0 ? nil : UInt32(count)
+        item.grantCount = count == 0 ? nil : UInt32(count)
         drive.grantCount = UInt64(Int(drive.grantCount ?? 0) + change)
-        if change != 0 { try putNode(node, walk.number) }
+        if change != 0 { try putItem(item, walk.number) }
         let entry = try entry(of: walk)
         var changed = entry
         let isShared = count > 0 ? true : try !linkTokens(of: walk.number).isEmpty
         changed.hasAccess = isShared ? true : nil
         changed.revision = try record(
-            .access, walk.number, node, version: entry.version, principal: principal)
-        try replaceEntry(of: walk.number, node, entry, with: changed)
-        return result(walk.number, node.name, changed)
+            .access, walk.number, item, version: entry.version, principal: principal)
+        try replaceEntry(of: walk.number, item, entry, with: changed)
+        return result(walk.number, item.name, changed)
     }
 
     // MARK: Links
 
     func putLink(_ put: PutLink) throws(Failure) -> DriveResult {
-        let walk = try shareable(put.node)
+        let walk = try shareable(put.item)
         guard put.role != .denied, put.role != .owner else {
-            throw refusal(.roleTooHigh, node: walk.number)
+            throw refusal(.roleTooHigh, item: walk.number)
         }
-        let isFirm = try requireMayLetIn(.link, put.role, until: put.expires, on: walk)
+        let isFirm = try requireMayAdmit(.link, put.role, until: put.expires, on: walk)
         if put.isUploadOnly == true { _ = try folderShape(walk.number, entry(of: walk)) }
         let before = try row(LinkRow.self, at: keys.link(put.token))
-        guard before == nil || before?.node == walk.number else { throw refusal(.noLink) }
+        guard before == nil || before?.item == walk.number else { throw refusal(.noLink) }
         if before == nil, try linkTokens(of: walk.number).count >= limits.linkCountMax {
-            throw refusal(.tooManyLinks, node: walk.number, limit: UInt64(limits.linkCountMax))
+            throw refusal(.tooManyLinks, item: walk.number, limit: UInt64(limits.linkCountMax))
         }
         guard isFirm || before?.isFirm != true else {
-            throw refusal(.roleTooHigh, node: walk.number)
+            throw refusal(.roleTooHigh, item: walk.number)
         }
         try self.put(
             LinkRow(
-                node: walk.number, role: put.role, expires: put.expires, password: put.password,
+                item: walk.number, role: put.role, expires: put.expires, password: put.password,
                 downloadCountMax: put.downloadCountMax,
                 downloadCount: before?.downloadCount ?? 0, isDisabled: put.isDisabled,
                 grantedBy: actor.user, granted: before?.granted ?? time,
@@ -302,14 +302,14 @@ extension Transaction {
         guard let link = try row(LinkRow.self, at: keys.link(remove.token)) else {
             throw refusal(.noLink)
         }
-        let walk = try visible(link.node)
+        let walk = try visible(link.item)
         try requireInTreeOrRoot(walk)
-        let own = try requireMayGive(link.role, on: walk)
+        let own = try requireMayGrant(link.role, on: walk)
         guard own.role == .owner || link.isFirm != true else {
-            throw refusal(.roleTooHigh, node: walk.number)
+            throw refusal(.roleTooHigh, item: walk.number)
         }
         try self.remove(keys.link(remove.token))
-        try self.remove(keys.linked(link.node, remove.token))
+        try self.remove(keys.linked(link.item, remove.token))
         try audit(of: walk, .linkRemoved, remove.token, link.role)
         return try changeAccess(of: walk, grants: 0)
     }
@@ -318,7 +318,7 @@ extension Transaction {
         guard let token = actor.link?.token, var link = try usableLink(token) else {
             throw refusal(.noLink)
         }
-        let walk = try self.walk(from: link.node)
+        let walk = try self.walk(from: link.item)
         guard walk.isInTree, try linkRole(on: walk) != nil else { throw refusal(.noLink) }
         if let max = link.downloadCountMax, link.downloadCount >= max {
             throw refusal(.linkExhausted, limit: max)
@@ -326,14 +326,14 @@ extension Transaction {
         link.downloadCount += 1
         try put(link, at: keys.link(token))
         try audit(of: walk, .linkUsed, token, link.role)
-        return DriveResult(node: link.node, count: link.downloadCount)
+        return DriveResult(item: link.item, count: link.downloadCount)
     }
 
-    func linkTokens(of node: UInt64) throws(Failure) -> [FixedBytes<32>] {
+    func linkTokens(of item: UInt64) throws(Failure) -> [FixedBytes<32>] {
         var tokens: [FixedBytes<32>] = []
-        try scan(keys.linked(node)) { (rest, _) throws(Failure) in
+        try scan(keys.linked(item)) { (rest, _) throws(Failure) in
             let bytes = Array(rest)
-            guard bytes.count == 32 else { throw damaged("a link", keys.linked(node) + rest) }
+            guard bytes.count == 32 else { throw damaged("a link", keys.linked(item) + rest) }
             tokens.append(FixedBytes { bytes[$0] })
             return true
         }
@@ -343,11 +343,11 @@ extension Transaction {
     // MARK: Reading
 
     func access(_ query: AccessQuery) throws(Failure) -> AccessAnswer {
-        let walk = try visible(query.node)
-        guard actor.user != 0 else { throw refusal(.forbidden, node: walk.number) }
+        let walk = try visible(query.item)
+        guard actor.user != 0 else { throw refusal(.forbidden, item: walk.number) }
         var answer = AccessAnswer(owner: drive.owner, isCut: false)
         var roles: [[UInt8]: AccessRole?] = [:]
-        for place in try grantedPlaces(on: walk) where !place.isDeleted {
+        for place in try grantSources(on: walk) where !place.isDeleted {
             let prefix = keys.grants(on: place.number)
             try scan(prefix) { (rest, value) throws(Failure) in
                 guard answer.grants.count < limits.pageCountMax else {
@@ -359,7 +359,7 @@ extension Transaction {
                 let key = Array(rest)
                 if roles[key] == nil { roles[key] = .some(try role(of: grant.principal, on: walk)) }
                 answer.grants.append(
-                    AccessItem(node: place.number, grant: grant, role: roles[key] ?? nil))
+                    GrantInfo(item: place.number, grant: grant, role: roles[key] ?? nil))
                 return true
             }
         }
@@ -369,23 +369,23 @@ extension Transaction {
                     answer.isCut = true
                     break
                 }
-                answer.links.append(try item(ofLink: token, on: walk))
+                answer.links.append(try info(ofLink: token, on: walk))
             }
         }
         return answer
     }
 
     /// The role that results from a principal's own grants alone.
-    func role(of principal: Principal, on walk: Walk) throws(Failure) -> AccessRole? {
+    func role(of principal: Principal, on walk: AncestorWalk) throws(Failure) -> AccessRole? {
         try asked(as: Actor(only: principal)) { () throws(Failure) in
             try grantedRight(on: walk)?.role
         }
     }
 
     /// Describes a link, without its password.
-    func item(
-        ofLink token: FixedBytes<32>, on walk: Walk
-    ) throws(Failure) -> LinkItem {
+    func info(
+        ofLink token: FixedBytes<32>, on walk: AncestorWalk
+    ) throws(Failure) -> ShareLinkInfo {
         guard var link = try row(LinkRow.self, at: keys.link(token)) else {
             throw damaged("a link", keys.link(token))
         }
@@ -400,7 +400,7 @@ extension Transaction {
             walk.isInTree ? try linkRole(on: walk) : nil
         }
         link.password = link.password.map { _ in [] }
-        return LinkItem(token: token, link: link, role: role)
+        return ShareLinkInfo(token: token, link: link, role: role)
     }
 
     func asked<Result>(
@@ -414,18 +414,18 @@ extension Transaction {
 
     func link(_ query: LinkQuery) throws(Failure) -> LinkAnswer {
         guard let link = try row(LinkRow.self, at: keys.link(query.token)), !link.isDisabled,
-            !isOver(link.expires), try walk(from: link.node).isInTree
+            !isOver(link.expires), try walk(from: link.item).isInTree
         else { throw refusal(.noLink) }
         return LinkAnswer(link: link)
     }
 
     /// Removes all grants and links of an item that is swept.
-    func removeAccess(of number: UInt64, _ node: NodeRow) throws(Failure) {
+    func removeAccess(of number: UInt64, _ item: ItemRow) throws(Failure) {
         for token in try linkTokens(of: number) {
             try remove(keys.link(token))
             try remove(keys.linked(number, token))
         }
-        guard node.grantCount != nil else { return }
+        guard item.grantCount != nil else { return }
         if try counter(keys.copied(number)) > 0 {
             try endDeliveries(of: number)
         } else {

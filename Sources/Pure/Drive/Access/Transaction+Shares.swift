@@ -17,17 +17,17 @@ extension Transaction {
             before = number
             rowCount += 1
             // A deleted item may have left its grants to its copies.
-            guard try node(number) != nil, case let walk = try walk(from: number), walk.isInTree
+            guard try item(number) != nil, case let walk = try walk(from: number), walk.isInTree
             else { continue }
-            let shared = SharedNode(
-                item: item(walk.node.parent, walk.node.name, try entry(of: walk)),
+            let shared = ItemShares(
+                info: info(walk.item.parent, walk.item.name, try entry(of: walk)),
                 grants: try sharingGrants(on: walk),
                 links: try linkTokens(of: number).map { (token) throws(Failure) in
-                    try item(ofLink: token, on: walk)
+                    try info(ofLink: token, on: walk)
                 }.filter { !isOver($0.link.expires) })
             guard !shared.grants.isEmpty || !shared.links.isEmpty else { continue }
             rowCount += shared.grants.count + shared.links.count - 1
-            answer.nodes.append(shared)
+            answer.items.append(shared)
         }
         return answer
     }
@@ -54,8 +54,8 @@ extension Transaction {
         return last
     }
 
-    private func sharingGrants(on walk: Walk) throws(Failure) -> [AccessItem] {
-        var items: [AccessItem] = []
+    private func sharingGrants(on walk: AncestorWalk) throws(Failure) -> [GrantInfo] {
+        var items: [GrantInfo] = []
         let prefix = keys.grants(on: walk.number)
         try scan(prefix) { (rest, value) throws(Failure) in
             let grant = try decode(GrantRow.self, value, at: prefix + rest)
@@ -63,7 +63,7 @@ extension Transaction {
             let role = try asked(as: Actor(only: grant.principal)) { () throws(Failure) in
                 try grantedRight(on: walk)?.role
             }
-            items.append(AccessItem(node: walk.number, grant: grant, role: role))
+            items.append(GrantInfo(item: walk.number, grant: grant, role: role))
             return items.count < limits.pageCountMax
         }
         return items

@@ -7,26 +7,26 @@ extension Auditor {
         var counted: UInt64 = 0
         var linkCount = 0
         var copyCounts: [UInt64: UInt64] = [:]
-        try forEach(.node) { (key, value, fullKey) throws(Failure) in
-            let node = try rows.decode(NodeRow.self, value, at: fullKey)
+        try forEach(.item) { (key, value, fullKey) throws(Failure) in
+            let item = try rows.decode(ItemRow.self, value, at: fullKey)
             guard let number = key.ordered() else { return }
-            if let original = node.accessOf { copyCounts[original, default: 0] += 1 }
+            if let original = item.accessOf { copyCounts[original, default: 0] += 1 }
             let count = try countGrants(on: number)
             counted += UInt64(count)
-            if count != node.grantCount ?? 0 {
-                report("\(number) has \(count) grants, counted \(node.grantCount ?? 0)")
+            if count != item.grantCount ?? 0 {
+                report("\(number) has \(count) grants, counted \(item.grantCount ?? 0)")
             }
             for token in try rows.linkTokens(of: number) {
                 linkCount += 1
                 let link: LinkRow? = try rows.row(at: rows.keys.link(token))
-                if link?.node != number { report("\(number) has no link \(token)") }
+                if link?.item != number { report("\(number) has no link \(token)") }
             }
         }
         for (original, count) in copyCounts {
             if try rows.counter(rows.keys.copied(original)) != count {
                 report("\(original) has \(count) conflicted copies, counted otherwise")
             }
-            if try rows.node(original) == nil { counted += UInt64(try countGrants(on: original)) }
+            if try rows.item(original) == nil { counted += UInt64(try countGrants(on: original)) }
         }
         var copiedCount = 0
         try forEach(.copied) { (_, _, _) throws(Failure) in copiedCount += 1 }
@@ -79,7 +79,7 @@ extension Auditor {
     }
 
     /// A drive that isn't created yet has only rows about items that were shared with it.
-    func auditUnmade() throws(Failure) {
+    func auditUncreated() throws(Failure) {
         for table in DriveKeys.Table.allCases where table != .incoming && table != .early {
             try forEach(table) { (_, _, key) throws(Failure) in
                 report("not made, and has a row at \(key)")

@@ -5,10 +5,10 @@ extension Auditor {
     /// Checks versions, manifests and uploads against the quota, and adds their chunks to
     /// `references`.
     func auditContent() throws(Failure) {
-        var manifests = Tally()
+        var manifests = UnorderedChecksum()
         try auditVersions(&manifests)
         try auditManifests(&manifests)
-        if manifests != Tally() { report("manifests count other versions than there are") }
+        if manifests != UnorderedChecksum() { report("manifests count other versions than there are") }
         try forEach(.kept) { (key, _, fullKey) throws(Failure) in
             guard let file = key.ordered(), let number = key.ordered(),
                 try rows.bytes(at: rows.keys.version(file, number)) != nil
@@ -21,7 +21,7 @@ extension Auditor {
         }
     }
 
-    private func auditVersions(_ manifests: inout Tally) throws(Failure) {
+    private func auditVersions(_ manifests: inout UnorderedChecksum) throws(Failure) {
         var used: UInt64 = 0
         try forEach(.version) { (key, value, fullKey) throws(Failure) in
             let version = try rows.decode(VersionRow.self, value, at: fullKey)
@@ -34,9 +34,9 @@ extension Auditor {
                 }
             }
             guard let file = key.ordered(), let number = key.ordered(),
-                let node = try rows.row(NodeRow.self, at: rows.keys.node(file))
+                let item = try rows.row(ItemRow.self, at: rows.keys.item(file))
             else { return report("a version of nothing: \(fullKey)") }
-            let entry = try rows.entry(of: file, node)
+            let entry = try rows.entry(of: file, item)
             if entry.kind != .file || number > entry.version ?? 0 {
                 report("\(file) has a version \(number), not known to its entry")
             }
@@ -57,10 +57,10 @@ extension Auditor {
         try forEach(.entry) { (_, value, fullKey) throws(Failure) in
             let entry = try rows.decode(EntryRow.self, value, at: fullKey)
             if let version = entry.version,
-                try rows.bytes(at: rows.keys.version(entry.node, version)) == nil,
-                try !isDoomed(entry.node)
+                try rows.bytes(at: rows.keys.version(entry.item, version)) == nil,
+                try !isDoomed(entry.item)
             {
-                report("\(entry.node) lacks its current version")
+                report("\(entry.item) lacks its current version")
             }
         }
     }
@@ -73,13 +73,13 @@ extension Auditor {
             let entry = try rows.decode(EntryRow.self, value, at: fullKey)
             if let aging = entry.aging {
                 count += 1
-                if try rows.bytes(at: rows.keys.aging(aging, entry.node)) == nil {
-                    report("\(entry.node) has old versions that no sweep will remove")
+                if try rows.bytes(at: rows.keys.aging(aging, entry.item)) == nil {
+                    report("\(entry.item) has old versions that no sweep will remove")
                 }
             }
-            guard entry.kind == .file, try !isDoomed(entry.node) else { return }
+            guard entry.kind == .file, try !isDoomed(entry.item) else { return }
             if try rows.agingVersions(of: entry, countMax: 0).next != entry.aging {
-                report("\(entry.node) has its oldest version marked wrongly")
+                report("\(entry.item) has its oldest version marked wrongly")
             }
         }
         try expect(count, rowsIn: .aging)
@@ -87,11 +87,11 @@ extension Auditor {
 
     /// Whether the item is deleted. Its versions may be missing, because a sweep removes them
     /// first.
-    private func isDoomed(_ node: UInt64) throws(Failure) -> Bool {
-        try rows.walk(from: node).isDoomed
+    private func isDoomed(_ item: UInt64) throws(Failure) -> Bool {
+        try rows.walk(from: item).isDoomed
     }
 
-    private func auditManifests(_ manifests: inout Tally) throws(Failure) {
+    private func auditManifests(_ manifests: inout UnorderedChecksum) throws(Failure) {
         var reserved: UInt64 = 0
         var uploadCount: UInt32 = 0
         var pageCount = 0
@@ -193,13 +193,13 @@ extension Auditor {
     /// The tally of the shard's reference rows for each drive.
     static func references(
         in state: some StoreReader
-    ) throws(StoreError) -> [UInt64: Tally] {
-        var tallies: [UInt64: Tally] = [:]
+    ) throws(StoreError) -> [UInt64: UnorderedChecksum] {
+        var tallies: [UInt64: UnorderedChecksum] = [:]
         try state.scan(KeyRange(prefix: [DriveKeys.referenceSpace])) { key, _ in
             let key = [UInt8](copying: key)
             var reader = KeyReader(key[1...])
             if reader.bytes(ChunkList.idByteCount) != nil, let drive = reader.fixed() {
-                tallies[drive, default: Tally()].add(key[...])
+                tallies[drive, default: UnorderedChecksum()].add(key[...])
             }
             return true
         }

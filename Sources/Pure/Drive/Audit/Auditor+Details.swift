@@ -7,29 +7,29 @@ extension Auditor {
         var tagCount = 0
         try forEach(.details) { (key, value, fullKey) throws(Failure) in
             let details = try rows.decode(DetailsRow.self, value, at: fullKey)
-            guard let node = key.ordered(), let row = try rows.node(node) else {
+            guard let item = key.ordered(), let row = try rows.item(item) else {
                 return report("details of nothing: \(fullKey)")
             }
-            if try rows.entry(of: node, row).hasDetails != true {
-                report("\(node) hides its details")
+            if try rows.entry(of: item, row).hasDetails != true {
+                report("\(item) hides its details")
             }
             tagCount += details.tags.count
-            for tag in details.tags where try rows.bytes(at: rows.keys.tagged(tag, node)) == nil {
-                report("\(node) is not found by its tag '\(tag)'")
+            for tag in details.tags where try rows.bytes(at: rows.keys.tagged(tag, item)) == nil {
+                report("\(item) is not found by its tag '\(tag)'")
             }
         }
         try forEach(.tagged) { (_, _, _) throws(Failure) in tagCount -= 1 }
         if tagCount != 0 { report("\(-tagCount) tag rows too many") }
 
         try forEach(.starred) { (key, _, fullKey) throws(Failure) in
-            guard let node = key.ordered(), let user = key.fixed(), let row = try rows.node(node),
-                try rows.bytes(at: rows.keys.star(node, of: user)) != nil
+            guard let item = key.ordered(), let user = key.fixed(), let row = try rows.item(item),
+                try rows.bytes(at: rows.keys.star(item, of: user)) != nil
             else { return report("a star without its other side: \(fullKey)") }
-            if try rows.entry(of: node, row).hasStars != true { report("\(node) hides its stars") }
+            if try rows.entry(of: item, row).hasStars != true { report("\(item) hides its stars") }
         }
         try forEach(.stars) { (key, _, fullKey) throws(Failure) in
-            guard let user = key.fixed(), let node = key.ordered(),
-                try rows.bytes(at: rows.keys.starred(node, by: user)) != nil
+            guard let user = key.fixed(), let item = key.ordered(),
+                try rows.bytes(at: rows.keys.starred(item, by: user)) != nil
             else { return report("a star without its other side: \(fullKey)") }
         }
     }
@@ -37,11 +37,11 @@ extension Auditor {
     /// Checks invariant 1 of the search, and that comments belong to existing items.
     func auditSearch() throws(Failure) {
         var wordCount = 0
-        try forEach(.node) { (key, value, fullKey) throws(Failure) in
-            let node = try rows.decode(NodeRow.self, value, at: fullKey)
-            guard let number = key.ordered(), node.parent != 0, node.parent != WellKnown.doomed
+        try forEach(.item) { (key, value, fullKey) throws(Failure) in
+            let item = try rows.decode(ItemRow.self, value, at: fullKey)
+            guard let number = key.ordered(), item.parent != 0, item.parent != WellKnownItem.doomed
             else { return }
-            for word in Words.words(of: node.name) {
+            for word in SearchWords.words(of: item.name) {
                 wordCount += 1
                 if try rows.bytes(at: rows.keys.word(word, number)) == nil {
                     report("\(number) is not found by '\(word)'")
@@ -61,8 +61,8 @@ extension Auditor {
             let entry = try rows.decode(EntryRow.self, value, at: fullKey)
             guard let start = entry.type.flatMap(Transaction.indexedStart) else { return }
             typeCount += 1
-            if try rows.bytes(at: rows.keys.typed(start, entry.node)) == nil {
-                report("\(entry.node) is not found by its type")
+            if try rows.bytes(at: rows.keys.typed(start, entry.item)) == nil {
+                report("\(entry.item) is not found by its type")
             }
         }
         try forEach(.typed) { (_, _, _) throws(Failure) in typeCount -= 1 }
@@ -74,17 +74,17 @@ extension Auditor {
     private func auditComments() throws(Failure) {
         var commentCount = 0
         try forEach(.comment) { (key, _, fullKey) throws(Failure) in
-            guard let number = key.ordered(), let node = try rows.node(number) else {
+            guard let number = key.ordered(), let item = try rows.item(number) else {
                 return report("a comment on nothing: \(fullKey)")
             }
             if try !rows.walk(from: number).isDoomed { commentCount += 1 }
-            if try rows.entry(of: number, node).commentCount == nil {
+            if try rows.entry(of: number, item).commentCount == nil {
                 report("\(number) counts no comments")
             }
         }
         try forEach(.entry) { (_, value, fullKey) throws(Failure) in
             let entry = try rows.decode(EntryRow.self, value, at: fullKey)
-            guard let count = entry.commentCount, try !rows.walk(from: entry.node).isDoomed else {
+            guard let count = entry.commentCount, try !rows.walk(from: entry.item).isDoomed else {
                 return
             }
             commentCount -= Int(count)

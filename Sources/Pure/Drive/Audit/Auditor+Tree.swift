@@ -4,19 +4,19 @@ internal import Schema
 extension Auditor {
     /// Checks invariants 1 to 4 of items and entries.
     func auditTree() throws(Failure) {
-        let nodeCount = try auditNodes()
+        let itemCount = try auditItems()
         let entryCount = try auditEntries()
         // The drive's count excludes the root, the trash and the folder of deleted items.
-        if nodeCount != rows.drive.nodeCount + 3 {
-            report("\(nodeCount) items, counted \(rows.drive.nodeCount) of its own")
+        if itemCount != rows.drive.itemCount + 3 {
+            report("\(itemCount) items, counted \(rows.drive.itemCount) of its own")
         }
-        if nodeCount != entryCount { report("\(nodeCount) items, \(entryCount) entries") }
+        if itemCount != entryCount { report("\(itemCount) items, \(entryCount) entries") }
         try auditOrderRows()
     }
 
-    private func auditNodes() throws(Failure) -> UInt64 {
+    private func auditItems() throws(Failure) -> UInt64 {
         var count: UInt64 = 0
-        try forEach(.node) { (key, value, fullKey) throws(Failure) in
+        try forEach(.item) { (key, value, fullKey) throws(Failure) in
             count += 1
             guard let number = key.ordered(), number < rows.drive.numberNext else {
                 return report("an item that was never numbered: \(fullKey)")
@@ -24,11 +24,11 @@ extension Auditor {
             let walk = try rows.walk(from: number)
             let entry = try rows.entry(of: walk)
             let top = walk.steps[walk.steps.count - 1].number
-            if ![WellKnown.root, WellKnown.trash, WellKnown.doomed].contains(top) {
+            if ![WellKnownItem.root, WellKnownItem.trash, WellKnownItem.doomed].contains(top) {
                 report("\(number) is below \(top), no root")
             }
-            if (walk.node.trashed != nil) != (walk.node.parent == WellKnown.trash) {
-                report("\(number) is in \(walk.node.parent), but its trash mark disagrees")
+            if (walk.item.trashed != nil) != (walk.item.parent == WellKnownItem.trash) {
+                report("\(number) is in \(walk.item.parent), but its trash mark disagrees")
             }
             if (entry.kind == .folder) != (entry.folder != nil) {
                 report("\(number) is half a folder")
@@ -36,12 +36,12 @@ extension Auditor {
             if entry.revision >= rows.drive.changeNext {
                 report("\(number) has revision \(entry.revision), of no change")
             }
-            guard walk.node.parent != 0, walk.node.parent != WellKnown.trash,
-                walk.node.parent != WellKnown.doomed
+            guard walk.item.parent != 0, walk.item.parent != WellKnownItem.trash,
+                walk.item.parent != WellKnownItem.doomed
             else { return }
             let above = walk.steps[1]
             let shape = try rows.folderShape(
-                above.number, rows.entry(of: above.number, above.node))
+                above.number, rows.entry(of: above.number, above.item))
             if shape.height <= entry.folder?.height ?? 0 {
                 report("\(number) is higher than its folder \(above.number)")
             }
@@ -60,10 +60,10 @@ extension Auditor {
             guard let parent = key.ordered() else {
                 return report("an entry without a parent: \(fullKey)")
             }
-            let node: NodeRow? = try rows.row(at: rows.keys.node(entry.node))
+            let item: ItemRow? = try rows.row(at: rows.keys.item(entry.item))
             let name = NameKey(stored: key.remainder())
-            if node?.parent != parent || node.map({ rows.nameKey(of: entry.node, $0) }) != name {
-                report("the entry \(fullKey) is not where its item \(entry.node) is")
+            if item?.parent != parent || item.map({ rows.nameKey(of: entry.item, $0) }) != name {
+                report("the entry \(fullKey) is not where its item \(entry.item) is")
             }
             if childCounts.last?.parent == parent {
                 childCounts[childCounts.count - 1].count += 1
@@ -81,10 +81,10 @@ extension Auditor {
 
     private func checkChildCount(_ found: (parent: UInt64, count: UInt32)) throws(Failure) {
         guard found.parent != 0 else { return }
-        guard let node = try rows.row(NodeRow.self, at: rows.keys.node(found.parent)) else {
+        guard let item = try rows.row(ItemRow.self, at: rows.keys.item(found.parent)) else {
             return report("entries in \(found.parent), which is not there")
         }
-        let counted = try rows.entry(of: found.parent, node).folder?.childCount ?? 0
+        let counted = try rows.entry(of: found.parent, item).folder?.childCount ?? 0
         if counted != found.count {
             report("\(found.parent) has \(found.count) children, counted \(counted)")
         }

@@ -9,7 +9,7 @@ package final class Auditor {
     private static let problemCountMax = 100
 
     /// The references to chunks that should exist.
-    var references = Tally()
+    var references = UnorderedChecksum()
     let rows: Transaction
     let drive: UInt64
 
@@ -37,7 +37,7 @@ package final class Auditor {
                 let auditor = Auditor(rows, drive: drive)
                 try auditor.audit()
                 problems += auditor.problems
-                if references.removeValue(forKey: drive) ?? Tally() != auditor.references {
+                if references.removeValue(forKey: drive) ?? UnorderedChecksum() != auditor.references {
                     problems.append("drive \(drive): references to chunks are wrong")
                 }
             } catch {
@@ -80,10 +80,10 @@ package final class Auditor {
     }
 
     private func audit() throws(Failure) {
-        guard rows.drive.isMade else { return try auditUnmade() }
+        guard rows.drive.isCreated else { return try auditUncreated() }
         // The last sweeps of a deleted drive remove its rows in key order, beginning with the root.
         // The caller still checks that no chunk is referenced.
-        if rows.drive.deleted != nil, try rows.node(WellKnown.root) == nil { return }
+        if rows.drive.deleted != nil, try rows.item(WellKnownItem.root) == nil { return }
         try auditTree()
         try auditDetails()
         try auditFeed()

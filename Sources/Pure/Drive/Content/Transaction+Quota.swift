@@ -7,22 +7,22 @@ internal import Schema
 // can recover files that were overwritten until the drive was full.
 extension Transaction {
     func charge(_ byteCount: UInt64) throws(Failure) {
-        try requireRoom(for: byteCount, below: drive.byteCountMax)
+        try requireSpace(for: byteCount, below: drive.byteCountMax)
         drive.byteCountUsed += byteCount
     }
 
     func chargeRestored(_ byteCount: UInt64) throws(Failure) {
         guard isOwner else { return try charge(byteCount) }
-        try requireRoom(for: byteCount, below: Limits.driveByteCountMax)
+        try requireSpace(for: byteCount, below: Limits.driveByteCountMax)
         drive.byteCountUsed += byteCount
     }
 
     func reserve(_ byteCount: UInt64) throws(Failure) {
-        try requireRoom(for: byteCount, below: drive.byteCountMax)
+        try requireSpace(for: byteCount, below: drive.byteCountMax)
         drive.byteCountReserved += byteCount
     }
 
-    private func requireRoom(for byteCount: UInt64, below quota: UInt64) throws(Failure) {
+    private func requireSpace(for byteCount: UInt64, below quota: UInt64) throws(Failure) {
         guard byteCount <= Limits.fileByteCountMax else {
             throw refusal(.fileTooLarge, value: byteCount, limit: Limits.fileByteCountMax)
         }

@@ -15,8 +15,8 @@ internal import Schema
 //    arrived.
 extension Transaction {
     func begin(_ begin: BeginUpload) throws(Failure) -> DriveResult {
-        let walk = try extendable(begin.node)
-        if let draft = begin.draft { try checkConditions(of: draft, at: begin.node) }
+        let walk = try extendable(begin.item)
+        if let draft = begin.draft { try checkConditions(of: draft, at: begin.item) }
         guard drive.uploadCount < limits.uploadCountMax else {
             throw refusal(.tooManyUploads, limit: UInt64(limits.uploadCountMax))
         }
@@ -24,22 +24,22 @@ extension Transaction {
         let number = takeNumber()
         let mark = UploadMark(
             user: actor.user, expires: time + limits.uploadTime,
-            byteCountReserved: begin.byteCount ?? 0, link: anonymousLink, node: walk.number,
+            byteCountReserved: begin.byteCount ?? 0, link: anonymousLink, item: walk.number,
             label: begin.label, isOpen: begin.byteCount == nil ? true : nil, draft: begin.draft)
         drive.uploadCount += 1
         try put(
             ManifestRow(versionCount: 0, pageCount: 0, byteCount: 0, upload: mark),
             at: keys.manifest(number))
         try put(bytes: [], at: keys.expiring(mark.expires, number))
-        wantSweep(at: mark.expires + 1)
+        requestSweep(at: mark.expires + 1)
         return DriveResult(upload: number)
     }
 
     /// Resolves an item that the actor may upload to.
-    private func extendable(_ place: NodeReference) throws(Failure) -> Walk {
+    private func extendable(_ place: ItemReference) throws(Failure) -> AncestorWalk {
         if try hasUploadLink(to: place) { return try walk(from: resolved(place)) }
         let walk = try visible(place)
-        guard walk.isInTree else { throw refusal(.noNode, node: walk.number) }
+        guard walk.isInTree else { throw refusal(.noItem, item: walk.number) }
         try require(.editor, on: walk)
         return walk
     }
@@ -47,7 +47,7 @@ extension Transaction {
     func addChunks(_ add: AddChunks) throws(Failure) -> DriveResult {
         var (manifest, mark) = try upload(add.upload)
         // Invariant 5: needs edit access.
-        if !isOwner { _ = try extendable(NodeReference(number: mark.node)) }
+        if !isOwner { _ = try extendable(ItemReference(number: mark.item)) }
         guard add.page == manifest.pageCount, add.page < limits.pageCountOfManifestMax else {
             throw refusal(.uploadPage, value: UInt64(add.page), limit: UInt64(manifest.pageCount))
         }
@@ -75,7 +75,7 @@ extension Transaction {
         if missingCount > 0 {
             mark.missingCount = (mark.missingCount ?? 0) + UInt32(missingCount)
         }
-        try putOffExpiry(of: add.upload, &mark)
+        try postponeExpiry(of: add.upload, &mark)
         manifest.upload = mark
         try put(manifest, at: keys.manifest(add.upload))
         let key = keys.page(add.upload, add.page)
@@ -90,7 +90,7 @@ extension Transaction {
     func receive(_ receive: ReceiveChunk) throws(Failure) -> DriveResult {
         var (manifest, mark) = try upload(receive.upload)
         // Invariant 5: needs edit access.
-        if !isOwner { _ = try extendable(NodeReference(number: mark.node)) }
+        if !isOwner { _ = try extendable(ItemReference(number: mark.item)) }
         guard receive.page < manifest.pageCount else {
             throw refusal(
                 .uploadPage, value: UInt64(receive.page), limit: UInt64(manifest.pageCount))
@@ -105,7 +105,7 @@ extension Transaction {
         try put(page, at: keys.page(receive.upload, receive.page))
         let missingCount = (mark.missingCount ?? 0) - 1
         mark.missingCount = missingCount > 0 ? missingCount : nil
-        try putOffExpiry(of: receive.upload, &mark)
+        try postponeExpiry(of: receive.upload, &mark)
         manifest.upload = mark
         try put(manifest, at: keys.manifest(receive.upload))
         return DriveResult(upload: receive.upload)
@@ -113,7 +113,7 @@ extension Transaction {
 
     /// Postpones the expiry. A gain below a 24th of `uploadTime` isn't worth writing two rows. The
     /// sweep for the old time still runs, and finds nothing.
-    private func putOffExpiry(of number: UInt64, _ mark: inout UploadMark) throws(Failure) {
+    private func postponeExpiry(of number: UInt64, _ mark: inout UploadMark) throws(Failure) {
         let expires = time + limits.uploadTime
         guard expires > mark.expires + limits.uploadTime / 24 else { return }
         try remove(keys.expiring(mark.expires, number))
@@ -159,7 +159,7 @@ extension Transaction {
                 case let manifest = try manifest(number), let mark = manifest.upload
             else { throw damaged("an upload", prefix + rest) }
             if isOwner || isActors(mark) {
-                answer.uploads.append(UploadItem(number: number, upload: manifest))
+                answer.uploads.append(UploadInfo(number: number, upload: manifest))
                 last = Array(rest)
             }
             return true
@@ -218,7 +218,7 @@ extension Transaction {
 
     private func doom(manifest number: UInt64) throws(Failure) {
         try put(bytes: [], at: keys.doomed(number))
-        wantSweep(at: time)
+        requestSweep(at: time)
     }
 
     func manifest(_ number: UInt64) throws(Failure) -> ManifestRow {

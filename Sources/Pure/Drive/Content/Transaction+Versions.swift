@@ -84,7 +84,7 @@ extension Transaction {
 
     func storedVersion(_ number: UInt64, of file: UInt64) throws(Failure) -> VersionRow {
         guard let version = try row(VersionRow.self, at: keys.version(file, number)) else {
-            throw refusal(.noVersion, node: file, value: number)
+            throw refusal(.noVersion, item: file, value: number)
         }
         return version
     }
@@ -98,7 +98,7 @@ extension Transaction {
         entry.checksum = version.checksum
         entry.saved = version.created
         entry.blurHash = nil
-        let key = keys.version(entry.node, number)
+        let key = keys.version(entry.item, number)
         try put(version, at: key, isNew: true)
         if let chunks = version.chunks.flatMap({ ChunkList($0) }) {
             try addReferences(chunks, from: key)
@@ -108,7 +108,7 @@ extension Transaction {
     // MARK: Commands
 
     func save(_ save: SaveFile) throws(Failure) -> DriveResult {
-        let (walk, entry) = try editableFile(save.node)
+        let (walk, entry) = try editableFile(save.item)
         let version = try version(of: save.content, modified: save.modified ?? time)
         guard save.baseVersion == entry.version ?? 0 else {
             return try addConflictedCopy(of: walk, entry, version)
@@ -117,9 +117,9 @@ extension Transaction {
     }
 
     func restore(_ restore: RestoreVersion) throws(Failure) -> DriveResult {
-        let (walk, entry) = try editableFile(restore.node)
+        let (walk, entry) = try editableFile(restore.item)
         guard restore.version != entry.version else {
-            return result(walk.number, walk.node.name, entry)
+            return result(walk.number, walk.item.name, entry)
         }
         let version = try shared(storedVersion(restore.version, of: walk.number))
         try chargeRestored(version.byteCount)
@@ -127,12 +127,12 @@ extension Transaction {
     }
 
     func keep(_ keep: KeepVersion) throws(Failure) -> DriveResult {
-        let (walk, entry) = try editableFile(keep.node)
+        let (walk, entry) = try editableFile(keep.item)
         _ = try storedVersion(keep.version, of: walk.number)
         if keep.isKept {
             guard try keptVersions(of: walk.number).count < limits.keptVersionCountMax else {
                 throw refusal(
-                    .tooManyKept, node: walk.number, limit: UInt64(limits.keptVersionCountMax))
+                    .tooManyKept, item: walk.number, limit: UInt64(limits.keptVersionCountMax))
             }
             try put(bytes: [], at: keys.kept(walk.number, keep.version))
         } else {
@@ -140,35 +140,35 @@ extension Transaction {
             try remove(keys.kept(walk.number, keep.version))
         }
         try updateAging(of: walk, entry)
-        return result(walk.number, walk.node.name, entry)
+        return result(walk.number, walk.item.name, entry)
     }
 
     func delete(_ delete: DeleteVersion) throws(Failure) -> DriveResult {
-        let (walk, entry) = try editableFile(delete.node)
+        let (walk, entry) = try editableFile(delete.item)
         try require(.owner, on: walk)  // Invariant 4: owners only.
         guard delete.version != entry.version else {
-            throw refusal(.versionCurrent, node: walk.number, value: delete.version)
+            throw refusal(.versionCurrent, item: walk.number, value: delete.version)
         }
         try drop(version: delete.version, of: walk.number)
         try remove(keys.kept(walk.number, delete.version))
-        var row = audit(.versionDeleted, walk.number, walk.node)
+        var row = audit(.versionDeleted, walk.number, walk.item)
         row.number = delete.version
         try put(row)
         try updateAging(of: walk, entry)
-        return result(walk.number, walk.node.name, entry)
+        return result(walk.number, walk.item.name, entry)
     }
 
-    func editableFile(_ reference: NodeReference) throws(Failure) -> (Walk, EntryRow) {
+    func editableFile(_ reference: ItemReference) throws(Failure) -> (AncestorWalk, EntryRow) {
         let walk = try visible(reference)
         try requireInTree(walk)
         try require(.editor, on: walk)
         let entry = try entry(of: walk)
-        guard entry.kind == .file else { throw refusal(.notAFile, node: walk.number) }
+        guard entry.kind == .file else { throw refusal(.notAFile, item: walk.number) }
         return (walk, entry)
     }
 
     func setCurrent(
-        _ version: VersionRow, of walk: Walk, _ entry: EntryRow, type: String? = nil,
+        _ version: VersionRow, of walk: AncestorWalk, _ entry: EntryRow, type: String? = nil,
         mode: UInt32? = nil
     ) throws(Failure) -> DriveResult {
         var changed = entry
@@ -177,33 +177,33 @@ extension Transaction {
         try setCurrent(version, in: &changed)
         changed.user = actor.user
         changed.revision = try record(
-            .content, walk.number, walk.node, version: changed.version)
+            .content, walk.number, walk.item, version: changed.version)
         try prune(&changed)
-        try replaceEntry(of: walk.number, walk.node, entry, with: changed)
-        return result(walk.number, walk.node.name, changed)
+        try replaceEntry(of: walk.number, walk.item, entry, with: changed)
+        return result(walk.number, walk.item.name, changed)
     }
 
     func addConflictedCopy(
-        of walk: Walk, _ original: EntryRow, _ version: VersionRow
+        of walk: AncestorWalk, _ original: EntryRow, _ version: VersionRow
     ) throws(Failure) -> DriveResult {
         let device = actor.deviceName ?? "unknown device"
         let mark = "(conflicted copy, \(device), \(CalendarDate(time)))"
         let name = try freeName(
-            Names.checked(Names.marked(walk.node.name, mark)), in: walk.node.parent, .rename)
+            Names.checked(Names.marked(walk.item.name, mark)), in: walk.item.parent, .rename)
         var copy = EntryRow(
-            node: takeNumber(), kind: .file, created: time, modified: version.modified,
+            item: takeNumber(), kind: .file, created: time, modified: version.modified,
             user: actor.user, revision: 0, type: original.type, mode: original.mode)
         try setCurrent(version, in: &copy)
         // Principals that are denied the original stay denied after it is deleted.
         var result = try add(
-            NodeRow(
-                parent: walk.node.parent, name: name,
-                accessOf: walk.node.accessOf ?? walk.number), copy,
-            grants: liveGrants(on: walk.number, walk.node).filter { $0.role == .denied })
+            ItemRow(
+                parent: walk.item.parent, name: name,
+                accessOf: walk.item.accessOf ?? walk.number), copy,
+            grants: liveGrants(on: walk.number, walk.item).filter { $0.role == .denied })
         result.isConflict = true
         try notify(
             NoticeRow(
-                kind: .conflict, time: time, user: actor.user, node: result.node, name: name))
+                kind: .conflict, time: time, user: actor.user, item: result.item, name: name))
         return result
     }
 
@@ -213,7 +213,7 @@ extension Transaction {
     func prune(_ entry: inout EntryRow) throws(Failure) {
         guard try !isAgingKnown(&entry) else { return }
         let (old, next) = try agingVersions(of: entry, countMax: limits.prunedVersionCount)
-        for number in old { try drop(version: number, of: entry.node) }
+        for number in old { try drop(version: number, of: entry.item) }
         try setAging(next, of: &entry)
     }
 
@@ -226,17 +226,17 @@ extension Transaction {
         if let aging = entry.aging { return aging > time }
         guard current > 1 else { return true }
         let before = current - 1
-        guard try bytes(at: keys.kept(entry.node, before)) == nil else { return true }
+        guard try bytes(at: keys.kept(entry.item, before)) == nil else { return true }
         try setAging(time + 1 + limits.versionAgeMax, of: &entry)
         return true
     }
 
     func setAging(_ time: UInt64?, of entry: inout EntryRow) throws(Failure) {
         guard time != entry.aging else { return }
-        if let before = entry.aging { try remove(keys.aging(before, entry.node)) }
+        if let before = entry.aging { try remove(keys.aging(before, entry.item)) }
         if let time {
-            try put(bytes: [], at: keys.aging(time, entry.node))
-            wantSweep(at: time)
+            try put(bytes: [], at: keys.aging(time, entry.item))
+            requestSweep(at: time)
         }
         entry.aging = time
     }
@@ -247,11 +247,11 @@ extension Transaction {
         of entry: EntryRow, countMax: Int
     ) throws(Failure) -> (old: [UInt64], next: UInt64?) {
         let current = entry.version ?? 0
-        let kept = try keptVersions(of: entry.node)
+        let kept = try keptVersions(of: entry.item)
         var (old, next) = ([] as [UInt64], nil as UInt64?)
         /// The previous version, unless it is kept forever. Its age counts from the next one.
         var last: UInt64?
-        let prefix = keys.versions(of: entry.node)
+        let prefix = keys.versions(of: entry.item)
         try scan(prefix) { (rest, value) throws(Failure) in
             var reader = KeyReader(rest)
             guard let number = reader.ordered() else { throw damaged("a version", prefix + rest) }
@@ -275,10 +275,10 @@ extension Transaction {
     }
 
     /// Recomputes the next expiry after versions were removed or are no longer kept.
-    private func updateAging(of walk: Walk, _ entry: EntryRow) throws(Failure) {
+    private func updateAging(of walk: AncestorWalk, _ entry: EntryRow) throws(Failure) {
         var changed = entry
         try setAging(agingVersions(of: entry, countMax: 0).next, of: &changed)
-        if changed != entry { try replaceEntry(of: walk.number, walk.node, entry, with: changed) }
+        if changed != entry { try replaceEntry(of: walk.number, walk.item, entry, with: changed) }
     }
 
     private func keptVersions(of file: UInt64) throws(Failure) -> [UInt64] {
@@ -294,10 +294,10 @@ extension Transaction {
     // MARK: Reading
 
     func versions(_ query: VersionsQuery) throws(Failure) -> VersionsAnswer {
-        let walk = try visible(query.node)
+        let walk = try visible(query.item)
         try require(.editor, on: walk)  // Invariant 5: viewers see no history.
         let entry = try entry(of: walk)
-        guard entry.kind == .file else { throw refusal(.notAFile, node: walk.number) }
+        guard entry.kind == .file else { throw refusal(.notAFile, item: walk.number) }
         let kept = try keptVersions(of: walk.number)
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
         let prefix = keys.versions(of: walk.number)
@@ -325,21 +325,21 @@ extension Transaction {
     }
 
     func manifest(_ query: ManifestQuery) throws(Failure) -> ManifestAnswer {
-        let walk = try visible(query.node)
+        let walk = try visible(query.item)
         let entry = try entry(of: walk)
-        guard entry.kind == .file else { throw refusal(.notAFile, node: walk.number) }
-        let item =
+        guard entry.kind == .file else { throw refusal(.notAFile, item: walk.number) }
+        let info =
             query.page == 0 && query.offset == nil
-            ? item(walk.node.parent, walk.node.name, entry) : nil
+            ? info(walk.item.parent, walk.item.name, entry) : nil
         guard let number = query.version ?? entry.version else {
             return ManifestAnswer(
-                version: 0, byteCount: 0, chunks: [], pageCount: 0, page: 0, start: 0, item: item)
+                version: 0, byteCount: 0, chunks: [], pageCount: 0, page: 0, start: 0, info: info)
         }
         if number != entry.version { try require(.editor, on: walk) }  // Invariant 5.
         let version = try storedVersion(number, of: walk.number)
         var answer = ManifestAnswer(
             version: number, byteCount: version.byteCount, chunks: [], pageCount: 1,
-            page: query.page, start: 0, item: item, checksum: version.checksum,
+            page: query.page, start: 0, info: info, checksum: version.checksum,
             saved: number == entry.version ? entry.saved : version.created)
         if let manifest = version.manifest {
             answer.pageCount = try self.manifest(manifest).pageCount

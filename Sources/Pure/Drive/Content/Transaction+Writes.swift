@@ -11,13 +11,13 @@ extension Transaction {
     /// The state of a write's destination.
     private enum Destination {
         case absent(name: String, OnClash)
-        case file(Walk, EntryRow)
+        case file(AncestorWalk, EntryRow)
         /// A folder has the name, or a file that the actor can't see.
         case taken(name: String)
     }
 
     func write(_ write: WriteFile) throws(Failure) -> DriveResult {
-        let destination = try destination(write.node, write.name)
+        let destination = try destination(write.item, write.name)
         let isConflict = try conflicts(
             destination, with: write.conditions, mayCopy: write.copiesOnConflict == true)
         var result: DriveResult
@@ -25,8 +25,8 @@ extension Transaction {
         case .taken(let name): throw refusal(.nameTaken, name: name)
         case .absent(let name, let onClash):
             result = try create(
-                CreateNode(
-                    parent: write.node, name: name, kind: .file, onClash: onClash,
+                CreateItem(
+                    parent: write.item, name: name, kind: .file, onClash: onClash,
                     modified: write.modified, type: write.type ?? write.defaultType,
                     content: write.content, mode: write.mode))
         case .file(let walk, var entry):
@@ -41,35 +41,35 @@ extension Transaction {
             }
         }
         if case .upload(let upload) = write.content.source { result.upload = upload.number }
-        result.written = try written(result.node ?? 0)
+        result.written = try written(result.item ?? 0)
         return result
     }
 
     /// Refuses an upload whose conditions fail already, before any of its bytes are sent.
-    func checkConditions(of draft: FileDraft, at node: NodeReference) throws(Failure) {
+    func checkConditions(of draft: FileDraft, at item: ItemReference) throws(Failure) {
         guard !draft.conditions.isEmpty else { return }
         _ = try conflicts(
-            destination(node, draft.name), with: draft.conditions,
+            destination(item, draft.name), with: draft.conditions,
             mayCopy: draft.copiesOnConflict == true)
     }
 
     private func destination(
-        _ node: NodeReference, _ name: String?
+        _ item: ItemReference, _ name: String?
     ) throws(Failure) -> Destination {
         guard let given = name else {
-            let (walk, entry) = try editableFile(node)
+            let (walk, entry) = try editableFile(item)
             return .file(walk, entry)
         }
-        if try hasUploadLink(to: node) {
+        if try hasUploadLink(to: item) {
             return .absent(name: try Names.checked(given), .rename)  // Invariant 3.
         }
-        let folder = try editableFolder(node)
+        let folder = try editableFolder(item)
         let name = try Names.checked(given)
         guard try !isFree(NameKey(name), in: folder.number),
             let child = try child(of: folder.number, named: name)
         else { return .absent(name: name, .refuse) }
-        guard child.kind == .file, try isVisible(child.node) else { return .taken(name: name) }
-        let (walk, entry) = try editableFile(NodeReference(number: child.node))
+        guard child.kind == .file, try isVisible(child.item) else { return .taken(name: name) }
+        let (walk, entry) = try editableFile(ItemReference(number: child.item))
         return .file(walk, entry)
     }
 
@@ -90,16 +90,16 @@ extension Transaction {
             return false
         case .file(let walk, let entry):
             if conditions.allSatisfy({ $0.holds(for: entry) }) { return false }
-            guard mayCopy else { throw refusal(.changed, node: walk.number, name: walk.node.name) }
+            guard mayCopy else { throw refusal(.changed, item: walk.number, name: walk.item.name) }
             return true
         }
     }
 
     private func written(_ number: UInt64) throws(Failure) -> WrittenFile {
-        guard let node = try node(number) else { throw damaged("a file", keys.node(number)) }
-        let entry = try entry(of: number, node)
+        guard let item = try item(number) else { throw damaged("a file", keys.item(number)) }
+        let entry = try entry(of: number, item)
         return WrittenFile(
-            parent: node.parent, created: entry.created, modified: entry.modified,
+            parent: item.parent, created: entry.created, modified: entry.modified,
             byteCount: entry.byteCount ?? 0, type: entry.type, checksum: entry.checksum,
             saved: entry.saved ?? 0, mode: entry.mode)
     }
@@ -113,7 +113,7 @@ extension FileCondition {
 
 extension EntryRow {
     /// Identifies a file's current version.
-    package var tag: FileTag { FileTag(node: node, version: version ?? 0, saved: saved ?? 0) }
+    package var tag: FileTag { FileTag(item: item, version: version ?? 0, saved: saved ?? 0) }
 
     /// Stores permission bits, if any are stated. The setuid, setgid and sticky bits are dropped.
     mutating func setMode(_ stated: UInt32?) {

@@ -6,7 +6,7 @@ internal import Schema
 extension Transaction {
     func activity(_ query: ActivityQuery) throws(Failure) -> ActivityAnswer {
         try requireFeed()
-        if let node = query.node { _ = try visible(node) }
+        if let item = query.item { _ = try visible(item) }
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
         var answer = ActivityAnswer()
         var next = min(query.before ?? .max, drive.changeNext)
@@ -22,10 +22,10 @@ extension Transaction {
             guard let change = try row(ChangeRow.self, at: key) else {
                 throw damaged("a change", key)
             }
-            if let node = query.node, change.node != node, change.parent != node { continue }
+            if let item = query.item, change.item != item, change.parent != item { continue }
             if let user = query.user, change.user != user { continue }
             // Only the owner sees changes of deleted or inaccessible items.
-            guard try isShown(change.node) else { continue }
+            guard try isShown(change.item) else { continue }
             answer.changes.append(Change(sequence: next, change: try shown(change)))
         }
         return answer
@@ -33,7 +33,7 @@ extension Transaction {
 
     private func isShown(_ number: UInt64) throws(Failure) -> Bool {
         guard !isOwner else { return true }
-        guard try row(NodeRow.self, at: keys.node(number)) != nil else { return false }
+        guard try row(ItemRow.self, at: keys.item(number)) != nil else { return false }
         return try isVisible(number)
     }
 }

@@ -9,12 +9,12 @@ internal import Schema
 // 3. A row is written by the command that it describes, and never changes.
 // 4. Downloads by links have a trail of their own, so that guests can't push out other rows.
 extension Transaction {
-    func audit(_ kind: DriveAuditKind, _ number: UInt64? = nil, _ node: NodeRow? = nil)
+    func audit(_ kind: DriveAuditKind, _ number: UInt64? = nil, _ item: ItemRow? = nil)
         -> DriveAuditRow
     {
         DriveAuditRow(
             kind: kind, time: time, user: actor.user, device: actor.device,
-            address: actor.address, node: number, name: node?.name)
+            address: actor.address, item: number, name: item?.name)
     }
 
     func put(_ row: DriveAuditRow) throws(Failure) {
@@ -24,13 +24,13 @@ extension Transaction {
         try put(row, at: keys.audit(sequence, in: trail.table))
         for _ in 0..<2 {
             let first = drive[trail].first
-            guard first < sequence, try isAuditOver(first, in: trail) else { return }
+            guard first < sequence, try isAuditRowExpired(first, in: trail) else { return }
             try remove(keys.audit(first, in: trail.table))
             drive[trail].first += 1
         }
     }
 
-    private func isAuditOver(
+    private func isAuditRowExpired(
         _ sequence: UInt64, in trail: Trail
     ) throws(Failure) -> Bool {
         if drive[trail].next - sequence > limits.auditCountMax { return true }
@@ -54,7 +54,7 @@ extension Transaction {
             guard let row = try row(DriveAuditRow.self, at: key) else {
                 throw damaged("an audit row", key)
             }
-            answer.items.append(DriveAuditItem(sequence: next, row: row))
+            answer.items.append(DriveAuditRowInfo(sequence: next, row: row))
         }
         answer.hasMore = next > first
         return answer

@@ -15,14 +15,14 @@ package import Schema
 extension Transaction {
     /// Returns the change's sequence, which is the item's new revision.
     func record(
-        _ kind: ChangeKind, _ number: UInt64, _ node: NodeRow, parentBefore: UInt64? = nil,
+        _ kind: ChangeKind, _ number: UInt64, _ item: ItemRow, parentBefore: UInt64? = nil,
         version: UInt64? = nil, principal: Principal? = nil
     ) throws(Failure) -> UInt64 {
         let sequence = drive.changeNext
         drive.changeNext += 1
         try put(
             ChangeRow(
-                kind: kind, node: number, parent: node.parent, name: node.name, time: time,
+                kind: kind, item: number, parent: item.parent, name: item.name, time: time,
                 user: actor.user, device: actor.device, parentBefore: parentBefore,
                 version: version, principal: principal), at: keys.change(sequence), isNew: true)
         return sequence
@@ -35,10 +35,10 @@ extension Transaction {
         let countMax = min(limits.raisedChangeCount, limits.changeCountMax / 2)
         if drive.changeNext - 1 - (drive.changeRaised ?? 0) >= countMax {
             for (folder, change) in try changesToRaise().sorted(by: { $0.key < $1.key }) {
-                guard let node = try node(folder) else { continue }
-                var entry = try entry(of: folder, node)
+                guard let item = try item(folder) else { continue }
+                var entry = try entry(of: folder, item)
                 entry.folder?.changeLast = change
-                try putEntry(entry, node)
+                try putEntry(entry, item)
             }
             drive.changeRaised = drive.changeNext - 1
         }
@@ -62,9 +62,9 @@ extension Transaction {
                 var next = start ?? 0
                 // Stop at a folder that was already visited: it and its ancestors have a later
                 // change.
-                while next != 0, latest[next] == nil, let node = try node(next) {
+                while next != 0, latest[next] == nil, let item = try item(next) {
                     latest[next] = sequence
-                    next = node.parent
+                    next = item.parent
                 }
             }
             sequence -= 1
@@ -73,10 +73,10 @@ extension Transaction {
     }
 
     /// Adds the unraised changes to the items of an answer (invariant 3).
-    func raiseChanges(in items: inout [Item]) throws(Failure) {
+    func raiseChanges(in items: inout [ItemInfo]) throws(Failure) {
         let latest = try changesToRaise()
         for place in items.indices {
-            if let change = latest[items[place].entry.node] {
+            if let change = latest[items[place].entry.item] {
                 items[place].entry.folder?.changeLast = change
             }
         }
@@ -143,9 +143,9 @@ extension Transaction {
 
     /// The change as it is shown to an actor who may see the item (invariant 4).
     func shown(_ change: ChangeRow) throws(Failure) -> ChangeRow {
-        guard !isOwner, let node = try self.node(change.node) else { return change }
+        guard !isOwner, let item = try self.item(change.item) else { return change }
         var change = change
-        (change.name, change.parent, change.principal) = (node.name, node.parent, nil)
+        (change.name, change.parent, change.principal) = (item.name, item.parent, nil)
         if let before = change.parentBefore, try !isSeen(before) { change.parentBefore = nil }
         return change
     }
@@ -154,21 +154,21 @@ extension Transaction {
     /// gone; other invisible items give nil.
     private func visibleChange(_ change: ChangeRow) throws(Failure) -> ChangeRow? {
         guard !isOwner else { return change }
-        let node = try self.node(change.node)
-        if node != nil, try isVisible(change.node) { return try shown(change) }
-        guard try hasLostSight(of: change, node) else { return nil }
+        let item = try self.item(change.item)
+        if item != nil, try isVisible(change.item) { return try shown(change) }
+        guard try hasLostAccess(of: change, item) else { return nil }
         return ChangeRow(
-            kind: .deleted, node: change.node, parent: 0, name: "", time: change.time, user: 0)
+            kind: .deleted, item: change.item, parent: 0, name: "", time: change.time, user: 0)
     }
 
     /// Whether the actor could see the item before this change and can't any more: the item was
     /// theirs, or was in a folder that they still see.
-    private func hasLostSight(of change: ChangeRow, _ node: NodeRow?) throws(Failure) -> Bool {
+    private func hasLostAccess(of change: ChangeRow, _ item: ItemRow?) throws(Failure) -> Bool {
         switch change.kind {
         case .moved, .trashed:
             if let before = change.parentBefore, try isSeen(before) { return true }
-            guard node?.grantCount ?? 0 > 0 else { return false }
-            return try !rights(on: change.node).isEmpty
+            guard item?.grantCount ?? 0 > 0 else { return false }
+            return try !rights(on: change.item).isEmpty
         case .access:
             if let principal = change.principal, isActor(principal) { return true }
             return try isSeen(change.parent)
@@ -177,7 +177,7 @@ extension Transaction {
     }
 
     private func isSeen(_ number: UInt64) throws(Failure) -> Bool {
-        guard try self.node(number) != nil else { return false }
+        guard try self.item(number) != nil else { return false }
         return try isVisible(number)
     }
 

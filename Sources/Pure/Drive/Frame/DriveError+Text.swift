@@ -7,7 +7,7 @@ extension DriveErrorCode {
         case .malformed: "malformed"
         case .noDrive: "no_drive"
         case .driveExists: "drive_exists"
-        case .noNode: "no_item"
+        case .noItem: "no_item"
         case .noReference: "no_reference"
         case .notAFolder: "not_a_folder"
         case .notAFile: "not_a_file"
@@ -79,7 +79,7 @@ extension DriveError: CustomStringConvertible {
         case .malformed: "the server doesn't understand this request; check the client's version"
         case .noDrive: "the drive doesn't exist, or you have no access to it; check its ID"
         case .driveExists: "a drive with this ID already exists; use it, or choose another ID"
-        case .noNode: "the file or folder doesn't exist, or you have no access to it"
+        case .noItem: "the file or folder doesn't exist, or you have no access to it"
         case .noReference:
             "operation \(value) has created nothing to refer to; refer to an earlier operation"
         case .notAFolder: "the item is a file; choose a folder"

@@ -8,8 +8,8 @@ extension DriveError: CommandRefusal {
 }
 
 func refusal(
-    _ code: DriveErrorCode, node: UInt64? = nil, value: UInt64? = nil, limit: UInt64? = nil,
+    _ code: DriveErrorCode, item: UInt64? = nil, value: UInt64? = nil, limit: UInt64? = nil,
     name: String? = nil
 ) -> Failure {
-    .refused(DriveError(code: code, node: node, value: value, limit: limit, name: name))
+    .refused(DriveError(code: code, item: item, value: value, limit: limit, name: name))
 }

@@ -9,27 +9,27 @@ extension Transaction {
     func outcome(
         of action: DriveOperationAction, _ result: DriveResult
     ) throws(Failure) -> [UInt8]? {
-        guard let node = result.node else { return nil }
+        guard let item = result.item else { return nil }
         do throws(Failure) {
-            return try encode(DriveQueryAnswer(answer: outcome(of: action, on: node)))
+            return try encode(DriveQueryAnswer(answer: outcome(of: action, on: item)))
         } catch {
-            guard case .refused(let reason) = error, reason.code == .noNode else { throw error }
+            guard case .refused(let reason) = error, reason.code == .noItem else { throw error }
             return nil
         }
     }
 
     private func outcome(
-        of action: DriveOperationAction, on node: UInt64
+        of action: DriveOperationAction, on item: UInt64
     ) throws(Failure) -> DriveQueryAnswerAnswer {
         var access = AccessAnswer(owner: drive.owner, isCut: false)
         switch action {
         case .grantAccess(let granted):
-            guard let grant = try liveGrant(to: granted.principal, on: node) else { break }
-            let role = try self.role(of: grant.principal, on: walk(from: node))
-            access.grants = [AccessItem(node: node, grant: grant, role: role)]
+            guard let grant = try liveGrant(to: granted.principal, on: item) else { break }
+            let role = try self.role(of: grant.principal, on: walk(from: item))
+            access.grants = [GrantInfo(item: item, grant: grant, role: role)]
         case .putLink(let put):
-            access.links = [try item(ofLink: put.token, on: walk(from: node))]
-        default: return .stat(try stat(StatQuery(node: node)))
+            access.links = [try info(ofLink: put.token, on: walk(from: item))]
+        default: return .stat(try stat(StatQuery(item: item)))
         }
         return .access(access)
     }

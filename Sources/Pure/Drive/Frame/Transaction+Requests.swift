@@ -37,7 +37,7 @@ extension Transaction {
         try put(RequestRow(time: time, answer: bytes, digest: digest), at: key)
         try put(bytes: [], at: keys.answered(time, key, guest: guest))
         try setRequestCount(requestCount(guest: guest) + 1)
-        try forgetOldRequests()
+        try evictOldRequests()
     }
 
     private static let answerByteCountMax = 128 << 10
@@ -61,7 +61,7 @@ extension Transaction {
     }
 
     /// Removes up to two old requests for each new one, so that an excess shrinks.
-    private func forgetOldRequests() throws(Failure) {
+    private func evictOldRequests() throws(Failure) {
         let prefix = keys.answered(guest: guest)
         let count = try requestCount(guest: guest)
         var old: [(key: [UInt8], time: UInt64)] = []

@@ -32,31 +32,31 @@ final class Transaction: TypedRows {
     var sweepWanted: UInt64?
     /// The last row of the drive is removed.
     var isDriveGone = false
-    let ancestors: Ancestors?
+    let ancestors: AncestorCache?
     private var driveBefore: DriveRow?
     /// The row of the drive's slot.
     private var slot: SlotRow
     /// The changed keys. Collected only while the slot is leaving.
     private var changedKeys: [[UInt8]] = []
     let state: any StoreReader
-    private let workspace: Workspace
+    private let workspace: TransactionWorkspace
     private(set) var changedRowCount = 0
     private var lookupCount = 0
 
     /// States of a drive that most commands refuse.
-    struct Unusual: OptionSet {
+    struct UnusualStates: OptionSet {
         let rawValue: Int
         /// The drive isn't created yet.
-        static let unmade = Unusual(rawValue: 1)
-        static let deleted = Unusual(rawValue: 2)
+        static let unmade = UnusualStates(rawValue: 1)
+        static let deleted = UnusualStates(rawValue: 2)
         /// This shard doesn't serve the drive's slot. Only auditors allow that.
-        static let notServed = Unusual(rawValue: 4)
+        static let notServed = UnusualStates(rawValue: 4)
     }
 
     /// Refused if the drive doesn't exist or its slot is in another shard.
     init(
         drive id: UInt64, actor: Actor, time: UInt64, _ limits: Limits, on state: any StoreReader,
-        _ ancestors: Ancestors?, even others: Unusual = []
+        _ ancestors: AncestorCache?, even others: UnusualStates = []
     ) throws(Failure) {
         self.ancestors = ancestors
         slot =
@@ -67,7 +67,7 @@ final class Transaction: TypedRows {
         self.time = min(time, Limits.timeMax)
         self.limits = limits
         self.state = state
-        workspace = ancestors?.takeWorkspace() ?? Workspace()
+        workspace = ancestors?.takeWorkspace() ?? TransactionWorkspace()
         driveBefore = nil
         drive = .unmade
         if let known = ancestors?.drive(id) {
@@ -85,7 +85,7 @@ final class Transaction: TypedRows {
     /// Starts a transaction that creates the drive.
     init(
         making drive: DriveRow, drive id: UInt64, time: UInt64, _ limits: Limits,
-        on state: any StoreReader, _ ancestors: Ancestors?
+        on state: any StoreReader, _ ancestors: AncestorCache?
     ) throws(Failure) {
         self.ancestors = ancestors
         slot = try servedSlot(Slots.slot(of: id), in: state, ancestors)
@@ -96,7 +96,7 @@ final class Transaction: TypedRows {
         self.drive = drive
         self.state = state
         driveBefore = nil
-        workspace = ancestors?.takeWorkspace() ?? Workspace()
+        workspace = ancestors?.takeWorkspace() ?? TransactionWorkspace()
     }
 
     deinit { ancestors?.giveBack(workspace) }
@@ -119,7 +119,7 @@ final class Transaction: TypedRows {
             try noteChanges()
             return Changes(workspace.rows, ancestors)
         }
-        if drive.isMade, drive.deleted == nil { try finishFeed() }
+        if drive.isCreated, drive.deleted == nil { try finishFeed() }
         try updateSweepDue()
         if let driveBefore { try notifyOfQuota(usedBefore: driveBefore.byteCountUsed) }
         if drive != driveBefore {
@@ -132,20 +132,20 @@ final class Transaction: TypedRows {
 
     struct Changes {
         private enum Rows {
-            case drive(UInt64, Workspace)
+            case drive(UInt64, TransactionWorkspace)
             case slots(ChangedRows)
         }
 
         private let rows: Rows
-        private let ancestors: Ancestors?
+        private let ancestors: AncestorCache?
 
-        fileprivate init(_ drive: UInt64, _ workspace: Workspace, _ ancestors: Ancestors?) {
+        fileprivate init(_ drive: UInt64, _ workspace: TransactionWorkspace, _ ancestors: AncestorCache?) {
             rows = .drive(drive, workspace)
             self.ancestors = ancestors
         }
 
-        /// Changes to slots, which invalidate the whole `Ancestors` cache.
-        init(_ rows: ChangedRows, _ ancestors: Ancestors?) {
+        /// Changes to slots, which invalidate the whole `AncestorCache` cache.
+        init(_ rows: ChangedRows, _ ancestors: AncestorCache?) {
             self.rows = .slots(rows)
             self.ancestors = ancestors
         }
@@ -194,9 +194,9 @@ final class Transaction: TypedRows {
     var changes: ChangedRows { workspace.rows }
     var coder: RowCoder { workspace.coder }
 
-    /// Reads a frequently used row through the cache. Its table must be one that `Ancestors`
+    /// Reads a frequently used row through the cache. Its table must be one that `AncestorCache`
     /// caches.
-    func knownRow<Row: Message>(
+    func cachedRow<Row: Message>(
         _ type: Row.Type = Row.self, at key: [UInt8]
     ) throws(Failure) -> Row? {
         let bytes: [UInt8]?
@@ -243,32 +243,32 @@ final class Transaction: TypedRows {
 
     /// `isOnTheWay` marks an ancestor of another item. Ancestors are read often, so they are cached
     /// in decoded form.
-    func node(_ number: UInt64, isOnTheWay: Bool = false) throws(Failure) -> NodeRow? {
-        if let changed = workspace.nodes[number] { return changed }
-        if let known = ancestors?.node(number, in: keys.id) { return known }
-        let node: NodeRow? = try knownRow(at: keys.node(number))
-        if isOnTheWay, let node { ancestors?.put(node, number, in: keys.id) }
-        return node
+    func item(_ number: UInt64, isOnTheWay: Bool = false) throws(Failure) -> ItemRow? {
+        if let changed = workspace.items[number] { return changed }
+        if let known = ancestors?.item(number, in: keys.id) { return known }
+        let item: ItemRow? = try cachedRow(at: keys.item(number))
+        if isOnTheWay, let item { ancestors?.put(item, number, in: keys.id) }
+        return item
     }
 
-    func putNode(_ node: NodeRow, _ number: UInt64, isNew: Bool = false) throws(Failure) {
-        try put(node, at: keys.node(number), isNew: isNew)
-        workspace.nodes[number] = .some(node)
+    func putItem(_ item: ItemRow, _ number: UInt64, isNew: Bool = false) throws(Failure) {
+        try put(item, at: keys.item(number), isNew: isNew)
+        workspace.items[number] = .some(item)
     }
 
-    func removeNode(_ number: UInt64) throws(Failure) {
-        try remove(keys.node(number))
-        workspace.nodes[number] = .some(nil)
+    func removeItem(_ number: UInt64) throws(Failure) {
+        try remove(keys.item(number))
+        workspace.items[number] = .some(nil)
     }
 
-    func entry(of number: UInt64, _ node: NodeRow) throws(Failure) -> EntryRow {
+    func entry(of number: UInt64, _ item: ItemRow) throws(Failure) -> EntryRow {
         if let changed = workspace.entries[number] {
             if let changed { return changed }
         } else if let known = ancestors?.folder(number, in: keys.id) {
             return known
         }
-        let key = entryKey(of: number, node)
-        guard let entry = try knownRow(EntryRow.self, at: key), entry.node == number else {
+        let key = entryKey(of: number, item)
+        guard let entry = try cachedRow(EntryRow.self, at: key), entry.item == number else {
             throw damaged("the entry of \(number)", key)
         }
         ancestors?.put(entry, in: keys.id)
@@ -284,31 +284,31 @@ final class Transaction: TypedRows {
 
     /// `isNew` says that this call adds the entry to its folder.
     func putEntry(
-        _ entry: EntryRow, _ node: NodeRow, isNew: Bool = false
+        _ entry: EntryRow, _ item: ItemRow, isNew: Bool = false
     ) throws(Failure) {
-        let name = nameKey(of: entry.node, node)
-        try put(entry, at: keys.entry(node.parent, name), isNew: isNew)
-        workspace.entries[entry.node] = .some(entry)
-        if isNew { workspace.names.append((node.parent, name)) }
+        let name = nameKey(of: entry.item, item)
+        try put(entry, at: keys.entry(item.parent, name), isNew: isNew)
+        workspace.entries[entry.item] = .some(entry)
+        if isNew { workspace.names.append((item.parent, name)) }
     }
 
-    func removeEntry(_ entry: EntryRow, _ node: NodeRow) throws(Failure) {
-        try remove(entryKey(of: entry.node, node))
-        workspace.entries[entry.node] = .some(nil)
+    func removeEntry(_ entry: EntryRow, _ item: ItemRow) throws(Failure) {
+        try remove(entryKey(of: entry.item, item))
+        workspace.entries[entry.item] = .some(nil)
         if entry.kind == .folder { workspace.isPathChanged = true }
     }
 
-    private func entryKey(of number: UInt64, _ node: NodeRow) -> [UInt8] {
-        keys.entry(node.parent, nameKey(of: number, node))
+    private func entryKey(of number: UInt64, _ item: ItemRow) -> [UInt8] {
+        keys.entry(item.parent, nameKey(of: number, item))
     }
 
     // MARK: Numbers
 
-    var hasRoomToSweep: Bool { changedRowCount < limits.sweptRowCount }
+    var hasSweepBudget: Bool { changedRowCount < limits.sweptRowCount }
 
     private func countChange(at key: [UInt8]) throws(Failure) {
         changedRowCount += 1
-        if Ancestors.mayKnow(key) { workspace.knownKeys.append(key) }
+        if AncestorCache.isCacheable(key) { workspace.cachedKeys.append(key) }
         guard changedRowCount <= limits.changedRowCountMax || !hasBudget else {
             throw refusal(.transactionTooLarge, limit: UInt64(limits.changedRowCountMax))
         }
@@ -330,10 +330,10 @@ final class Transaction: TypedRows {
 
 extension DriveRow {
     /// Whether the drive has been created, and so has an owner.
-    var isMade: Bool { owner != 0 }
+    var isCreated: Bool { owner != 0 }
 
     /// A placeholder until the row is read, or if there is no row.
     fileprivate static let unmade = DriveRow(
         owner: 0, created: 0, numberNext: 0, changeNext: 0, changeFirst: 0, byteCountMax: 0,
-        byteCountUsed: 0, byteCountReserved: 0, nodeCount: 0, uploadCount: 0)
+        byteCountUsed: 0, byteCountReserved: 0, itemCount: 0, uploadCount: 0)
 }

@@ -9,7 +9,7 @@ internal import Schema
 /// order-preserving encoding:
 ///
 ///     0  drive                                   → DriveRow
-///     1  item     | item                         → NodeRow
+///     1  item     | item                         → ItemRow
 ///     2  entry    | parent | name key            → EntryRow
 ///     3  order    | parent | order (1) | sort key | name key → nothing
 ///     4  details  | item                         → DetailsRow
@@ -57,7 +57,7 @@ internal import Schema
 package struct DriveKeys: Sendable {
     package enum Table: UInt8, CaseIterable, Sendable {
         case drive = 0
-        case node = 1
+        case item = 1
         case entry = 2
         case order = 3
         case details = 4
@@ -115,7 +115,7 @@ package struct DriveKeys: Sendable {
 
     package var drive: [UInt8] { table(.drive) }
 
-    func node(_ node: UInt64) -> [UInt8] { key(.node, node) }
+    func item(_ item: UInt64) -> [UInt8] { key(.item, item) }
 
     func entry(_ parent: UInt64, _ name: NameKey) -> [UInt8] { entries(of: parent) + name.bytes }
 
@@ -127,27 +127,27 @@ package struct DriveKeys: Sendable {
         return key
     }
 
-    func details(_ node: UInt64) -> [UInt8] { key(.details, node) }
+    func details(_ item: UInt64) -> [UInt8] { key(.details, item) }
 
-    func tagged(_ tag: String, _ node: UInt64) -> [UInt8] {
+    func tagged(_ tag: String, _ item: UInt64) -> [UInt8] {
         var key = table(.tagged)
-        key += Folding.folded(tag).utf8
+        key += UnicodeFolding.folded(tag).utf8
         key.append(0)
-        key.append(ordered: node)
+        key.append(ordered: item)
         return key
     }
 
-    func starred(_ node: UInt64, by user: UInt64) -> [UInt8] {
-        var key = starred(node)
+    func starred(_ item: UInt64, by user: UInt64) -> [UInt8] {
+        var key = starred(item)
         key.append(fixed: user)
         return key
     }
 
-    func starred(_ node: UInt64) -> [UInt8] { key(.starred, node) }
+    func starred(_ item: UInt64) -> [UInt8] { key(.starred, item) }
 
-    func star(_ node: UInt64, of user: UInt64) -> [UInt8] {
+    func star(_ item: UInt64, of user: UInt64) -> [UInt8] {
         var key = stars(of: user)
-        key.append(ordered: node)
+        key.append(ordered: item)
         return key
     }
 
@@ -213,45 +213,45 @@ package struct DriveKeys: Sendable {
 
     func requestCount(ofGuest user: UInt64) -> [UInt8] { key(.guestRequests, of: user) }
 
-    func grants(on node: UInt64) -> [UInt8] { key(.grant, node) }
+    func grants(on item: UInt64) -> [UInt8] { key(.grant, item) }
 
     /// The principal must be valid: its `keyBytes` is not nil.
-    func grant(_ node: UInt64, _ principal: Principal) -> [UInt8] {
-        grants(on: node) + (principal.keyBytes ?? [])
+    func grant(_ item: UInt64, _ principal: Principal) -> [UInt8] {
+        grants(on: item) + (principal.keyBytes ?? [])
     }
 
     func link(_ token: FixedBytes<32>) -> [UInt8] {
         table(.link) + token.withBytes { [UInt8](copying: $0) }
     }
 
-    func linked(_ node: UInt64, _ token: FixedBytes<32>) -> [UInt8] {
-        linked(node) + token.withBytes { [UInt8](copying: $0) }
+    func linked(_ item: UInt64, _ token: FixedBytes<32>) -> [UInt8] {
+        linked(item) + token.withBytes { [UInt8](copying: $0) }
     }
 
-    func linked(_ node: UInt64) -> [UInt8] { key(.linked, node) }
+    func linked(_ item: UInt64) -> [UInt8] { key(.linked, item) }
 
-    func copied(_ node: UInt64) -> [UInt8] { key(.copied, node) }
+    func copied(_ item: UInt64) -> [UInt8] { key(.copied, item) }
 
-    func word(_ word: String, _ node: UInt64) -> [UInt8] {
+    func word(_ word: String, _ item: UInt64) -> [UInt8] {
         var key = table(.word)
         key += word.utf8
         key.append(0)
-        key.append(ordered: node)
+        key.append(ordered: item)
         return key
     }
 
     /// The prefix for all files whose media type begins with `start`.
     func typed(_ start: String) -> [UInt8] { table(.typed) + start.utf8 + [0] }
 
-    func typed(_ start: String, _ node: UInt64) -> [UInt8] {
+    func typed(_ start: String, _ item: UInt64) -> [UInt8] {
         var key = typed(start)
-        key.append(ordered: node)
+        key.append(ordered: item)
         return key
     }
 
-    func comment(_ node: UInt64, _ number: UInt64) -> [UInt8] { key(.comment, node, number) }
+    func comment(_ item: UInt64, _ number: UInt64) -> [UInt8] { key(.comment, item, number) }
 
-    func comments(on node: UInt64) -> [UInt8] { key(.comment, node) }
+    func comments(on item: UInt64) -> [UInt8] { key(.comment, item) }
 
     func device(_ device: UInt64) -> [UInt8] {
         var key = table(.device)
@@ -282,13 +282,13 @@ package struct DriveKeys: Sendable {
 
     func incoming(_ drive: UInt64) -> [UInt8] { key(.incoming, of: drive) }
 
-    func shared(_ drive: UInt64, _ node: UInt64) -> [UInt8] { key(.shared, of: drive, node) }
+    func shared(_ drive: UInt64, _ item: UInt64) -> [UInt8] { key(.shared, of: drive, item) }
 
-    func early(_ drive: UInt64, _ node: UInt64) -> [UInt8] { key(.early, of: drive, node) }
+    func early(_ drive: UInt64, _ item: UInt64) -> [UInt8] { key(.early, of: drive, item) }
 
-    private func key(_ table: Table, of drive: UInt64, _ node: UInt64) -> [UInt8] {
+    private func key(_ table: Table, of drive: UInt64, _ item: UInt64) -> [UInt8] {
         var key = key(table, of: drive)
-        key.append(ordered: node)
+        key.append(ordered: item)
         return key
     }
 

@@ -14,7 +14,7 @@ struct NameKey: Hashable {
     }
 
     init(_ name: String) {
-        let folded = Folding.folded(name)
+        let folded = UnicodeFolding.folded(name)
         var bytes = Array(folded.utf8)
         bytes.append(0)
         // Compare bytes, because strings are equal even if their normalisation differs.
@@ -22,10 +22,10 @@ struct NameKey: Hashable {
         self.bytes = bytes
     }
 
-    init(trashedAt time: UInt64, _ node: UInt64) {
+    init(trashedAt time: UInt64, _ item: UInt64) {
         var bytes: [UInt8] = []
         bytes.append(fixed: time)
-        bytes.append(ordered: node)
+        bytes.append(ordered: item)
         self.bytes = bytes
     }
 

@@ -12,7 +12,7 @@ extension SlotRow {
 
 /// Nil if this shard has no row for the slot.
 func slotRow(
-    _ slot: UInt32, in state: any StoreReader, _ ancestors: Ancestors?
+    _ slot: UInt32, in state: any StoreReader, _ ancestors: AncestorCache?
 ) throws(Failure) -> SlotRow? {
     if let known = ancestors?.slot(slot) { return known }
     let key = DriveKeys.slot(slot)
@@ -27,7 +27,7 @@ func slotRow(
 
 /// Returns the slot's row, or refuses if this shard doesn't serve the slot.
 func servedSlot(
-    _ slot: UInt32, in state: any StoreReader, _ ancestors: Ancestors?
+    _ slot: UInt32, in state: any StoreReader, _ ancestors: AncestorCache?
 ) throws(Failure) -> SlotRow {
     let row = try slotRow(slot, in: state, ancestors)
     switch row?.state {

@@ -33,21 +33,21 @@ internal import Schema
 /// To find out whether a chunk is referenced, all shards are asked one after another. Meanwhile a
 /// slot may move from a shard that wasn't asked yet to one that was. So the answers count only if
 /// the slot table has the same epoch before the first and after the last of them, which
-/// `ReferenceSurvey` checks. The source drops rows only after the switch, and the destination has
+/// `ChunkReferenceCheck` checks. The source drops rows only after the switch, and the destination has
 /// all of them before it.
 final class SlotTransaction: TypedRows {
     typealias Refusal = DriveError
 
     private let slot: UInt32
     private let limits: Limits
-    private let ancestors: Ancestors?
+    private let ancestors: AncestorCache?
     private var row: SlotRow?
     let state: any StoreReader
     let changes = ChangedRows()
     let coder = RowCoder()
 
     init(
-        _ slot: UInt32, _ limits: Limits, on state: any StoreReader, _ ancestors: Ancestors?
+        _ slot: UInt32, _ limits: Limits, on state: any StoreReader, _ ancestors: AncestorCache?
     ) throws(Failure) {
         guard slot < Slots.count else { throw refusal(.malformed) }
         self.slot = slot

@@ -28,7 +28,7 @@ internal import Schema
 //    item, or show one that isn't shared any more, until it is granted or revoked again.
 extension Transaction {
     func tell(
-        _ other: UInt64, of node: UInt64, _ shared: SharedRow?, _ principal: Principal?
+        _ other: UInt64, of item: UInt64, _ shared: SharedRow?, _ principal: Principal?
     ) throws(Failure) {
         let count = drive.deliveryCount ?? 0
         guard shared == nil || count < limits.deliveryCountMax else {
@@ -38,7 +38,7 @@ extension Transaction {
         try putCounter(sequence, at: keys.outgoing(other))
         drive.deliveryCount = count + 1
         try put(
-            DeliveryRow(node: node, shared: shared, principal: principal),
+            DeliveryRow(item: item, shared: shared, principal: principal),
             at: keys.delivery(other, sequence))
     }
 
@@ -53,7 +53,7 @@ extension Transaction {
             throw refusal(.deliveryGap, value: last.series, limit: last.sequence)  // Invariant 7.
         }
         try put(next, at: key)
-        if drive.isMade {
+        if drive.isCreated {
             try take(delivery.delivery, from: delivery.source)
         } else {
             try keep(delivery.delivery, from: delivery.source)
@@ -63,7 +63,7 @@ extension Transaction {
     private func take(_ delivery: DeliveryRow, from source: UInt64) throws(Failure) {
         // The sharer chooses the drive to notify, and may be wrong or lie.
         guard delivery.principal == .user(drive.owner) else { return }
-        let key = keys.shared(source, delivery.node)
+        let key = keys.shared(source, delivery.item)
         let wasThere = try bytes(at: key) != nil
         var count = drive.sharedCount ?? 0
         if let shared = delivery.shared {
@@ -75,7 +75,7 @@ extension Transaction {
                 try notify(
                     NoticeRow(
                         kind: .shared, time: time, user: shared.grantedBy, drive: source,
-                        node: delivery.node, name: shared.name))
+                        item: delivery.item, name: shared.name))
             }
         } else if wasThere {
             try remove(key)
@@ -86,7 +86,7 @@ extension Transaction {
 
     /// Keeps a delivery for a drive that isn't created yet (invariant 4).
     private func keep(_ delivery: DeliveryRow, from source: UInt64) throws(Failure) {
-        let key = keys.early(source, delivery.node)
+        let key = keys.early(source, delivery.item)
         let wasThere = try bytes(at: key) != nil
         guard delivery.shared != nil else {
             if wasThere { try remove(key) }
@@ -99,16 +99,16 @@ extension Transaction {
             // Expired deliveries are removed here, because a group's drive is never created to do
             // that.
             for (source, delivery) in over where early.count >= limits.earlyCountMax {
-                try remove(keys.early(source, delivery.node))
+                try remove(keys.early(source, delivery.item))
             }
         }
         try put(delivery, at: key)
     }
 
-    func takeEarly() throws(Failure) {
+    func acceptEarlyDeliveries() throws(Failure) {
         for (source, delivery) in try early() {
             try take(delivery, from: source)
-            try remove(keys.early(source, delivery.node))
+            try remove(keys.early(source, delivery.item))
         }
     }
 
@@ -143,9 +143,9 @@ extension Transaction {
 
     /// The items that are shared with the owner, or with the actor if the drive isn't created yet.
     func shared(_ query: SharedQuery) throws(Failure) -> SharedAnswer {
-        guard isOwner || !drive.isMade else { throw refusal(.noDrive) }
+        guard isOwner || !drive.isCreated else { throw refusal(.noDrive) }
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
-        let prefix = keys.table(drive.isMade ? .shared : .early)
+        let prefix = keys.table(drive.isCreated ? .shared : .early)
         var answer = SharedAnswer()
         var (seenCount, last) = (0, [] as [UInt8])
         try scan(prefix, after: query.cursor?[...]) { (rest, value) throws(Failure) in
@@ -154,13 +154,13 @@ extension Transaction {
                 return false
             }
             var reader = KeyReader(rest)
-            guard let source = reader.fixed(), let node = reader.ordered() else {
+            guard let source = reader.fixed(), let item = reader.ordered() else {
                 throw damaged("what is shared", prefix + rest)
             }
             seenCount += 1
             last = Array(rest)
             if let shared = try shared(value, at: prefix + rest), !isOver(shared.expires) {
-                answer.items.append(SharedItem(drive: source, node: node, shared: shared))
+                answer.items.append(SharedItem(drive: source, item: item, shared: shared))
             }
             return true
         }
@@ -168,7 +168,7 @@ extension Transaction {
     }
 
     private func shared(_ value: [UInt8], at key: [UInt8]) throws(Failure) -> SharedRow? {
-        if drive.isMade { return try decode(SharedRow.self, value, at: key) }
+        if drive.isCreated { return try decode(SharedRow.self, value, at: key) }
         let early = try decode(DeliveryRow.self, value, at: key)
         return early.principal.map(isActor) == true ? early.shared : nil
     }

@@ -5,11 +5,11 @@ internal import Schema
 // owners may remove it.
 extension Transaction {
     func putComment(_ put: PutComment) throws(Failure) -> DriveResult {
-        let walk = try commentable(put.node)
+        let walk = try commentable(put.item)
         if let number = put.comment {
             var comment = try storedComment(number, on: walk.number)
             guard comment.user == actor.user else {
-                throw refusal(.noComment, node: walk.number, value: number)
+                throw refusal(.noComment, item: walk.number, value: number)
             }
             comment.text = put.text
             comment.changed = time
@@ -25,18 +25,18 @@ extension Transaction {
         if !isOwner {
             try notify(
                 NoticeRow(
-                    kind: .commented, time: time, user: actor.user, node: walk.number,
-                    name: walk.node.name, comment: number))
+                    kind: .commented, time: time, user: actor.user, item: walk.number,
+                    name: walk.item.name, comment: number))
         }
         return try tell(walk, number)
     }
 
     func remove(_ remove: RemoveComment) throws(Failure) -> DriveResult {
-        let walk = try commentable(remove.node)
+        let walk = try commentable(remove.item)
         let comment = try storedComment(remove.comment, on: walk.number)
         let role = try self.role(on: walk)
         guard comment.user == actor.user || role == .owner else {
-            throw refusal(.noComment, node: walk.number, value: remove.comment)
+            throw refusal(.noComment, item: walk.number, value: remove.comment)
         }
         try self.remove(keys.comment(walk.number, remove.comment))
         try count(on: walk, -1)
@@ -44,7 +44,7 @@ extension Transaction {
     }
 
     func comments(_ query: CommentsQuery) throws(Failure) -> CommentsAnswer {
-        let walk = try visible(query.node)
+        let walk = try visible(query.item)
         let countMax = min(max(1, Int(query.countMax)), limits.commentPageCountMax)
         let prefix = keys.comments(on: walk.number)
         var start: ArraySlice<UInt8>?
@@ -68,35 +68,35 @@ extension Transaction {
         return answer
     }
 
-    private func commentable(_ reference: NodeReference) throws(Failure) -> Walk {
+    private func commentable(_ reference: ItemReference) throws(Failure) -> AncestorWalk {
         let walk = try visible(reference)
         try requireInTree(walk)
         try require(.commenter, on: walk)
-        guard actor.user != 0 else { throw refusal(.forbidden, node: walk.number) }
+        guard actor.user != 0 else { throw refusal(.forbidden, item: walk.number) }
         return walk
     }
 
     /// Updates the comment count in the entry. Devices aren't notified.
-    private func count(on walk: Walk, _ change: Int) throws(Failure) {
+    private func count(on walk: AncestorWalk, _ change: Int) throws(Failure) {
         var entry = try entry(of: walk)
         let count = Int(entry.commentCount ?? 0) + change
         guard count <= Int(limits.commentCountMax) else {
             throw refusal(
-                .tooManyComments, node: walk.number, limit: UInt64(limits.commentCountMax))
+                .tooManyComments, item: walk.number, limit: UInt64(limits.commentCountMax))
         }
         entry.commentCount = count <= 0 ? nil : UInt32(count)
-        try putEntry(entry, walk.node)
+        try putEntry(entry, walk.item)
     }
 
-    private func storedComment(_ number: UInt64, on node: UInt64) throws(Failure) -> CommentRow {
-        guard let comment = try row(CommentRow.self, at: keys.comment(node, number)) else {
-            throw refusal(.noComment, node: node, value: number)
+    private func storedComment(_ number: UInt64, on item: UInt64) throws(Failure) -> CommentRow {
+        guard let comment = try row(CommentRow.self, at: keys.comment(item, number)) else {
+            throw refusal(.noComment, item: item, value: number)
         }
         return comment
     }
 
-    private func tell(_ walk: Walk, _ number: UInt64) throws(Failure) -> DriveResult {
-        _ = try record(.commented, walk.number, walk.node)
-        return DriveResult(node: walk.number, comment: number)
+    private func tell(_ walk: AncestorWalk, _ number: UInt64) throws(Failure) -> DriveResult {
+        _ = try record(.commented, walk.number, walk.item)
+        return DriveResult(item: walk.number, comment: number)
     }
 }

@@ -40,14 +40,14 @@ extension Transaction {
             $0.row.kind == .accessRequested && $0.row.user == actor.user
         }
         guard unseen.count < Self.requestCountMax,
-            !unseen.contains(where: { $0.row.node == request.node }),
-            request.node >= WellKnown.firstNumber, let node = try node(request.node),
-            try walk(from: request.node).isInTree
+            !unseen.contains(where: { $0.row.item == request.item }),
+            request.item >= WellKnownItem.firstNumber, let item = try item(request.item),
+            try walk(from: request.item).isInTree
         else { return DriveResult() }
         try notify(
             NoticeRow(
-                kind: .accessRequested, time: time, user: actor.user, node: request.node,
-                name: node.name))
+                kind: .accessRequested, time: time, user: actor.user, item: request.item,
+                name: item.name))
         return DriveResult()
     }
 

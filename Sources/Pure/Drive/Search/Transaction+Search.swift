@@ -13,7 +13,7 @@ internal import Schema
 //    files are found at once.
 extension Transaction {
     /// Updates the words of an item. `before` is nil for a new item, `after` for a deleted one.
-    func index(_ number: UInt64, _ before: NodeRow?, _ after: NodeRow?) throws(Failure) {
+    func index(_ number: UInt64, _ before: ItemRow?, _ after: ItemRow?) throws(Failure) {
         let (old, new) = (indexedWords(of: before), indexedWords(of: after))
         for word in old where !new.contains(word) { try remove(keys.word(word, number)) }
         for word in new where !old.contains(word) {
@@ -21,9 +21,9 @@ extension Transaction {
         }
     }
 
-    private func indexedWords(of node: NodeRow?) -> [String] {
-        guard let node, node.parent != WellKnown.doomed else { return [] }
-        return Words.words(of: node.name)
+    private func indexedWords(of item: ItemRow?) -> [String] {
+        guard let item, item.parent != WellKnownItem.doomed else { return [] }
+        return SearchWords.words(of: item.name)
     }
 
     /// Updates an item's type row (invariant 5).
@@ -59,11 +59,11 @@ extension Transaction {
         of folder: UInt64, _ known: inout [UInt64: String]
     ) throws(Failure) -> String {
         if let path = known[folder] { return path }
-        guard folder != WellKnown.root, let node = try node(folder, isOnTheWay: true),
+        guard folder != WellKnownItem.root, let item = try item(folder, isOnTheWay: true),
             try isVisible(folder)
         else { return "" }
-        let above = try path(of: node.parent, &known)
-        let path = above.isEmpty ? node.name : above + "/" + node.name
+        let above = try path(of: item.parent, &known)
+        let path = above.isEmpty ? item.name : above + "/" + item.name
         known[folder] = path
         return path
     }
@@ -74,13 +74,13 @@ extension Transaction {
         var all = query
         all.cursor = nil
         all.countMax = UInt32(limits.pageCountMax)
-        var sorted: [(key: [UInt8], item: Item)] = []
+        var sorted: [(key: [UInt8], info: ItemInfo)] = []
         var pageCount = 0
         repeat {
             let page = try found(all)
-            for item in page.items {
-                let place = order.place(NameKey(item.name), item.entry)
-                sorted.append((place + Self.ordered(item.entry.node), item))
+            for info in page.items {
+                let place = order.place(NameKey(info.name), info.entry)
+                sorted.append((place + Self.ordered(info.entry.item), info))
             }
             all.cursor = page.cursor
             pageCount += 1
@@ -97,7 +97,7 @@ extension Transaction {
         }
         sorted.sort { isBefore($0.key, $1.key) }
         let page = sorted.prefix(min(max(1, Int(query.countMax)), limits.pageCountMax))
-        var answer = SearchAnswer(items: page.map(\.item), isCut: all.cursor == nil ? nil : true)
+        var answer = SearchAnswer(items: page.map(\.info), isCut: all.cursor == nil ? nil : true)
         if page.count < sorted.count, let last = page.last {
             answer.cursor = PageCursor.shown(last.key[...]).bytes
         }
@@ -106,15 +106,15 @@ extension Transaction {
 
     /// Returns results in the order of the index rows.
     private func found(_ query: SearchQuery) throws(Failure) -> SearchAnswer {
-        let words = Words.words(of: query.text ?? "")
+        let words = SearchWords.words(of: query.text ?? "")
         if !words.isEmpty {
             return try found(query, words)
         }
         if let tag = query.tag, !tag.isEmpty {
             return try page(
-                keys.table(.tagged) + Folding.folded(tag).utf8 + [0], query,
+                keys.table(.tagged) + UnicodeFolding.folded(tag).utf8 + [0], query,
                 at: { (number, _) in [Self.ordered(number)] },
-                item: { (_, number, node) throws(Failure) in try found(number, node, query) })
+                info: { (_, number, item) throws(Failure) in try found(number, item, query) })
         }
         guard query.hasFilter else { throw refusal(.searchEmpty) }
         // A query with filters only returns the newest items first.
@@ -122,13 +122,13 @@ extension Transaction {
             return try page(
                 keys.typed(start), query, descending: true,
                 at: { (number, _) in [Self.ordered(number)] },
-                item: { (_, number, node) throws(Failure) in try found(number, node, query) })
+                info: { (_, number, item) throws(Failure) in try found(number, item, query) })
         }
         return try page(
-            keys.table(.node), query, descending: true,
+            keys.table(.item), query, descending: true,
             at: { (number, _) in [Self.ordered(number)] },
-            item: { (_, number, node) throws(Failure) in
-                node.parent == 0 ? nil : try found(number, node, query)
+            info: { (_, number, item) throws(Failure) in
+                item.parent == 0 ? nil : try found(number, item, query)
             })
     }
 
@@ -146,19 +146,19 @@ extension Transaction {
             place = try rarest(of: words)
         }
         let start = words[place]
-        func places(_ number: UInt64, _ node: NodeRow) -> [[UInt8]] {
-            Words.words(of: node.name).filter { begins($0, with: start) }
+        func places(_ number: UInt64, _ item: ItemRow) -> [[UInt8]] {
+            SearchWords.words(of: item.name).filter { begins($0, with: start) }
                 .map { Self.indexed($0.utf8.dropFirst(start.utf8.count), number) }
         }
         var answer = try page(
             keys.table(.word) + start.utf8, query, at: places,
-            item: { (rest, number, node) throws(Failure) in
-                let own = Words.words(of: node.name)
+            info: { (rest, number, item) throws(Failure) in
+                let own = SearchWords.words(of: item.name)
                 // For invariant 2, an item counts only under its first word that has this prefix.
-                guard places(number, node).first.map({ rest.elementsEqual($0) }) == true,
+                guard places(number, item).first.map({ rest.elementsEqual($0) }) == true,
                     words.allSatisfy({ word in own.contains { begins($0, with: word) } })
                 else { return nil }
-                return try found(number, node, query)
+                return try found(number, item, query)
             })
         answer.cursor = answer.cursor.map { [UInt8(place)] + $0 }
         return answer
@@ -186,7 +186,7 @@ extension Transaction {
         return try withPaths(
             page(
                 keys.stars(of: actor.user), all, at: { (number, _) in [Self.ordered(number)] },
-                item: { (_, number, node) throws(Failure) in try found(number, node, all) }))
+                info: { (_, number, item) throws(Failure) in try found(number, item, all) }))
     }
 
     // MARK: Pages
@@ -205,9 +205,9 @@ extension Transaction {
     /// item's rows, without the prefix.
     private func page(
         _ prefix: [UInt8], _ query: SearchQuery, descending: Bool = false,
-        at places: (_ number: UInt64, _ node: NodeRow) -> [[UInt8]],
-        item: (_ rest: ArraySlice<UInt8>, _ number: UInt64, _ node: NodeRow) throws(Failure)
-            -> Item?
+        at places: (_ number: UInt64, _ item: ItemRow) -> [[UInt8]],
+        info: (_ rest: ArraySlice<UInt8>, _ number: UInt64, _ item: ItemRow) throws(Failure)
+            -> ItemInfo?
     ) throws(Failure) -> SearchAnswer {
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
         var start: ArraySlice<UInt8>?
@@ -215,9 +215,9 @@ extension Transaction {
             switch try PageCursor(cursor) {
             case .shown(let rest): start = rest
             case .hidden(let number, let revision, let place):
-                guard let node = try row(NodeRow.self, at: keys.node(number)),
-                    case let places = places(number, node), place < places.count,
-                    try self.revision(of: number, node, at: places) == revision
+                guard let item = try row(ItemRow.self, at: keys.item(number)),
+                    case let places = places(number, item), place < places.count,
+                    try self.revision(of: number, item, at: places) == revision
                 else { throw refusal(.cursorInvalid) }
                 start = places[Int(place)][...]
             }
@@ -232,15 +232,15 @@ extension Transaction {
             }
             seenCount += 1
             guard let number = Self.lastNumber(rest),
-                let node = try row(NodeRow.self, at: keys.node(number))
+                let item = try row(ItemRow.self, at: keys.item(number))
             else { throw damaged("an index row", prefix + rest) }
-            if let item = try item(rest, number, node) {
-                answer.items.append(item)
+            if let info = try info(rest, number, item) {
+                answer.items.append(info)
                 last = .shown(rest)
             } else {
-                let places = places(number, node)
+                let places = places(number, item)
                 last = .hidden(
-                    number, revision: try revision(of: number, node, at: places),
+                    number, revision: try revision(of: number, item, at: places),
                     place: UInt8(places.firstIndex { $0.elementsEqual(rest) } ?? 0))
             }
             return true
@@ -251,10 +251,10 @@ extension Transaction {
     /// The item's revision for a cursor. Zero if its position can't change: the key is only the
     /// number, or the item is well-known.
     private func revision(
-        of number: UInt64, _ node: NodeRow, at places: [[UInt8]]
+        of number: UInt64, _ item: ItemRow, at places: [[UInt8]]
     ) throws(Failure) -> UInt64 {
-        node.parent == 0 || places == [Self.ordered(number)]
-            ? 0 : try entry(of: number, node).revision
+        item.parent == 0 || places == [Self.ordered(number)]
+            ? 0 : try entry(of: number, item).revision
     }
 
     /// The item number in a key. It stands alone, or follows a text and its terminating zero.
@@ -269,9 +269,9 @@ extension Transaction {
 
     /// The item as a result, if the actor may see it and the filters let it through.
     private func found(
-        _ number: UInt64, _ node: NodeRow, _ query: SearchQuery
-    ) throws(Failure) -> Item? {
-        let entry = try entry(of: number, node)
+        _ number: UInt64, _ item: ItemRow, _ query: SearchQuery
+    ) throws(Failure) -> ItemInfo? {
+        let entry = try entry(of: number, item)
         func isOutside(_ value: UInt64, _ low: UInt64?, _ high: UInt64?) -> Bool {
             value < low ?? 0 || value > high ?? .max
         }
@@ -286,7 +286,7 @@ extension Transaction {
         let walk = try walk(from: number)
         guard walk.isInTree, try role(on: walk) != nil else { return nil }
         if let folder = query.folder, folder == number || !walk.contains(folder) { return nil }
-        return item(node.parent, node.name, entry)
+        return info(item.parent, item.name, entry)
     }
 
     /// Compares bytes, because `String` compares by canonical equivalence.

@@ -11,18 +11,18 @@ extension Transaction {
     func deleteDrive() {
         guard drive.deleted == nil else { return }
         drive.deleted = time
-        wantSweep(at: time)
+        requestSweep(at: time)
     }
 
     func sweepDeletedDrive() throws(Failure) {
         try sweepUploads(expiredBefore: .max)
-        for folder in [WellKnown.root, WellKnown.trash] {
+        for folder in [WellKnownItem.root, WellKnownItem.trash] {
             try removeAccess(ofWellKnown: folder)
-            while hasRoomToSweep, let child = try firstChild(of: folder) {
+            while hasSweepBudget, let child = try firstChild(of: folder) {
                 _ = try doom(walk(from: child))
             }
         }
-        try sweepNodes()
+        try sweepItems()
         try sweepManifests()
         sweepWanted = nil
         guard try !hasContents() else { return try setSweepDue(time) }
@@ -38,18 +38,18 @@ extension Transaction {
     }
 
     private func removeAccess(ofWellKnown number: UInt64) throws(Failure) {
-        guard var node = try node(number) else { return }
-        try removeAccess(of: number, node)
-        guard node.grantCount != nil else { return }
-        node.grantCount = nil
-        try putNode(node, number)
+        guard var item = try item(number) else { return }
+        try removeAccess(of: number, item)
+        guard item.grantCount != nil else { return }
+        item.grantCount = nil
+        try putItem(item, number)
     }
 
     private func hasContents() throws(Failure) -> Bool {
         var isFound = false
         for prefix in [
-            keys.entries(of: WellKnown.root), keys.entries(of: WellKnown.trash),
-            keys.entries(of: WellKnown.doomed), keys.table(.doomed), keys.table(.expiring),
+            keys.entries(of: WellKnownItem.root), keys.entries(of: WellKnownItem.trash),
+            keys.entries(of: WellKnownItem.doomed), keys.table(.doomed), keys.table(.expiring),
         ] where !isFound {
             try scan(prefix) { (_, _) throws(Failure) in
                 isFound = true

@@ -12,13 +12,13 @@ extension Transaction {
         try sweepUploads(expiredBefore: time)
         let aging = try timed(
             keys.table(.aging), countMax: limits.sweptFileCount, before: time + 1)
-        for (_, file) in aging where hasRoomToSweep { try pruneVersions(of: file) }
+        for (_, file) in aging where hasSweepBudget { try pruneVersions(of: file) }
         if time > limits.trashTime {
             let old = try oldestInTrash(
                 countMax: limits.trashBatchCount, before: time - limits.trashTime)
-            for number in old where hasRoomToSweep { _ = try doom(walk(from: number)) }
+            for number in old where hasSweepBudget { _ = try doom(walk(from: number)) }
         }
-        try sweepNodes()
+        try sweepItems()
         try sweepManifests()
         sweepWanted = nil
         try setSweepDue(nextSweepDue())
@@ -27,7 +27,7 @@ extension Transaction {
     func sweepUploads(expiredBefore end: UInt64) throws(Failure) {
         let ended = try timed(
             keys.table(.expiring), countMax: limits.sweptUploadCount, before: end)
-        for (_, upload) in ended where hasRoomToSweep {
+        for (_, upload) in ended where hasSweepBudget {
             let manifest = try manifest(upload)
             guard let mark = manifest.upload else {
                 throw damaged("an upload", keys.manifest(upload))
@@ -37,7 +37,7 @@ extension Transaction {
     }
 
     /// Requests a sweep at `time` or earlier.
-    func wantSweep(at time: UInt64) {
+    func requestSweep(at time: UInt64) {
         sweepWanted = min(sweepWanted ?? .max, time)
     }
 
@@ -57,7 +57,7 @@ extension Transaction {
 
     private func nextSweepDue() throws(Failure) -> UInt64? {
         var isAnyDoomed = false
-        for prefix in [keys.entries(of: WellKnown.doomed), keys.table(.doomed)] {
+        for prefix in [keys.entries(of: WellKnownItem.doomed), keys.table(.doomed)] {
             try scan(prefix) { (_, _) throws(Failure) in
                 isAnyDoomed = true
                 return false
@@ -66,7 +66,7 @@ extension Transaction {
         // The sweep is due now, which queues it behind drives that have waited longer.
         guard !isAnyDoomed else { return time }
         var due: UInt64?
-        try scan(keys.entries(of: WellKnown.trash)) { (rest, _) throws(Failure) in
+        try scan(keys.entries(of: WellKnownItem.trash)) { (rest, _) throws(Failure) in
             var reader = KeyReader(rest)
             due = reader.fixed().map { $0 + limits.trashTime + 1 }
             return false
@@ -81,13 +81,13 @@ extension Transaction {
     }
 
     private func pruneVersions(of file: UInt64) throws(Failure) {
-        guard let node = try self.node(file) else {
-            throw damaged("a file with old versions", keys.node(file))
+        guard let item = try self.item(file) else {
+            throw damaged("a file with old versions", keys.item(file))
         }
-        let entry = try entry(of: file, node)
+        let entry = try entry(of: file, item)
         var pruned = entry
         try prune(&pruned)
-        try replaceEntry(of: file, node, entry, with: pruned)
+        try replaceEntry(of: file, item, entry, with: pruned)
     }
 
     /// The first rows of a table whose keys are a time and a number.
@@ -108,26 +108,26 @@ extension Transaction {
     }
 
     /// Removes deleted items, leaves first. A folder is removed when it has become empty.
-    func sweepNodes() throws(Failure) {
-        var left = limits.sweptNodeCount
-        var number = WellKnown.doomed
-        while left > 0, hasRoomToSweep {
+    func sweepItems() throws(Failure) {
+        var left = limits.sweptItemCount
+        var number = WellKnownItem.doomed
+        while left > 0, hasSweepBudget {
             if let child = try firstChild(of: number) {
                 number = child
                 continue
             }
-            guard number != WellKnown.doomed else { return }
+            guard number != WellKnownItem.doomed else { return }
             left -= 1
-            guard let node = try self.node(number) else {
-                throw damaged("an item", keys.node(number))
+            guard let item = try self.item(number) else {
+                throw damaged("an item", keys.item(number))
             }
-            var entry = try entry(of: number, node)
-            guard try removeRows(of: entry, countMax: limits.sweptNodeCount) else { return }
-            try removeAccess(of: number, node)
+            var entry = try entry(of: number, item)
+            guard try removeRows(of: entry, countMax: limits.sweptItemCount) else { return }
+            try removeAccess(of: number, item)
             try setAging(nil, of: &entry)
-            try unlink(number, node, entry)
-            drive.nodeCount -= 1
-            number = node.parent
+            try unlink(number, item, entry)
+            drive.itemCount -= 1
+            number = item.parent
         }
     }
 
@@ -135,7 +135,7 @@ extension Transaction {
         let prefix = keys.entries(of: folder)
         var first: UInt64?
         try scan(prefix) { (rest, value) throws(Failure) in
-            first = try decode(EntryRow.self, value, at: prefix + rest).node
+            first = try decode(EntryRow.self, value, at: prefix + rest).item
             return false
         }
         return first
@@ -143,7 +143,7 @@ extension Transaction {
 
     /// Removes all rows that belong to an item. Returns false if there are too many for one step.
     private func removeRows(of entry: EntryRow, countMax: Int) throws(Failure) -> Bool {
-        let number = entry.node
+        let number = entry.item
         let versions = try numbers(behind: keys.versions(of: number), countMax: countMax)
         for version in versions { try drop(version: version, of: number) }
         guard versions.count < countMax else { return false }

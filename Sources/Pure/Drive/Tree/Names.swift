@@ -9,10 +9,10 @@ internal import Schema
 enum Names {
     /// The name as it is stored.
     static func checked(_ name: String) throws(Failure) -> String {
-        guard !Folding.hasTooNewCharacter(name) else {
+        guard !UnicodeFolding.hasTooNewCharacter(name) else {
             throw refusal(.nameTooNew, name: name)
         }
-        let normal = Folding.normalised(name)
+        let normal = UnicodeFolding.normalised(name)
         guard !normal.isEmpty else { throw refusal(.nameEmpty) }
         guard normal.utf8.count <= Limits.nameByteCountMax else {
             throw refusal(
@@ -44,6 +44,6 @@ enum Names {
             stem.removeLast()
         }
         // After a cut, the last character may combine with the mark, so normalise again.
-        return Folding.normalised(String(stem) + tail)
+        return UnicodeFolding.normalised(String(stem) + tail)
     }
 }

@@ -5,11 +5,11 @@ internal import Schema
 extension Transaction {
     func details(of entry: EntryRow) throws(Failure) -> DetailsRow {
         guard entry.hasDetails == true else { return DetailsRow() }
-        return try row(at: keys.details(entry.node)) ?? DetailsRow()
+        return try row(at: keys.details(entry.item)) ?? DetailsRow()
     }
 
     func setDetails(_ set: SetDetails) throws(Failure) -> DriveResult {
-        let walk = try visible(set.node)
+        let walk = try visible(set.item)
         try requireInTree(walk)
         try require(.editor, on: walk)
         let number = walk.number
@@ -20,34 +20,34 @@ extension Transaction {
         if let modified = set.modified { changedEntry.modified = modified }
         changedEntry.setMode(set.mode)
         if let type = set.type {
-            guard entry.kind == .file else { throw refusal(.notAFile, node: number) }
+            guard entry.kind == .file else { throw refusal(.notAFile, item: number) }
             changedEntry.type = type.isEmpty ? nil : type
         }
         guard after != before || changedEntry != entry else {
-            return result(number, walk.node.name, entry)
+            return result(number, walk.item.name, entry)
         }
         changedEntry.hasDetails = after == DetailsRow() ? nil : true
         changedEntry.user = actor.user
-        changedEntry.revision = try record(.details, number, walk.node, version: entry.version)
-        try replaceEntry(of: number, walk.node, entry, with: changedEntry)
+        changedEntry.revision = try record(.details, number, walk.item, version: entry.version)
+        try replaceEntry(of: number, walk.item, entry, with: changedEntry)
         if after != before { try putDetails(after, of: number, before: before) }
-        return result(number, walk.node.name, changedEntry)
+        return result(number, walk.item.name, changedEntry)
     }
 
     /// Stores the details. Empty details take no row.
     func putDetails(
-        _ after: DetailsRow, of node: UInt64, before: DetailsRow
+        _ after: DetailsRow, of item: UInt64, before: DetailsRow
     ) throws(Failure) {
         for tag in before.tags where !after.tags.contains(tag) {
-            try remove(keys.tagged(tag, node))
+            try remove(keys.tagged(tag, item))
         }
         for tag in after.tags where !before.tags.contains(tag) {
-            try put(bytes: [], at: keys.tagged(tag, node))
+            try put(bytes: [], at: keys.tagged(tag, item))
         }
         if after == DetailsRow() {
-            try remove(keys.details(node))
+            try remove(keys.details(item))
         } else {
-            try put(after, at: keys.details(node))
+            try put(after, at: keys.details(item))
         }
     }
 
@@ -66,15 +66,15 @@ extension Transaction {
         after.properties = properties.sorted {
             $0.name.utf8.lexicographicallyPrecedes($1.name.utf8)
         }
-        for tag in set.tags where Folding.hasTooNewCharacter(tag) {
+        for tag in set.tags where UnicodeFolding.hasTooNewCharacter(tag) {
             throw refusal(.nameTooNew, name: tag)
         }
         // Two spellings of a tag that fold to the same are one tag.
-        let replaced = Set((set.tags + set.tagsRemoved).map(Folding.folded))
-        var tags = before.tags.filter { !replaced.contains(Folding.folded($0)) }
+        let replaced = Set((set.tags + set.tagsRemoved).map(UnicodeFolding.folded))
+        var tags = before.tags.filter { !replaced.contains(UnicodeFolding.folded($0)) }
         var added: Set<String> = []
-        for tag in set.tags where added.insert(Folding.folded(tag)).inserted {
-            tags.append(Folding.normalised(tag))
+        for tag in set.tags where added.insert(UnicodeFolding.folded(tag)).inserted {
+            tags.append(UnicodeFolding.normalised(tag))
         }
         after.tags = tags.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
         try checkSize(after)
@@ -101,22 +101,22 @@ extension Transaction {
     /// The server sets the hash on behalf of any viewer of the image. Other devices aren't
     /// notified.
     func setBlurHash(_ set: SetBlurHash) throws(Failure) -> DriveResult {
-        let walk = try visible(set.node)
-        guard walk.isInTree else { throw refusal(.noNode, node: walk.number) }
+        let walk = try visible(set.item)
+        guard walk.isInTree else { throw refusal(.noItem, item: walk.number) }
         var entry = try entry(of: walk)
         if entry.version == set.version, entry.blurHash == nil {
             entry.blurHash = set.blurHash
-            try putEntry(entry, walk.node)
+            try putEntry(entry, walk.item)
         }
-        return result(walk.number, walk.node.name, entry)
+        return result(walk.number, walk.item.name, entry)
     }
 
     // MARK: Stars
 
     func setStar(_ set: SetStar) throws(Failure) -> DriveResult {
-        let walk = try visible(set.node)
-        guard walk.isInTree else { throw refusal(.noNode, node: walk.number) }
-        guard actor.user != 0 else { throw refusal(.forbidden, node: walk.number) }
+        let walk = try visible(set.item)
+        guard walk.isInTree else { throw refusal(.noItem, item: walk.number) }
+        guard actor.user != 0 else { throw refusal(.forbidden, item: walk.number) }
         let star = keys.star(walk.number, of: actor.user)
         let starred = keys.starred(walk.number, by: actor.user)
         var entry = try entry(of: walk)
@@ -131,13 +131,13 @@ extension Transaction {
             entry.hasStars = try hasStars(walk.number) ? true : nil
         }
         // Stars belong to the actor, so other devices aren't notified.
-        if isMarked != (entry.hasStars == true) { try putEntry(entry, walk.node) }
-        return result(walk.number, walk.node.name, entry)
+        if isMarked != (entry.hasStars == true) { try putEntry(entry, walk.item) }
+        return result(walk.number, walk.item.name, entry)
     }
 
-    private func hasStars(_ node: UInt64) throws(Failure) -> Bool {
+    private func hasStars(_ item: UInt64) throws(Failure) -> Bool {
         var isAny = false
-        try scan(keys.starred(node)) { (_, _) throws(Failure) in
+        try scan(keys.starred(item)) { (_, _) throws(Failure) in
             isAny = true
             return false
         }
@@ -146,6 +146,6 @@ extension Transaction {
 
     func isStarred(_ entry: EntryRow) throws(Failure) -> Bool {
         guard entry.hasStars == true else { return false }
-        return try bytes(at: keys.star(entry.node, of: actor.user)) != nil
+        return try bytes(at: keys.star(entry.item, of: actor.user)) != nil
     }
 }

@@ -5,10 +5,10 @@ internal import Schema
 extension Transaction {
     func stat(_ query: StatQuery) throws(Failure) -> StatAnswer {
         var answer = try statWithoutChanges(query)
-        if query.wantsChanges == true, answer.item.entry.kind == .folder {
-            var items = [answer.item]
+        if query.wantsChanges == true, answer.info.entry.kind == .folder {
+            var items = [answer.info]
             try raiseChanges(in: &items)
-            answer.item = items[0]
+            answer.info = items[0]
         }
         return answer
     }
@@ -16,16 +16,16 @@ extension Transaction {
     private func statWithoutChanges(_ query: StatQuery) throws(Failure) -> StatAnswer {
         let (number, found) = try place(of: query)
         // For the owner, the path lookup from the root has already found everything for the answer.
-        if isOwner, let (parent, name, entry) = found, query.node == nil {
+        if isOwner, let (parent, name, entry) = found, query.item == nil {
             return try answer(parent, name, entry, .owner)
         }
         let walk = try walk(from: number)
         guard let role = try role(on: walk) else {
-            throw refusal(.noNode, node: query.node ?? WellKnown.root)
+            throw refusal(.noItem, item: query.item ?? WellKnownItem.root)
         }
         let entry = if let found { found.entry } else { try self.entry(of: walk) }
-        var answer = try answer(walk.node.parent, walk.node.name, entry, role)
-        answer.item.trashed = walk.node.trashed
+        var answer = try answer(walk.item.parent, walk.item.name, entry, role)
+        answer.info.trashed = walk.item.trashed
         return answer
     }
 
@@ -33,15 +33,15 @@ extension Transaction {
         _ parent: UInt64, _ name: String, _ entry: EntryRow, _ role: AccessRole
     ) throws(Failure) -> StatAnswer {
         StatAnswer(
-            item: item(parent, name, entry), details: try details(of: entry),
+            info: info(parent, name, entry), details: try details(of: entry),
             isStarred: try isStarred(entry), role: role)
     }
 
-    func item(_ parent: UInt64, _ name: String, _ entry: EntryRow) -> Item {
+    func info(_ parent: UInt64, _ name: String, _ entry: EntryRow) -> ItemInfo {
         var entry = entry
         // Other users' stars are private.
         entry.hasStars = nil
-        return Item(parent: parent, name: name, entry: entry)
+        return ItemInfo(parent: parent, name: name, entry: entry)
     }
 
     // MARK: Paths
@@ -51,7 +51,7 @@ extension Transaction {
     /// Finds the requested item, and returns the entry if the lookup passed it. The refusal is
     /// always the same, so that it doesn't reveal how much of a path exists.
     private func place(of query: StatQuery) throws(Failure) -> (number: UInt64, found: Found?) {
-        let start = query.node ?? WellKnown.root
+        let start = query.item ?? WellKnownItem.root
         let path = query.path ?? ""
         let slash = UInt8(ascii: "/")
         var rest = path[
@@ -59,11 +59,11 @@ extension Transaction {
         ]
         var number = start
         // The path up to the last name may be cached.
-        if start == WellKnown.root, let end = rest.utf8.lastIndex(of: slash),
-            rest.utf8.count <= Self.knownPathByteCountMax
+        if start == WellKnownItem.root, let end = rest.utf8.lastIndex(of: slash),
+            rest.utf8.count <= Self.cachedPathByteCountMax
         {
             guard let folder = try folder(at: rest[..<end]) else {
-                throw refusal(.noNode, node: start)
+                throw refusal(.noItem, item: start)
             }
             (rest, number) = (rest[rest.utf8.index(after: end)...], folder)
         }
@@ -71,21 +71,21 @@ extension Transaction {
         for name in rest.utf8.split(separator: slash) {
             // Normalising a run of combining marks takes quadratic time.
             guard name.count <= Limits.rawNameByteCountMax else {
-                throw refusal(.noNode, node: start)
+                throw refusal(.noItem, item: start)
             }
-            let name = Folding.normalised(String(Substring(name)))
+            let name = UnicodeFolding.normalised(String(Substring(name)))
             guard let child = try child(of: number, named: name) else {
-                throw refusal(.noNode, node: start)
+                throw refusal(.noItem, item: start)
             }
             found = (number, name, child)
-            number = child.node
+            number = child.item
         }
         return (number, found)
     }
 
     /// Resolves a path from the root. Nil if there is no such folder.
     private func folder(at path: Substring) throws(Failure) -> UInt64? {
-        guard !path.isEmpty else { return WellKnown.root }
+        guard !path.isEmpty else { return WellKnownItem.root }
         let key = String(path)
         if let known = ancestors?.folder(at: key, in: keys.id) { return known }
         let end = path.utf8.lastIndex(of: UInt8(ascii: "/"))
@@ -93,15 +93,15 @@ extension Transaction {
         let name = end.map { path[path.utf8.index(after: $0)...] } ?? path
         // Two slashes count as one.
         guard let parent, !name.isEmpty else { return parent }
-        guard let child = try child(of: parent, named: Folding.normalised(String(name))),
+        guard let child = try child(of: parent, named: UnicodeFolding.normalised(String(name))),
             child.kind == .folder
         else { return nil }
-        ancestors?.put(child.node, at: key, in: keys.id)
-        return child.node
+        ancestors?.put(child.item, at: key, in: keys.id)
+        return child.item
     }
 
     /// Longer paths aren't cached, and are looked up name by name.
-    private static var knownPathByteCountMax: Int { 512 }
+    private static var cachedPathByteCountMax: Int { 512 }
 
     /// Lists a folder. Entries that the actor may not see are left out, so a page can be shorter
     /// than requested. The last page has no cursor.
@@ -126,7 +126,7 @@ extension Transaction {
         if !isOwner, start != nil, query.offset == 0 {
             for _ in 0..<limits.pageCountMax {
                 guard let (name, entry) = try read(countMax: 1).children.first,
-                    try !isVisible(entry.node, in: walk)
+                    try !isVisible(entry.item, in: walk)
                 else { break }
                 start = query.order.place(name, entry)[...]
             }
@@ -135,15 +135,15 @@ extension Transaction {
         var answer = ListAnswer(childCount: shape.childCount)
         var isLastShown = false
         for (name, entry) in page.children {
-            isLastShown = try isVisible(entry.node, in: walk)
+            isLastShown = try isVisible(entry.item, in: walk)
             guard isLastShown else { continue }
-            answer.items.append(try item(query.folder, name, entry))
+            answer.items.append(try info(query.folder, name, entry))
         }
         if query.wantsChanges == true { try raiseChanges(in: &answer.items) }
         if page.hasMore, let (name, entry) = page.children.last {
             let key = query.order.place(name, entry)
             let cursor: PageCursor =
-                isLastShown ? .shown(key[...]) : .hidden(entry.node, revision: entry.revision)
+                isLastShown ? .shown(key[...]) : .hidden(entry.item, revision: entry.revision)
             answer.cursor = cursor.bytes
         }
         return answer
@@ -155,11 +155,11 @@ extension Transaction {
         switch cursor {
         case .shown(let key): return key
         case .hidden(let number, let revision, _):
-            guard let node = try row(NodeRow.self, at: keys.node(number)),
-                node.parent == query.folder,
-                case let entry = try entry(of: number, node), entry.revision == revision
+            guard let item = try row(ItemRow.self, at: keys.item(number)),
+                item.parent == query.folder,
+                case let entry = try entry(of: number, item), entry.revision == revision
             else { throw refusal(.cursorInvalid) }
-            return query.order.place(nameKey(of: number, node), entry)[...]
+            return query.order.place(nameKey(of: number, item), entry)[...]
         }
     }
 
@@ -219,19 +219,19 @@ extension Transaction {
     }
 
     /// Builds a list item. In the trash, the key doesn't contain the name.
-    private func item(
+    private func info(
         _ folder: UInt64, _ name: NameKey, _ entry: EntryRow
-    ) throws(Failure) -> Item {
-        guard folder == WellKnown.trash else {
+    ) throws(Failure) -> ItemInfo {
+        guard folder == WellKnownItem.trash else {
             guard let text = name.name else { throw damaged("a name", keys.entry(folder, name)) }
-            return item(folder, text, entry)
+            return info(folder, text, entry)
         }
-        guard let node = try row(NodeRow.self, at: keys.node(entry.node)) else {
-            throw damaged("an item", keys.node(entry.node))
+        guard let item = try row(ItemRow.self, at: keys.item(entry.item)) else {
+            throw damaged("an item", keys.item(entry.item))
         }
-        var item = item(folder, node.name, entry)
-        item.trashed = node.trashed
-        return item
+        var info = info(folder, item.name, entry)
+        info.trashed = item.trashed
+        return info
     }
 }
 

@@ -2,7 +2,7 @@ internal import KeyValue
 internal import Schema
 
 /// The numbers of the items that every drive has, and the first number for all other items.
-package enum WellKnown {
+package enum WellKnownItem {
     package static let root: UInt64 = 1
     package static let trash: UInt64 = 2
     static let doomed: UInt64 = 3
@@ -10,20 +10,20 @@ package enum WellKnown {
 }
 
 /// An item and all its ancestors.
-struct Walk {
+struct AncestorWalk {
     struct Step {
         let number: UInt64
-        let node: NodeRow
+        let item: ItemRow
     }
 
     /// The steps from the item up to the root, the trash or the folder of deleted items.
     let steps: [Step]
 
     var number: UInt64 { steps[0].number }
-    var node: NodeRow { steps[0].node }
+    var item: ItemRow { steps[0].item }
     var depth: UInt32 { UInt32(steps.count - 1) }
-    var isInTree: Bool { top == WellKnown.root }
-    var isDoomed: Bool { top == WellKnown.doomed }
+    var isInTree: Bool { top == WellKnownItem.root }
+    var isDoomed: Bool { top == WellKnownItem.doomed }
     private var top: UInt64 { steps[steps.count - 1].number }
     var isWellKnown: Bool { steps.count == 1 }
 
@@ -41,31 +41,31 @@ struct Walk {
 extension Transaction {
     // MARK: Inspection
 
-    func walk(from number: UInt64) throws(Failure) -> Walk {
-        var steps: [Walk.Step] = []
+    func walk(from number: UInt64) throws(Failure) -> AncestorWalk {
+        var steps: [AncestorWalk.Step] = []
         var next = number
         while next != 0 {
-            guard let node = try self.node(next, isOnTheWay: !steps.isEmpty) else {
-                guard steps.isEmpty else { throw damaged("a parent", keys.node(next)) }
-                throw refusal(.noNode, node: number)
+            guard let item = try self.item(next, isOnTheWay: !steps.isEmpty) else {
+                guard steps.isEmpty else { throw damaged("a parent", keys.item(next)) }
+                throw refusal(.noItem, item: number)
             }
-            steps.append(Walk.Step(number: next, node: node))
+            steps.append(AncestorWalk.Step(number: next, item: item))
             guard steps.count <= Int(limits.depthMax) + 1 else {
-                throw damaged("the way up", keys.node(number))
+                throw damaged("the way up", keys.item(number))
             }
-            next = node.parent
+            next = item.parent
         }
-        guard !steps.isEmpty else { throw refusal(.noNode, node: number) }
+        guard !steps.isEmpty else { throw refusal(.noItem, item: number) }
         try countLookups(steps.count)
-        return Walk(steps: steps)
+        return AncestorWalk(steps: steps)
     }
 
-    func entry(of walk: Walk) throws(Failure) -> EntryRow {
-        try entry(of: walk.number, walk.node)
+    func entry(of walk: AncestorWalk) throws(Failure) -> EntryRow {
+        try entry(of: walk.number, walk.item)
     }
 
     func child(of parent: UInt64, named name: String) throws(Failure) -> EntryRow? {
-        try knownRow(EntryRow.self, at: keys.entry(parent, NameKey(name)))
+        try cachedRow(EntryRow.self, at: keys.entry(parent, NameKey(name)))
     }
 
     /// Whether no child of the folder has that name. The cache often knows this for new folders,
@@ -73,89 +73,89 @@ extension Transaction {
     func isFree(_ name: NameKey, in folder: UInt64) throws(Failure) -> Bool {
         let key = keys.entry(folder, name)
         if let isNew = isNewName(name, in: folder, at: key) { return isNew }
-        return try knownRow(EntryRow.self, at: key) == nil
+        return try cachedRow(EntryRow.self, at: key) == nil
     }
 
     func folderShape(_ number: UInt64, _ entry: EntryRow) throws(Failure) -> FolderShape {
-        guard let shape = entry.folder else { throw refusal(.notAFolder, node: number) }
+        guard let shape = entry.folder else { throw refusal(.notAFolder, item: number) }
         return shape
     }
 
-    func nameKey(of number: UInt64, _ node: NodeRow) -> NameKey {
-        switch node.parent {
-        case WellKnown.trash, WellKnown.doomed:
-            NameKey(trashedAt: node.trashed?.time ?? 0, number)
-        default: NameKey(node.name)
+    func nameKey(of number: UInt64, _ item: ItemRow) -> NameKey {
+        switch item.parent {
+        case WellKnownItem.trash, WellKnownItem.doomed:
+            NameKey(trashedAt: item.trashed?.time ?? 0, number)
+        default: NameKey(item.name)
         }
     }
 
     // MARK: Changing
 
     /// Puts a new item into its folder, where its name must be free.
-    func link(_ number: UInt64, _ node: NodeRow, _ entry: EntryRow) throws(Failure) {
-        try putNode(node, number, isNew: true)
-        try putEntry(entry, node, isNew: true)
-        try index(number, nil, node)
+    func link(_ number: UInt64, _ item: ItemRow, _ entry: EntryRow) throws(Failure) {
+        try putItem(item, number, isNew: true)
+        try putEntry(entry, item, isNew: true)
+        try index(number, nil, item)
         try indexType(of: number, nil, entry.type)
-        try enterFolder(number, node, entry)
-        if let original = node.accessOf { try countCopy(of: original, 1) }
+        try enterFolder(number, item, entry)
+        if let original = item.accessOf { try countCopy(of: original, 1) }
     }
 
     /// Moves an item to another folder or name. The name must be free there.
     func relink(
-        _ number: UInt64, _ node: NodeRow, _ entry: EntryRow,
-        as newNode: NodeRow, _ newEntry: EntryRow
+        _ number: UInt64, _ item: ItemRow, _ entry: EntryRow,
+        as newItem: ItemRow, _ newEntry: EntryRow
     ) throws(Failure) {
-        try removeEntry(entry, node)
-        try putNode(newNode, number)
-        try putEntry(newEntry, newNode, isNew: true)
-        try index(number, node, newNode)
-        if newNode.parent == node.parent {
-            try replaceOrderRows(of: number, node, entry, with: newNode, newEntry)
+        try removeEntry(entry, item)
+        try putItem(newItem, number)
+        try putEntry(newEntry, newItem, isNew: true)
+        try index(number, item, newItem)
+        if newItem.parent == item.parent {
+            try replaceOrderRows(of: number, item, entry, with: newItem, newEntry)
         } else {
-            try leaveFolder(number, node, entry)
-            try enterFolder(number, newNode, newEntry)
+            try leaveFolder(number, item, entry)
+            try enterFolder(number, newItem, newEntry)
         }
     }
 
-    func unlink(_ number: UInt64, _ node: NodeRow, _ entry: EntryRow) throws(Failure) {
-        try removeEntry(entry, node)
-        try removeNode(number)
-        try index(number, node, nil)
+    func unlink(_ number: UInt64, _ item: ItemRow, _ entry: EntryRow) throws(Failure) {
+        try removeEntry(entry, item)
+        try removeItem(number)
+        try index(number, item, nil)
         try indexType(of: number, entry.type, nil)
-        try leaveFolder(number, node, entry)
-        if let original = node.accessOf { try countCopy(of: original, -1) }
+        try leaveFolder(number, item, entry)
+        if let original = item.accessOf { try countCopy(of: original, -1) }
     }
 
     private func enterFolder(
-        _ number: UInt64, _ node: NodeRow, _ entry: EntryRow
+        _ number: UInt64, _ item: ItemRow, _ entry: EntryRow
     ) throws(Failure) {
         let height = entry.folder?.height ?? 0
-        try changeFolder(node.parent, height: height) { (folder) throws(Failure) in
+        try changeFolder(item.parent, height: height) { (folder) throws(Failure) in
             // The folder of deleted items is never listed.
-            guard node.parent != WellKnown.doomed else { return folder.childCount += 1 }
-            guard node.parent == WellKnown.trash || folder.childCount < limits.childCountMax else {
-                throw refusal(.folderFull, node: node.parent, limit: UInt64(limits.childCountMax))
+            guard item.parent != WellKnownItem.doomed else { return folder.childCount += 1 }
+            guard item.parent == WellKnownItem.trash || folder.childCount < limits.childCountMax else {
+                throw refusal(.folderFull, item: item.parent, limit: UInt64(limits.childCountMax))
             }
             folder.childCount += 1
             if folder.isOrdered {
-                try putOrderRows(in: node.parent, nameKey(of: number, node), entry)
+                try putOrderRows(in: item.parent, nameKey(of: number, item), entry)
             } else if folder.childCount > limits.unorderedCountMax {
                 folder.isOrdered = true
-                for (name, child) in try children(of: node.parent) {
-                    try putOrderRows(in: node.parent, name, child)
+                for (name, child) in try children(of: item.parent) {
+                    try putOrderRows(in: item.parent, name, child)
                 }
             }
         }
     }
 
     private func leaveFolder(
-        _ number: UInt64, _ node: NodeRow, _ entry: EntryRow
+        _ number: UInt64, _ item: ItemRow, _ entry: EntryRow
     ) throws(Failure) {
-        try changeFolder(node.parent) { (folder) throws(Failure) in
+        try changeFolder(item.parent) { (folder) throws(Failure) in
             folder.childCount -= 1
             if folder.isOrdered {
-                try removeOrderRows(in: node.parent, nameKey(of: number, node), entry)
+                try removeOrderRows(in: item.parent, nameKey(of: number, item), entry)
             }
             if folder.childCount == 0 {
                 let change = folder.changeLast
@@ -167,24 +167,24 @@ extension Transaction {
 
     /// Replaces an item's entry without moving the item.
     func replaceEntry(
-        of number: UInt64, _ node: NodeRow, _ old: EntryRow, with new: EntryRow
+        of number: UInt64, _ item: ItemRow, _ old: EntryRow, with new: EntryRow
     ) throws(Failure) {
-        try putEntry(new, node)
+        try putEntry(new, item)
         try indexType(of: number, old.type, new.type)
         let hasMoved = ListOrder.stored.contains { $0.sortKey(old) != $0.sortKey(new) }
-        if hasMoved { try replaceOrderRows(of: number, node, old, with: node, new) }
+        if hasMoved { try replaceOrderRows(of: number, item, old, with: item, new) }
     }
 
     /// Updates the order rows of a child that stays in its folder.
     private func replaceOrderRows(
-        of number: UInt64, _ node: NodeRow, _ entry: EntryRow,
-        with newNode: NodeRow, _ newEntry: EntryRow
+        of number: UInt64, _ item: ItemRow, _ entry: EntryRow,
+        with newItem: ItemRow, _ newEntry: EntryRow
     ) throws(Failure) {
-        guard let parent = try self.node(node.parent),
-            try self.entry(of: node.parent, parent).folder?.isOrdered == true
+        guard let parent = try self.item(item.parent),
+            try self.entry(of: item.parent, parent).folder?.isOrdered == true
         else { return }
-        try removeOrderRows(in: node.parent, nameKey(of: number, node), entry)
-        try putOrderRows(in: node.parent, nameKey(of: number, newNode), newEntry)
+        try removeOrderRows(in: item.parent, nameKey(of: number, item), entry)
+        try putOrderRows(in: item.parent, nameKey(of: number, newItem), newEntry)
     }
 
     /// Changes a folder's shape. `height` is that of a child that is being added (invariant 3).
@@ -192,37 +192,37 @@ extension Transaction {
         _ number: UInt64, height: UInt32? = nil,
         _ change: (inout FolderShape) throws(Failure) -> Void
     ) throws(Failure) {
-        guard let node = try self.node(number) else {
-            throw refusal(.noNode, node: number)
+        guard let item = try self.item(number) else {
+            throw refusal(.noItem, item: number)
         }
-        var entry = try entry(of: number, node)
+        var entry = try entry(of: number, item)
         var shape = try folderShape(number, entry)
         try change(&shape)
         let needed = height.map { $0 + 1 } ?? 0
         let isRaised =
-            shape.height < needed && number != WellKnown.trash
-            && number != WellKnown.doomed
+            shape.height < needed && number != WellKnownItem.trash
+            && number != WellKnownItem.doomed
         if isRaised { shape.height = needed }
         entry.folder = shape
-        try putEntry(entry, node)
-        guard isRaised, node.parent != 0 else { return }
-        try raise(node.parent, to: needed + 1)
+        try putEntry(entry, item)
+        guard isRaised, item.parent != 0 else { return }
+        try raise(item.parent, to: needed + 1)
     }
 
     /// Restores invariant 3 by raising heights, up to the first folder that is already high enough.
     private func raise(_ folder: UInt64, to height: UInt32) throws(Failure) {
         var (next, needed) = (folder, height)
-        while next != 0, next != WellKnown.trash, next != WellKnown.doomed {
-            guard let node = try self.node(next) else {
-                throw damaged("a parent", keys.node(next))
+        while next != 0, next != WellKnownItem.trash, next != WellKnownItem.doomed {
+            guard let item = try self.item(next) else {
+                throw damaged("a parent", keys.item(next))
             }
-            var entry = try entry(of: next, node)
+            var entry = try entry(of: next, item)
             var shape = try folderShape(next, entry)
             guard shape.height < needed else { return }
             shape.height = needed
             entry.folder = shape
-            try putEntry(entry, node)
-            (next, needed) = (node.parent, needed + 1)
+            try putEntry(entry, item)
+            (next, needed) = (item.parent, needed + 1)
         }
     }
 

@@ -3,78 +3,78 @@ internal import Schema
 
 // Creating, moving and copying files and folders.
 extension Transaction {
-    func create(_ create: CreateNode) throws(Failure) -> DriveResult {
+    func create(_ create: CreateItem) throws(Failure) -> DriveResult {
         let isDropped = create.kind == .file ? try hasUploadLink(to: create.parent) : false
         let parent =
             try isDropped ? walk(from: resolved(create.parent)) : editableFolder(create.parent)
         let name = try freeName(Names.checked(create.name), in: parent.number, create.onClash)
         try checkDepth(below: parent, height: 0)
         var entry = EntryRow(
-            node: takeNumber(), kind: create.kind, created: time,
+            item: takeNumber(), kind: create.kind, created: time,
             modified: create.modified ?? time, user: actor.user, revision: 0,
             type: create.kind == .file ? create.type : nil,
             folder: create.kind == .folder ? .empty : nil)
         entry.setMode(create.mode)
         if let content = create.content {
-            guard create.kind == .file else { throw refusal(.notAFile, node: entry.node) }
+            guard create.kind == .file else { throw refusal(.notAFile, item: entry.item) }
             try setCurrent(version(of: content, modified: entry.modified), in: &entry)
         }
-        return try add(NodeRow(parent: parent.number, name: name), entry)
+        return try add(ItemRow(parent: parent.number, name: name), entry)
     }
 
-    func move(_ move: MoveNode) throws(Failure) -> DriveResult {
-        let walk = try visible(move.node)
+    func move(_ move: MoveItem) throws(Failure) -> DriveResult {
+        let walk = try visible(move.item)
         try requireInTree(walk)
         try require(.editor, on: walk)
         let number = walk.number
         let parent =
             try move.parent.map { (place) throws(Failure) in try editableFolder(place) }
         let entry = try entry(of: walk)
-        var moved = walk.node
-        moved.parent = parent?.number ?? walk.node.parent
+        var moved = walk.item
+        moved.parent = parent?.number ?? walk.item.parent
         if let name = move.name { moved.name = try Names.checked(name) }
-        if let parent, moved.parent != walk.node.parent {
-            guard !parent.contains(number) else { throw refusal(.cycle, node: number) }
+        if let parent, moved.parent != walk.item.parent {
+            guard !parent.contains(number) else { throw refusal(.cycle, item: number) }
             try checkDepth(below: parent, height: entry.folder?.height ?? 0)
             try requireMayMove(walk, to: parent)
         }
         moved.name = try freeName(moved.name, in: moved.parent, move.onClash, for: number)
-        guard moved != walk.node else { return result(number, moved.name, entry) }
+        guard moved != walk.item else { return result(number, moved.name, entry) }
 
         var movedEntry = entry
         movedEntry.user = actor.user
         movedEntry.revision = try record(
-            .moved, number, moved, parentBefore: walk.node.parent, version: entry.version)
-        try relink(number, walk.node, entry, as: moved, movedEntry)
+            .moved, number, moved, parentBefore: walk.item.parent, version: entry.version)
+        try relink(number, walk.item, entry, as: moved, movedEntry)
         return result(number, moved.name, movedEntry)
     }
 
-    func copy(_ copy: CopyNode) throws(Failure) -> DriveResult {
-        let walk = try visible(copy.node)
+    func copy(_ copy: CopyItem) throws(Failure) -> DriveResult {
+        let walk = try visible(copy.item)
         try requireInTree(walk)
         let parent = try editableFolder(copy.parent)
-        guard !parent.contains(walk.number) else { throw refusal(.cycle, node: walk.number) }
+        guard !parent.contains(walk.number) else { throw refusal(.cycle, item: walk.number) }
         let entry = try entry(of: walk)
         let name = try freeName(
-            Names.checked(copy.name ?? walk.node.name), in: parent.number, copy.onClash)
+            Names.checked(copy.name ?? walk.item.name), in: parent.number, copy.onClash)
         try checkDepth(below: parent, height: entry.folder?.height ?? 0)
 
         let first = try addCopy(of: entry, in: parent.number, name)
         var copied = 1
         // Folders whose children still have to be copied, with the numbers of their copies.
-        var waiting = entry.folder.map { [(from: walk.number, $0, to: first.node ?? 0)] } ?? []
+        var waiting = entry.folder.map { [(from: walk.number, $0, to: first.item ?? 0)] } ?? []
         while let (from, shape, to) = waiting.popLast() {
             // Check the limit before reading the children: there may be millions.
             copied += Int(shape.childCount)
             guard copied <= limits.copiedCountMax else {
                 throw refusal(.copyTooLarge, limit: UInt64(limits.copiedCountMax))
             }
-            for (nameKey, child) in try children(of: from) where try isVisible(child.node) {
+            for (nameKey, child) in try children(of: from) where try isVisible(child.item) {
                 guard let name = nameKey.name else {
                     throw damaged("a name", keys.entry(from, nameKey))
                 }
                 let made = try addCopy(of: child, in: to, name)
-                if let shape = child.folder { waiting.append((child.node, shape, made.node ?? 0)) }
+                if let shape = child.folder { waiting.append((child.item, shape, made.item ?? 0)) }
             }
         }
         return first
@@ -84,26 +84,26 @@ extension Transaction {
         of original: EntryRow, in parent: UInt64, _ name: String
     ) throws(Failure) -> DriveResult {
         var entry = EntryRow(
-            node: takeNumber(), kind: original.kind, created: time, modified: original.modified,
+            item: takeNumber(), kind: original.kind, created: time, modified: original.modified,
             user: actor.user, revision: 0, type: original.type,
             folder: original.folder == nil ? nil : .empty, mode: original.mode)
         if let version = original.version {
-            let content = try shared(storedVersion(version, of: original.node))
+            let content = try shared(storedVersion(version, of: original.item))
             try charge(content.byteCount)
             try setCurrent(content, in: &entry)
             entry.modified = original.modified
             entry.blurHash = original.blurHash
         }
         return try add(
-            NodeRow(parent: parent, name: name), entry, grants: closingGrants(on: original.node))
+            ItemRow(parent: parent, name: name), entry, grants: inheritedDenials(on: original.item))
     }
 
     /// The grants that a copy takes over. Principals that are denied the original are denied the
     /// copy too, but the actor keeps their own grant.
-    private func closingGrants(on number: UInt64) throws(Failure) -> [GrantRow] {
-        guard let node = try node(number) else { return [] }
-        var grants = try liveGrants(on: number, node)
-        if let original = node.accessOf {
+    private func inheritedDenials(on number: UInt64) throws(Failure) -> [GrantRow] {
+        guard let item = try item(number) else { return [] }
+        var grants = try liveGrants(on: number, item)
+        if let original = item.accessOf {
             let own = Set(grants.map(\.principal.keyBytes))
             grants += try liveGrants(on: original).filter { !own.contains($0.principal.keyBytes) }
         }
@@ -111,39 +111,39 @@ extension Transaction {
         return grants.filter { $0.role == .denied || $0.principal == .user(actor.user) }
     }
 
-    func add(_ node: NodeRow, _ entry: EntryRow) throws(Failure) -> DriveResult {
-        guard drive.nodeCount < limits.nodeCountMax else {
-            throw refusal(.driveFull, limit: limits.nodeCountMax)
+    func add(_ item: ItemRow, _ entry: EntryRow) throws(Failure) -> DriveResult {
+        guard drive.itemCount < limits.itemCountMax else {
+            throw refusal(.driveFull, limit: limits.itemCountMax)
         }
-        drive.nodeCount += 1
+        drive.itemCount += 1
         var entry = entry
-        entry.revision = try record(.created, entry.node, node, version: entry.version)
-        try link(entry.node, node, entry)
-        return result(entry.node, node.name, entry)
+        entry.revision = try record(.created, entry.item, item, version: entry.version)
+        try link(entry.item, item, entry)
+        return result(entry.item, item.name, entry)
     }
 
     func result(_ number: UInt64, _ name: String, _ entry: EntryRow) -> DriveResult {
-        DriveResult(node: number, name: name, revision: entry.revision, version: entry.version)
+        DriveResult(item: number, name: name, revision: entry.revision, version: entry.version)
     }
 
     // MARK: Invariants
 
     /// Resolves a folder that the actor may add to, and that is not in the trash.
-    func editableFolder(_ place: NodeReference) throws(Failure) -> Walk {
+    func editableFolder(_ place: ItemReference) throws(Failure) -> AncestorWalk {
         let walk = try visible(place)
-        guard walk.isInTree else { throw refusal(.noNode, node: walk.number) }
+        guard walk.isInTree else { throw refusal(.noItem, item: walk.number) }
         _ = try folderShape(walk.number, entry(of: walk))
         try require(.editor, on: walk)
         return walk
     }
 
     /// Refuses well-known items, such as the root, and items in the trash.
-    func requireInTree(_ walk: Walk) throws(Failure) {
-        guard !walk.isWellKnown else { throw refusal(.root, node: walk.number) }
-        guard walk.isInTree else { throw refusal(.noNode, node: walk.number) }
+    func requireInTree(_ walk: AncestorWalk) throws(Failure) {
+        guard !walk.isWellKnown else { throw refusal(.root, item: walk.number) }
+        guard walk.isInTree else { throw refusal(.noItem, item: walk.number) }
     }
 
-    func checkDepth(below parent: Walk, height: UInt32) throws(Failure) {
+    func checkDepth(below parent: AncestorWalk, height: UInt32) throws(Failure) {
         let deepest = parent.depth + 1 + height
         guard deepest <= limits.depthMax else {
             throw refusal(.tooDeep, value: UInt64(deepest), limit: UInt64(limits.depthMax))
@@ -157,7 +157,7 @@ extension Transaction {
         func isFree(_ name: String) throws(Failure) -> Bool {
             if try self.isFree(NameKey(name), in: parent) { return true }
             guard let number else { return false }
-            return try child(of: parent, named: name)?.node == number
+            return try child(of: parent, named: name)?.item == number
         }
         guard try !isFree(name) else { return name }
         guard onClash == .rename else { throw refusal(.nameTaken, name: name) }

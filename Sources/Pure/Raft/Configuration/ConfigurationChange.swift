@@ -33,7 +33,7 @@ extension Configuration {
         _ changes: [MemberChange]
     ) throws(ConfigurationChangeError) -> ConfigurationChange {
         guard !isJoint else { throw .joint(self) }
-        var draft = Draft(of: self)
+        var draft = ConfigurationDraft(of: self)
         for change in changes { draft.apply(change) }
         guard !draft.incoming.isEmpty else { throw .noVoterLeft }
         let changed = incoming.voters.subtracting(draft.incoming)
@@ -49,7 +49,7 @@ extension Configuration {
     ) throws(ConfigurationChangeError) -> ConfigurationChange {
         guard !isJoint else { throw .joint(self) }
         guard !incoming.voters.isEmpty else { throw .noVoterYet }
-        var draft = Draft(of: self)
+        var draft = ConfigurationDraft(of: self)
         draft.outgoing = draft.incoming
         for change in changes { draft.apply(change) }
         guard !draft.incoming.isEmpty else { throw .noVoterLeft }
@@ -59,7 +59,7 @@ extension Configuration {
     /// Goes from `(4 5)&&(1 2 3)` to `(4 5)`. The members in `learnersNext` become learners.
     package func leavingJoint() throws(ConfigurationChangeError) -> ConfigurationChange {
         guard isJoint else { throw .notJoint(self) }
-        var draft = Draft(of: self)
+        var draft = ConfigurationDraft(of: self)
         draft.outgoing = []
         draft.learners = learners.union(learnersNext)
         draft.learnersNext = []
@@ -76,7 +76,7 @@ extension Configuration {
 }
 
 /// A configuration while it is being changed.
-private struct Draft {
+private struct ConfigurationDraft {
     let original: Configuration
     var incoming: NodeSet
     var outgoing: NodeSet

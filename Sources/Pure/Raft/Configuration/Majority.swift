@@ -25,12 +25,12 @@ package struct Majority: Hashable, Sendable {
         var descending: [7 of LogIndex] = .init(repeating: .zero)
         for (count, voter) in voters.enumerated() {
             let index = acknowledged(voter)
-            var place = count
-            while place > 0, descending[place - 1] < index {
-                descending[place] = descending[place - 1]
-                place -= 1
+            var position = count
+            while position > 0, descending[position - 1] < index {
+                descending[position] = descending[position - 1]
+                position -= 1
             }
-            descending[place] = index
+            descending[position] = index
         }
         return descending[quorumCount - 1]
     }

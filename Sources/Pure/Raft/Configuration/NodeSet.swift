@@ -11,12 +11,12 @@ package struct NodeSet: Hashable, Sendable {
 
     package mutating func insert(_ id: NodeID) {
         // Search from the end, because sets are mostly built in ascending order.
-        let place = (ids.lastIndex { $0 <= id }.map { $0 + 1 }) ?? 0
-        if place == 0 || ids[place - 1] != id { ids.insert(id, at: place) }
+        let position = (ids.lastIndex { $0 <= id }.map { $0 + 1 }) ?? 0
+        if position == 0 || ids[position - 1] != id { ids.insert(id, at: position) }
     }
 
     package mutating func remove(_ id: NodeID) {
-        if let place = ids.firstIndex(of: id) { ids.remove(at: place) }
+        if let position = ids.firstIndex(of: id) { ids.remove(at: position) }
     }
 
     package func union(_ other: NodeSet) -> NodeSet {

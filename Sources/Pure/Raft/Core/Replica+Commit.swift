@@ -77,7 +77,7 @@ extension Replica {
     ) {
         guard let last = entries.last?.index else { return }
         handedOut = last
-        applying.append(Applying(last: last, byteCount: byteCount))
+        applying.append(ApplyingBatch(last: last, byteCount: byteCount))
         applyingByteCount += byteCount
         effects.applies.append(entries)
     }

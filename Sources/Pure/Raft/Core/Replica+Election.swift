@@ -34,7 +34,7 @@ extension Replica {
         guard searchCount.nonzeroBitCount == 1 || searchCount % 64 == 0 else { return }
         let voters = Array(configuration.voters)
         requestVotes(
-            of: voters.isEmpty ? acquaintances : voters, isPreVote: true, isTransfer: false,
+            of: voters.isEmpty ? knownPeers : voters, isPreVote: true, isTransfer: false,
             &effects)
     }
 
@@ -72,15 +72,15 @@ extension Replica {
     mutating func drawElectionTimeout() {
         let highest = membership.members.map(\.priority).max() ?? 0
         let steps = Int(highest) - Int(membership[id]?.priority ?? highest)
-        let (least, spread) = hurriedTicks ?? (settings.electionTicks, settings.electionTicks)
+        let (least, spread) = fastElectionTicks ?? (settings.electionTicks, settings.electionTicks)
         electionTimeoutTicks =
             least + draws.next(below: spread) + steps * settings.priorityDelayTicks
     }
 
     /// The shortened timeout after the connection to the leader closed. It doubles with each failed
     /// round: the votes may have split, or writing a vote may take longer than a round.
-    private var hurriedTicks: (least: Int, spread: Int)? {
-        guard let rounds = hurriedRounds else { return nil }
+    private var fastElectionTicks: (least: Int, spread: Int)? {
+        guard let rounds = fastElectionRounds else { return nil }
         let least = settings.lostLeaderTicks << min(rounds, 8)
         return least < settings.electionTicks ? (least, 2 * least) : nil
     }
@@ -93,18 +93,18 @@ extension Replica {
     ///
     /// Leases forbid this, because they rely on votes being refused for as long as a lease may
     /// last.
-    mutating func missLeader() {
-        guard !settings.usesLeases, hurriedRounds == nil else { return }
-        hurriedRounds = 0
+    mutating func handleLeaderDisconnect() {
+        guard !settings.usesLeases, fastElectionRounds == nil else { return }
+        fastElectionRounds = 0
         leaderSilentTicks = max(leaderSilentTicks, settings.electionTicks)
         electionElapsedTicks = 0
         drawElectionTimeout()
     }
 
     /// Restores the normal election timeout, because a leader was heard.
-    mutating func endHurry() {
-        guard hurriedRounds != nil else { return }
-        hurriedRounds = nil
+    mutating func restoreElectionTimeout() {
+        guard fastElectionRounds != nil else { return }
+        fastElectionRounds = nil
         drawElectionTimeout()
     }
 
@@ -112,7 +112,7 @@ extension Replica {
         becomeFollower(term, leader: nil, &effects)
         role = .preCandidate
         noteRole(&effects)
-        hurriedRounds? += 1
+        fastElectionRounds? += 1
         startRound()
         ballots.append(Ballot(voter: id, isGranted: true))
         if configuration.outcome(ballot) == .won {
@@ -243,7 +243,7 @@ extension Replica {
 
     mutating func lead(with first: Payload, _ effects: inout Effects) {
         role = .leader
-        hurriedRounds = nil
+        fastElectionRounds = nil
         leaderMoved(&effects)
         leader = id
         termLeader = id
@@ -278,7 +278,7 @@ extension Replica {
     }
 
     /// Steps down voluntarily, which leaves the term without a leader.
-    mutating func giveUp(_ reason: Notice.GiveUp, _ effects: inout Effects) {
+    mutating func stepDown(_ reason: Notice.StepDownReason, _ effects: inout Effects) {
         effects.notices.append(.leadershipGivenUp(reason))
         becomeFollower(term, leader: nil, &effects)
         drawElectionTimeout()
@@ -297,13 +297,13 @@ extension Replica {
     }
 
     mutating func tickLeader(_ effects: inout Effects) {
-        for place in peers.indices {
-            peers[place].silentTicks += 1
-            peers[place].diskProbeAgeTicks += 1
+        for position in peers.indices {
+            peers[position].silentTicks += 1
+            peers[position].diskProbeAgeTicks += 1
         }
         // Check-quorum: a leader that can't hear a quorum can't commit either, and others may have
         // long elected a successor.
-        guard hearsQuorum(of: configuration) else { return giveUp(.quorumLost, &effects) }
+        guard hearsQuorum(of: configuration) else { return stepDown(.quorumLost, &effects) }
         leadership.ticks += 1
         tickTransfer(&effects)
         guard role == .leader else { return }

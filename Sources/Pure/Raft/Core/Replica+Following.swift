@@ -2,7 +2,7 @@
 /// acknowledgements of what is durable.
 extension Replica {
     /// Handles a message from this term's leader. Returns false if the message must be ignored.
-    mutating func hear(_ message: Message, _ effects: inout Effects) -> Bool {
+    mutating func acceptLeader(_ message: Message, _ effects: inout Effects) -> Bool {
         guard termLeader == nil || termLeader == message.from else {
             fail("members \(termLeader ?? id) and \(message.from) both lead term \(term)")
             return false
@@ -13,7 +13,7 @@ extension Replica {
         }
         electionElapsedTicks = 0
         leaderSilentTicks = 0
-        endHurry()
+        restoreElectionTimeout()
         searchCount = 0
         if isQuiescent {
             isQuiescent = false
@@ -26,7 +26,7 @@ extension Replica {
 
     mutating func follow(_ append: Append, of message: Message, _ effects: inout Effects) {
         guard isWellFormed(append, term: message.term) else { return }
-        guard hear(message, &effects) else { return }
+        guard acceptLeader(message, &effects) else { return }
         // Nothing can be appended while the log is about to be replaced.
         guard incoming?.isInstalling != true, !isRebuildNeeded else { return }
         leaderRound = max(leaderRound, append.round)
@@ -50,7 +50,7 @@ extension Replica {
                 // The append is stale. The leader has every entry committed here, so continue from
                 // there.
                 verified = max(verified, isFenced ? overlap : commit)
-                return owe(for: append)
+                return scheduleAcknowledgement(for: append)
             }
         } else if !log.contains(append.previousIndex, append.previousTerm) {
             return reject(append)
@@ -58,7 +58,7 @@ extension Replica {
         store(append, from: max(append.previousIndex, commit), &effects)
         verified = max(verified, end)
         commitFollowing(min(append.commit, verified))
-        owe(for: append)
+        scheduleAcknowledgement(for: append)
     }
 
     private func isWellFormed(_ append: Append, term: Term) -> Bool {
@@ -121,7 +121,7 @@ extension Replica {
     // MARK: Heartbeats
 
     mutating func follow(_ heartbeat: Heartbeat, of message: Message, _ effects: inout Effects) {
-        guard hear(message, &effects) else { return }
+        guard acceptLeader(message, &effects) else { return }
         guard heartbeat.round >= leaderRound else { return }  // a later heartbeat came first
         leaderRound = heartbeat.round
         commitFollowing(min(heartbeat.commit, verified))
@@ -133,9 +133,9 @@ extension Replica {
 
     /// Schedules an acknowledgement. An append that brings nothing new isn't acknowledged again;
     /// the next heartbeat is.
-    private mutating func owe(for append: Append) {
+    private mutating func scheduleAcknowledgement(for append: Append) {
         let match = min(verified, log.durable)
-        let told = Acknowledged(match: match, round: leaderRound)
+        let told = LastAcknowledgement(match: match, round: leaderRound)
         if append.entries.isEmpty && acknowledged == told { return }
         // Entries that are being written are acknowledged once they are durable.
         if verified <= log.durable || match > acknowledged.match || append.entries.isEmpty {
@@ -164,7 +164,7 @@ extension Replica {
         guard owesAcknowledgement, let leader, leader != id, isHardStateDurable else { return }
         let answer = acknowledgement(rejection: rejectionOwed)
         send(.acknowledge(answer), to: leader, &effects)
-        acknowledged = Acknowledged(match: answer.match, round: answer.round)
+        acknowledged = LastAcknowledgement(match: answer.match, round: answer.round)
         owesAcknowledgement = false
         rejectionOwed = nil
     }

@@ -12,28 +12,28 @@
 /// up.
 extension Replica {
     /// Checks the incarnation in an answer. If the peer has a new store, its progress is reset.
-    mutating func meetStore(
-        of place: Int, _ incarnation: Incarnation, _ effects: inout Effects
+    mutating func checkIncarnation(
+        of position: Int, _ incarnation: Incarnation, _ effects: inout Effects
     ) {
-        guard peers[place].incarnation != incarnation else { return }
-        let isReplaced = peers[place].incarnation != nil
-        peers[place].incarnation = incarnation
+        guard peers[position].incarnation != incarnation else { return }
+        let isReplaced = peers[position].incarnation != nil
+        peers[position].incarnation = incarnation
         guard isReplaced else { return }
-        peers[place].restart(from: log.last + 1)
-        distrusts(place, &effects)
+        peers[position].restart(from: log.last + 1)
+        distrusts(position, &effects)
     }
 
     mutating func noteRollback(
-        _ place: Int, durable: LogIndex, _ effects: inout Effects
+        _ position: Int, durable: LogIndex, _ effects: inout Effects
     ) {
-        peers[place].isRolledBack = configuration.isVoter(peers[place].id)
-        peers[place].restart(from: min(durable, log.last) + 1)
-        distrusts(place, &effects)
+        peers[position].isRolledBack = configuration.isVoter(peers[position].id)
+        peers[position].restart(from: min(durable, log.last) + 1)
+        distrusts(position, &effects)
     }
 
-    private mutating func distrusts(_ place: Int, _ effects: inout Effects) {
-        guard peers[place].isDistrusted(in: membership) else { return }
-        effects.notices.append(.memberDistrusted(peers[place].id))
+    private mutating func distrusts(_ position: Int, _ effects: inout Effects) {
+        guard peers[position].isDistrusted(in: membership) else { return }
+        effects.notices.append(.memberDistrusted(peers[position].id))
         leadership.checksMembership = true
     }
 }

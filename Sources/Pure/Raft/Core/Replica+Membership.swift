@@ -117,9 +117,9 @@ extension Replica {
     }
 
     private func hasProvenItself(_ member: NodeID) -> Bool {
-        if member == id { return leadership.ticks >= settings.putBackTicks }
-        guard let place = place(of: member) else { return false }
-        return peers[place].keptUpTicks >= settings.putBackTicks
+        if member == id { return leadership.ticks >= settings.probationTicks }
+        guard let position = position(of: member) else { return false }
+        return peers[position].keptUpTicks >= settings.probationTicks
     }
 
     /// Enters the joint configuration that leads to the target. If no voter changes, enters the
@@ -133,14 +133,14 @@ extension Replica {
             if target.voters.contains(member.id) && !voters.contains(member.id) {
                 // The member's votes count from here on, if they come from the store that caught
                 // up.
-                member.incarnation = place(of: member.id).flatMap { peers[$0].incarnation }
+                member.incarnation = position(of: member.id).flatMap { peers[$0].incarnation }
                 member.isNewcomer = true
             }
             return member
         }
         for newcomer in target.voters.subtracting(voters) {
             // The newcomer's probation begins.
-            if let place = place(of: newcomer) { peers[place].keptUpTicks = 0 }
+            if let position = position(of: newcomer) { peers[position].keptUpTicks = 0 }
         }
         let changes = configuration.changes(toVoters: target.voters, learners: target.learners)
         if target.voters == voters {
@@ -168,7 +168,7 @@ extension Replica {
             var member = member
             if member.incarnation == .void {
                 member.incarnation = nil
-                if let place = place(of: member.id) { peers[place].isRolledBack = false }
+                if let position = position(of: member.id) { peers[position].isRolledBack = false }
             }
             return member
         }
@@ -219,7 +219,7 @@ extension Replica {
         if let successor = bestSuccessor {
             send(.campaignNow, to: successor, &effects)
         }
-        giveUp(.removed, &effects)
+        stepDown(.removed, &effects)
     }
 
     /// Stops a removed follower once its leader reports that the removal is committed. Its callers
@@ -255,8 +255,8 @@ extension Replica {
     }
 
     mutating func appendMembership(_ next: Membership, _ effects: inout Effects) {
-        for place in peers.indices where next[peers[place].id] == nil {
-            sendLast(to: place, &effects)
+        for position in peers.indices where next[peers[position].id] == nil {
+            sendLast(to: position, &effects)
         }
         appendOwn(.membership(next), &effects)
         trackMembers()
@@ -271,31 +271,31 @@ extension Replica {
     /// A member keeps up if it has all entries that the leader had one election timeout ago. So
     /// bursts and slow moments don't count against it, and a member that never quite reaches the
     /// end doesn't count as caught up.
-    mutating func judgeNewcomers() {
+    mutating func updateCatchUpStatus() {
         if leadership.ticks % settings.electionTicks == 0 {
             leadership.lastBefore = leadership.lastNow
             leadership.lastNow = log.last
         }
-        for place in peers.indices {
+        for position in peers.indices {
             let isKeepingUp =
-                peers[place].silentTicks < settings.electionTicks
-                && peers[place].mode == .replicate
-                && peers[place].match >= leadership.lastBefore
-            peers[place].keptUpTicks = isKeepingUp ? peers[place].keptUpTicks + 1 : 0
-            peers[place].behindTicks = isKeepingUp ? 0 : peers[place].behindTicks + 1
+                peers[position].silentTicks < settings.electionTicks
+                && peers[position].mode == .replicate
+                && peers[position].match >= leadership.lastBefore
+            peers[position].keptUpTicks = isKeepingUp ? peers[position].keptUpTicks + 1 : 0
+            peers[position].behindTicks = isKeepingUp ? 0 : peers[position].behindTicks + 1
         }
         leadership.checksMembership = true
     }
 
     private func hasCaughtUp(_ target: Membership.Target) -> Bool {
         target.voters.subtracting(configuration.incoming.voters).allSatisfy { newcomer in
-            guard let place = place(of: newcomer) else { return false }
-            return peers[place].keptUpTicks >= settings.promotionTicks
-                && peers[place].incarnation != nil
+            guard let position = position(of: newcomer) else { return false }
+            return peers[position].keptUpTicks >= settings.promotionTicks
+                && peers[position].incarnation != nil
         }
     }
 
     private func hasFallenBehind(_ peer: Progress) -> Bool {
-        (membership[peer.id]?.isNewcomer ?? false) && peer.behindTicks >= settings.putBackTicks
+        (membership[peer.id]?.isNewcomer ?? false) && peer.behindTicks >= settings.probationTicks
     }
 }

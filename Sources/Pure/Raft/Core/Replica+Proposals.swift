@@ -1,15 +1,15 @@
 /// Proposals that are not yet committed, and the answers to their proposers.
-struct Proposals: Hashable, Sendable {
+struct PendingProposals: Hashable, Sendable {
     /// Proposals that were appended here or at the leader, and are not yet committed.
-    fileprivate var appended: [Appended] = []
-    fileprivate struct Appended: Hashable, Sendable {
+    fileprivate var appended: [AppendedProposal] = []
+    fileprivate struct AppendedProposal: Hashable, Sendable {
         let id: ProposalID
         let last: LogIndex
     }
 
     /// Proposals that were forwarded to the leader and are not yet answered.
-    fileprivate var forwarded: [Forwarded] = []
-    fileprivate struct Forwarded: Hashable, Sendable {
+    fileprivate var forwarded: [ForwardedProposal] = []
+    fileprivate struct ForwardedProposal: Hashable, Sendable {
         let id: ProposalID
         let count: Int
         var ticks = 0
@@ -34,7 +34,7 @@ extension Replica {
         if role != .leader { return forward(id, commands, &effects) }
         let outcome = admit(commands, &effects)
         if case .appended = outcome {
-            proposals.appended.append(Proposals.Appended(id: id, last: log.last))
+            proposals.appended.append(PendingProposals.AppendedProposal(id: id, last: log.last))
         }
         effects.answers.append(ProposalAnswer(id: id, outcome: outcome))
     }
@@ -93,7 +93,7 @@ extension Replica {
     }
 
     mutating func noteAppended(_ id: ProposalID) {
-        proposals.appended.append(Proposals.Appended(id: id, last: log.last))
+        proposals.appended.append(PendingProposals.AppendedProposal(id: id, last: log.last))
     }
 
     mutating func proposeForwarded(
@@ -123,15 +123,15 @@ extension Replica {
                 .tooLarge(byteCount: byteCount, byteCountMax: settings.messageByteCountMax))
         }
         if isQuiescent { wake(&effects) }
-        proposals.forwarded.append(Proposals.Forwarded(id: id, count: commands.count))
+        proposals.forwarded.append(PendingProposals.ForwardedProposal(id: id, count: commands.count))
         send(.propose(id, commands), to: leader, &effects)
     }
 
     mutating func proposalAnswered(
         _ id: ProposalID, _ outcome: ProposalOutcome, _ effects: inout Effects
     ) {
-        guard let place = proposals.forwarded.firstIndex(where: { $0.id == id }) else { return }
-        let forwarded = proposals.forwarded.remove(at: place)
+        guard let position = proposals.forwarded.firstIndex(where: { $0.id == id }) else { return }
+        let forwarded = proposals.forwarded.remove(at: position)
         if case .appended(let first, _) = outcome {
             let last = first + forwarded.count - 1
             guard last > commit else {
@@ -141,14 +141,14 @@ extension Replica {
             }
             let later = proposals.appended.firstIndex { $0.last > last }
             proposals.appended.insert(
-                Proposals.Appended(id: id, last: last), at: later ?? proposals.appended.endIndex)
+                PendingProposals.AppendedProposal(id: id, last: last), at: later ?? proposals.appended.endIndex)
         }
         effects.answers.append(ProposalAnswer(id: id, outcome: outcome))
     }
 
     mutating func tickProposals(_ effects: inout Effects) {
         guard !proposals.forwarded.isEmpty else { return }
-        for place in proposals.forwarded.indices { proposals.forwarded[place].ticks += 1 }
+        for position in proposals.forwarded.indices { proposals.forwarded[position].ticks += 1 }
         let limit = settings.electionTicks
         while let first = proposals.forwarded.first, first.ticks >= limit {
             effects.answers.append(ProposalAnswer(id: first.id, outcome: .unknown))

@@ -57,7 +57,7 @@ extension Replica {
         effects.notices.append(.woke)
         electionElapsedTicks = 0
         guard role == .leader else { return }
-        for place in peers.indices { peers[place].silentTicks = 0 }
+        for position in peers.indices { peers[position].silentTicks = 0 }
         startHeartbeatRound(&effects)
     }
 }

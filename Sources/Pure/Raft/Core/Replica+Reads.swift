@@ -9,7 +9,7 @@
 /// until `Settings.leaseTicks` after the round was **sent**: all members that answered refuse votes
 /// for longer than that. This trusts clocks to differ by at most `clockDriftPercent`, and the
 /// caller to report missed ticks (`Input.late`).
-struct Readers: Hashable, Sendable {
+struct PendingReads: Hashable, Sendable {
     enum Reader: Hashable, Sendable {
         case local(ReadID)
         case remote(NodeID, attempt: UInt64)
@@ -32,8 +32,8 @@ struct Readers: Hashable, Sendable {
     fileprivate var attemptTicks = 0
     /// Confirmed reads whose index is not applied yet. Indexes ascend at a leader. At a follower
     /// they may not, because the answers can come from two leaders.
-    fileprivate var unapplied: [Unapplied] = []
-    fileprivate struct Unapplied: Hashable, Sendable {
+    fileprivate var unapplied: [ConfirmedRead] = []
+    fileprivate struct ConfirmedRead: Hashable, Sendable {
         let id: ReadID
         let index: LogIndex
     }
@@ -77,7 +77,7 @@ extension Replica {
         // This member may have become a witness since the reads arrived.
         if isWitness && !readers.isEmpty { refuseReads(&effects) }
         guard !readers.waiting.isEmpty || !readers.confirming.isEmpty else { return }
-        guard role == .leader else { return askLeader(&effects) }
+        guard role == .leader else { return forwardReads(&effects) }
         confirmRound(&effects)
         guard !readers.waiting.isEmpty, readers.confirming.isEmpty,
             commit >= leadership.termStart
@@ -99,7 +99,7 @@ extension Replica {
         for reader in readers.confirming {
             switch reader {
             case .local(let id):
-                readers.unapplied.append(Readers.Unapplied(id: id, index: readers.index))
+                readers.unapplied.append(PendingReads.ConfirmedRead(id: id, index: readers.index))
             case .remote(let member, let attempt):
                 send(.readAnswer(attempt: attempt, index: readers.index), to: member, &effects)
             }
@@ -150,14 +150,14 @@ extension Replica {
 
     // MARK: At a follower
 
-    private mutating func askLeader(_ effects: inout Effects) {
+    private mutating func forwardReads(_ effects: inout Effects) {
         guard readers.asked.isEmpty, let leader, leader != id else { return }
         swap(&readers.asked, &readers.waiting)
         readers.attemptFirst = readers.attempt &+ 1
-        ask(leader, &effects)
+        requestReadIndex(leader, &effects)
     }
 
-    private mutating func ask(_ leader: NodeID, _ effects: inout Effects) {
+    private mutating func requestReadIndex(_ leader: NodeID, _ effects: inout Effects) {
         readers.attempt &+= 1
         readers.attemptTicks = 0
         send(.readRequest(attempt: readers.attempt), to: leader, &effects)
@@ -172,7 +172,7 @@ extension Replica {
         }
         for case .local(let id) in readers.asked {
             if let index {
-                readers.unapplied.append(Readers.Unapplied(id: id, index: index))
+                readers.unapplied.append(PendingReads.ConfirmedRead(id: id, index: index))
             } else {
                 effects.reads.append(ReadAnswer(id: id, outcome: .refused(leader: leader)))
             }
@@ -184,7 +184,7 @@ extension Replica {
         guard !readers.asked.isEmpty, let leader, leader != id else { return }
         readers.attemptTicks += 1
         // The request or its answer was lost, so retry as a new attempt.
-        if readers.attemptTicks >= max(2, settings.electionTicks / 2) { ask(leader, &effects) }
+        if readers.attemptTicks >= max(2, settings.electionTicks / 2) { requestReadIndex(leader, &effects) }
     }
 
     /// Refuses pending reads after the leader has changed or is lost, so that their callers retry.

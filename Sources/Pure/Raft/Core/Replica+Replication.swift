@@ -6,13 +6,13 @@
 /// round began. Entries that are no longer in memory are read from disk one message at a time, so a
 /// slow member costs the leader one message of memory, never a growing queue.
 extension Replica {
-    func place(of member: NodeID) -> Int? { peers.firstIndex { $0.id == member } }
+    func position(of member: NodeID) -> Int? { peers.firstIndex { $0.id == member } }
 
     /// Updates `peers` to match the membership. Members that stay keep their progress.
     mutating func trackMembers() {
         let membership = membership
         peers.removeAll { membership[$0.id] == nil }
-        for member in membership.members where member.id != id && place(of: member.id) == nil {
+        for member in membership.members where member.id != id && position(of: member.id) == nil {
             var peer = Progress(id: member.id, isWitness: member.isWitness, next: log.last + 1)
             // Assume the admitted incarnation until an answer names another one.
             peer.incarnation = member.incarnation
@@ -27,53 +27,53 @@ extension Replica {
     ///
     /// This is a hot path. It reads single fields, because a copy of a peer would share its
     /// window's storage, and the next change would then copy that storage.
-    mutating func send(to place: Int, _ effects: inout Effects) {
-        while peers[place].mayReceive(settings) {
-            let next = peers[place].next
+    mutating func send(to position: Int, _ effects: inout Effects) {
+        while peers[position].mayReceive(settings) {
+            let next = peers[position].next
             let previous = next - 1
             guard let previousTerm = log.term(at: previous) else {
-                return needSnapshot(place, reaching: next, &effects)
+                return needSnapshot(position, reaching: next, &effects)
             }
             guard next <= log.last else {
                 // There are no new entries. Send an empty append to update the commit index, or as
                 // a probe.
-                let sent = peers[place].commitSent
-                if peers[place].mode == .probe || (sent < commit && sent < peers[place].match) {
-                    append([], byteCount: 0, after: previous, previousTerm, to: place, &effects)
+                let sent = peers[position].commitSent
+                if peers[position].mode == .probe || (sent < commit && sent < peers[position].match) {
+                    append([], byteCount: 0, after: previous, previousTerm, to: position, &effects)
                 }
                 return
             }
-            guard next >= log.window.first else { return readLog(for: place, &effects) }
+            guard next >= log.window.first else { return readLog(for: position, &effects) }
             let (entries, byteCount) = log.window.entries(
                 from: next, through: log.last, byteCountMax: settings.messageByteCountMax)
             append(
-                entries, byteCount: byteCount, after: previous, previousTerm, to: place, &effects)
+                entries, byteCount: byteCount, after: previous, previousTerm, to: position, &effects)
         }
     }
 
     /// Sends the commit index to a member that is about to be removed.
-    mutating func sendLast(to place: Int, _ effects: inout Effects) {
-        let previous = peers[place].next - 1
-        guard peers[place].mode == .replicate, let term = log.term(at: previous) else { return }
-        append([], byteCount: 0, after: previous, term, to: place, &effects)
+    mutating func sendLast(to position: Int, _ effects: inout Effects) {
+        let previous = peers[position].next - 1
+        guard peers[position].mode == .replicate, let term = log.term(at: previous) else { return }
+        append([], byteCount: 0, after: previous, term, to: position, &effects)
     }
 
     private mutating func append(
         _ entries: Entries, byteCount: Int, after previous: LogIndex, _ previousTerm: Term,
-        to place: Int, _ effects: inout Effects
+        to position: Int, _ effects: inout Effects
     ) {
         let message = Append(
             previousIndex: previous, previousTerm: previousTerm,
-            entries: peers[place].isWitness ? Self.withheld(entries) : entries, commit: commit,
+            entries: peers[position].isWitness ? Self.withheld(entries) : entries, commit: commit,
             round: leadership.round)
-        send(.append(message), to: peers[place].id, &effects)
-        peers[place].commitSent = commit
+        send(.append(message), to: peers[position].id, &effects)
+        peers[position].commitSent = commit
         idleTicks = 0
-        if peers[place].mode == .probe {
-            peers[place].isPaused = true
+        if peers[position].mode == .probe {
+            peers[position].isPaused = true
         } else if let last = entries.last?.index {
-            peers[place].inflight.add(through: last, byteCount: byteCount)
-            peers[place].next = last + 1
+            peers[position].inflight.add(through: last, byteCount: byteCount)
+            peers[position].next = last + 1
         }
     }
 
@@ -86,11 +86,11 @@ extension Replica {
             })
     }
 
-    private mutating func readLog(for place: Int, _ effects: inout Effects) {
-        peers[place].awaitsLogRead = true
+    private mutating func readLog(for position: Int, _ effects: inout Effects) {
+        peers[position].awaitsLogRead = true
         effects.logReads.append(
             LogRead(
-                purpose: .send(to: peers[place].id), first: peers[place].next,
+                purpose: .send(to: peers[position].id), first: peers[position].next,
                 last: min(log.window.first - 1, log.last),
                 byteCountMax: settings.messageByteCountMax))
     }
@@ -99,25 +99,25 @@ extension Replica {
     mutating func logReadToSend(
         _ read: LogRead, to member: NodeID, _ entries: Entries, _ effects: inout Effects
     ) {
-        guard role == .leader, let place = place(of: member), peers[place].awaitsLogRead else {
+        guard role == .leader, let position = position(of: member), peers[position].awaitsLogRead else {
             return
         }
-        peers[place].awaitsLogRead = false
-        guard peers[place].next == read.first, peers[place].mayReceive(settings) else { return }
+        peers[position].awaitsLogRead = false
+        guard peers[position].next == read.first, peers[position].mayReceive(settings) else { return }
         guard isCurrent(entries, from: read.first) else {
             // The entries were compacted during the read, or are unreadable. A snapshot covers
             // them.
-            return needSnapshot(place, reaching: read.first, &effects)
+            return needSnapshot(position, reaching: read.first, &effects)
         }
         guard let previousTerm = log.term(at: read.first - 1) else {
-            return needSnapshot(place, reaching: read.first, &effects)
+            return needSnapshot(position, reaching: read.first, &effects)
         }
         let byteCount = entries.reduce(0) { $0 + $1.byteCount }
         guard byteCount <= settings.messageByteCountMax else {
             return fail("\(read) returned \(byteCount) bytes")
         }
         append(
-            entries, byteCount: byteCount, after: read.first - 1, previousTerm, to: place, &effects)
+            entries, byteCount: byteCount, after: read.first - 1, previousTerm, to: position, &effects)
     }
 
     /// Whether entries that were read from disk still match this log.
@@ -137,17 +137,17 @@ extension Replica {
     mutating func startHeartbeatRound(_ effects: inout Effects, asksQuiescence: Bool = false) {
         leadership.round += 1
         noteRound()
-        for place in peers.indices {
-            if peers[place].roundAcknowledged >= peers[place].checkpoint.round {
-                peers[place].checkpoint = Progress.Checkpoint(
-                    round: leadership.round, match: peers[place].match,
-                    sent: peers[place].mode == .replicate ? peers[place].next - 1 : .zero)
+        for position in peers.indices {
+            if peers[position].roundAcknowledged >= peers[position].checkpoint.round {
+                peers[position].checkpoint = Progress.Checkpoint(
+                    round: leadership.round, match: peers[position].match,
+                    sent: peers[position].mode == .replicate ? peers[position].next - 1 : .zero)
             }
             let heartbeat = Heartbeat(
-                round: leadership.round, commit: min(commit, peers[place].match),
+                round: leadership.round, commit: min(commit, peers[position].match),
                 durable: log.durable, diskProbeAgeTicks: diskStallTicks,
                 asksQuiescence: asksQuiescence)
-            send(.heartbeat(heartbeat), to: peers[place].id, &effects)
+            send(.heartbeat(heartbeat), to: peers[position].id, &effects)
         }
     }
 
@@ -162,64 +162,64 @@ extension Replica {
 
     // MARK: Acknowledgements
 
-    mutating func learn(
+    mutating func handleAcknowledgement(
         _ answer: Acknowledgement, of message: Message, _ effects: inout Effects
     ) {
-        guard role == .leader, let place = place(of: message.from) else { return }
-        meetStore(of: place, message.incarnation, &effects)
+        guard role == .leader, let position = position(of: message.from) else { return }
+        checkIncarnation(of: position, message.incarnation, &effects)
         // Ignore an answer that is ahead of everything that this leader has sent.
         guard max(answer.match, answer.received) <= log.last,
             answer.round <= leadership.round
         else { return }
-        peers[place].silentTicks = 0
-        peers[place].diskProbeAgeTicks = answer.diskProbeAgeTicks
+        peers[position].silentTicks = 0
+        peers[position].diskProbeAgeTicks = answer.diskProbeAgeTicks
         // A stale rejection must not repeat the probe, or probes and rejections would trigger each
         // other.
-        if answer.rejection == nil { peers[place].isPaused = false }
-        let round = max(peers[place].roundAcknowledged, answer.round)
-        peers[place].roundAcknowledged = round
-        noteLoss(answer, place, &effects)
+        if answer.rejection == nil { peers[position].isPaused = false }
+        let round = max(peers[position].roundAcknowledged, answer.round)
+        peers[position].roundAcknowledged = round
+        noteLoss(answer, position, &effects)
         if let rejection = answer.rejection {
-            stepBack(place, rejection)
-        } else if peers[place].mode == .probe && answer.received + 1 >= peers[place].next {
-            peers[place].replicate(from: answer.received + 1)
+            handleRejection(position, rejection)
+        } else if peers[position].mode == .probe && answer.received + 1 >= peers[position].next {
+            peers[position].replicate(from: answer.received + 1)
         }
-        peers[place].advance(to: answer.match)
-        if peers[place].mode == .snapshot && peers[place].match >= peers[place].snapshotFloor
-            && log.term(at: peers[place].match) != nil
+        peers[position].advance(to: answer.match)
+        if peers[position].mode == .snapshot && peers[position].match >= peers[position].snapshotFloor
+            && log.term(at: peers[position].match) != nil
         {
-            peers[place].replicate(from: peers[place].match + 1)
+            peers[position].replicate(from: peers[position].match + 1)
         }
         extendLease()
-        if isQuiescent && peers[place].match < log.last { wake(&effects) }
+        if isQuiescent && peers[position].match < log.last { wake(&effects) }
     }
 
     /// Detects losses: compares an answer with what the member was sent, and had acknowledged,
     /// before the answered round.
     private mutating func noteLoss(
-        _ answer: Acknowledgement, _ place: Int, _ effects: inout Effects
+        _ answer: Acknowledgement, _ position: Int, _ effects: inout Effects
     ) {
-        let checkpoint = peers[place].checkpoint
+        let checkpoint = peers[position].checkpoint
         guard answer.round >= checkpoint.round, answer.rejection == nil else { return }
         if answer.durable < checkpoint.match {
-            return noteRollback(place, durable: answer.durable, &effects)
+            return noteRollback(position, durable: answer.durable, &effects)
         }
-        guard peers[place].mode == .replicate, answer.received < checkpoint.sent else { return }
+        guard peers[position].mode == .replicate, answer.received < checkpoint.sent else { return }
         // A message was lost, or the member has restarted and verifies its log again.
-        let match = peers[place].match
+        let match = peers[position].match
         if answer.received >= match {
-            peers[place].replicate(from: answer.received + 1)
+            peers[position].replicate(from: answer.received + 1)
         } else {
-            peers[place].probe(from: match + 1)
+            peers[position].probe(from: match + 1)
         }
         // Answers that are still in flight must not make the resent entries look lost.
-        peers[place].checkpoint.round = leadership.round + 1
-        peers[place].checkpoint.sent = .zero
+        peers[position].checkpoint.round = leadership.round + 1
+        peers[position].checkpoint.sent = .zero
     }
 
     /// Handles a rejected append: searches for the index where the logs agree, one term at a time.
-    private mutating func stepBack(_ place: Int, _ rejection: Acknowledgement.Rejection) {
-        let peer = peers[place]
+    private mutating func handleRejection(_ position: Int, _ rejection: Acknowledgement.Rejection) {
+        let peer = peers[position]
         // A rejection is stale if the member has since acknowledged that index.
         guard rejection.previousIndex > peer.match, rejection.previousIndex <= log.last else {
             return
@@ -234,19 +234,19 @@ extension Replica {
         let next = min(rejection.previousIndex, max(agreeing, log.base.index) + 1)
         if rejection.hintIndex < log.base.index {
             // The logs may agree only before the base, and then only a snapshot helps.
-            peers[place].probe(from: max(peer.match, rejection.hintIndex) + 1)
+            peers[position].probe(from: max(peer.match, rejection.hintIndex) + 1)
         } else {
-            peers[place].probe(from: max(peer.match + 1, next))
+            peers[position].probe(from: max(peer.match + 1, next))
         }
     }
 
     mutating func unreachable(_ member: NodeID) {
-        if member == leader { return missLeader() }
-        guard role == .leader, let place = place(of: member), peers[place].mode == .replicate
+        if member == leader { return handleLeaderDisconnect() }
+        guard role == .leader, let position = position(of: member), peers[position].mode == .replicate
         else { return }
-        peers[place].probe(from: peers[place].match + 1)
+        peers[position].probe(from: peers[position].match + 1)
         // Pause appends until the member answers again. Heartbeats are enough until then.
-        peers[place].isPaused = true
+        peers[position].isPaused = true
     }
 
     /// The leader's view of the other members, for status pages and plans; empty unless this member
@@ -277,8 +277,8 @@ extension Replica {
 
     /// Advances the leader's timers for each peer.
     mutating func tickPeers(_ effects: inout Effects) {
-        for place in peers.indices { tickOffer(place, &effects) }
-        judgeNewcomers()
+        for position in peers.indices { tickOffer(position, &effects) }
+        updateCatchUpStatus()
     }
 }
 

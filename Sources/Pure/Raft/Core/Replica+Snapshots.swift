@@ -79,30 +79,30 @@ extension Replica {
 
     /// Switches a peer to snapshot mode, because it needs an entry that is no longer available.
     mutating func needSnapshot(
-        _ place: Int, reaching index: LogIndex, _ effects: inout Effects
+        _ position: Int, reaching index: LogIndex, _ effects: inout Effects
     ) {
-        peers[place].mode = .snapshot
-        peers[place].snapshotFloor = max(index, log.base.index, 1)
-        peers[place].awaitsLogRead = false
-        peers[place].inflight.removeAll()
-        peers[place].offerTicks = 0
-        offerSnapshot(place, &effects)
+        peers[position].mode = .snapshot
+        peers[position].snapshotFloor = max(index, log.base.index, 1)
+        peers[position].awaitsLogRead = false
+        peers[position].inflight.removeAll()
+        peers[position].offerTicks = 0
+        offerSnapshot(position, &effects)
     }
 
-    private mutating func offerSnapshot(_ place: Int, _ effects: inout Effects) {
-        if peers[place].isWitness {
+    private mutating func offerSnapshot(_ position: Int, _ effects: inout Effects) {
+        if peers[position].isWitness {
             // A witness has no state to replace, and only needs to know where the log begins. The
             // base must list it as a witness, or it would expect the state.
             guard let base = log.base(at: applied),
-                base.membership[peers[place].id]?.isWitness == true
+                base.membership[peers[position].id]?.isWitness == true
             else { return }
             let description = SnapshotDescription(base: base, byteCount: 0)
-            return send(.offerSnapshot(description), to: peers[place].id, &effects)
+            return send(.offerSnapshot(description), to: peers[position].id, &effects)
         }
-        let floor = max(peers[place].snapshotFloor, log.base.index)
+        let floor = max(peers[position].snapshotFloor, log.base.index)
         if let built, built.description.id.index >= floor {
             self.built?.idleTicks = 0
-            return send(.offerSnapshot(built.description), to: peers[place].id, &effects)
+            return send(.offerSnapshot(built.description), to: peers[position].id, &effects)
         }
         if buildingFrom == nil {
             buildingFrom = applied
@@ -125,8 +125,8 @@ extension Replica {
         if let built { effects.snapshots.append(.release(built.description.id)) }
         built = BuiltSnapshot(description: SnapshotDescription(base: base, byteCount: byteCount))
         guard role == .leader else { return }
-        for place in peers.indices where peers[place].mode == .snapshot && !peers[place].isWitness {
-            offerSnapshot(place, &effects)
+        for position in peers.indices where peers[position].mode == .snapshot && !peers[position].isWitness {
+            offerSnapshot(position, &effects)
         }
     }
 
@@ -136,13 +136,13 @@ extension Replica {
     }
 
     /// Repeats an offer that may have got lost.
-    mutating func tickOffer(_ place: Int, _ effects: inout Effects) {
-        guard peers[place].mode == .snapshot else { return }
-        peers[place].offerTicks += 1
-        guard peers[place].offerTicks % settings.snapshotRetryTicks == 0,
-            peers[place].silentTicks < settings.electionTicks
+    mutating func tickOffer(_ position: Int, _ effects: inout Effects) {
+        guard peers[position].mode == .snapshot else { return }
+        peers[position].offerTicks += 1
+        guard peers[position].offerTicks % settings.snapshotRetryTicks == 0,
+            peers[position].silentTicks < settings.electionTicks
         else { return }
-        offerSnapshot(place, &effects)
+        offerSnapshot(position, &effects)
     }
 
     /// Any member that still has the snapshot serves it, not only the leader.
@@ -171,11 +171,11 @@ extension Replica {
         incoming.map { $0.description.byteCount - $0.byteCountStored } ?? 0
     }
 
-    mutating func consider(
+    mutating func handleSnapshotOffer(
         _ snapshot: SnapshotDescription, of message: Message, _ effects: inout Effects
     ) {
         // Only the leader sends offers, so an offer counts as hearing the leader.
-        guard snapshot.base.index.rawValue < .max / 2, hear(message, &effects),
+        guard snapshot.base.index.rawValue < .max / 2, acceptLeader(message, &effects),
             incoming?.isInstalling != true, !isRebuildNeeded
         else {
             return

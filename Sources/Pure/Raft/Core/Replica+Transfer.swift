@@ -21,10 +21,10 @@ extension Replica {
     /// Asks the target to campaign as soon as it has the whole log.
     mutating func continueTransfer(_ effects: inout Effects) {
         guard let transfer = leadership.transfer, !transfer.isTargetTold else { return }
-        guard let place = place(of: transfer.target), mayLead(transfer.target) else {
+        guard let position = position(of: transfer.target), mayLead(transfer.target) else {
             return endTransfer(succeeded: false, &effects)
         }
-        guard peers[place].match == log.last else { return }
+        guard peers[position].match == log.last else { return }
         leadership.transfer?.isTargetTold = true
         leadership.isLeaseVoid = true
         send(.campaignNow, to: transfer.target, &effects)
@@ -36,7 +36,7 @@ extension Replica {
             if transfer.elapsedTicks >= settings.electionTicks {
                 endTransfer(succeeded: false, &effects)
                 leadership.checksMembership = true
-                if isDiskStalled { return giveUp(.diskStalled, &effects) }
+                if isDiskStalled { return stepDown(.diskStalled, &effects) }
             }
         } else if !isDiskFit {
             // A disk on probation isn't urgent, so attempts are paced: each failed one keeps
@@ -47,12 +47,12 @@ extension Replica {
                 effects.notices.append(.leadershipGivenUp(unfitness))
                 startTransfer(to: successor, &effects)
             } else if isDiskStalled, configuration.voters.contains(where: { mayLead($0) }) {
-                giveUp(.diskStalled, &effects)
+                stepDown(.diskStalled, &effects)
             }
         } else if isTransferPaced, let own = membership[id],
             let successor = bestSuccessor, let other = membership[successor],
-            other.priority > own.priority, let place = place(of: successor),
-            peers[place].keptUpTicks >= 2 * settings.electionTicks
+            other.priority > own.priority, let position = position(of: successor),
+            peers[position].keptUpTicks >= 2 * settings.electionTicks
         {
             effects.notices.append(.leadershipGivenUp(.priority(successor)))
             startTransfer(to: successor, &effects)
@@ -61,7 +61,7 @@ extension Replica {
 
     private var isTransferPaced: Bool { leadership.ticks % (4 * settings.electionTicks) == 0 }
 
-    private var unfitness: Notice.GiveUp { disk.takesWrites ? .diskStalled : .diskFull }
+    private var unfitness: Notice.StepDownReason { disk.takesWrites ? .diskStalled : .diskFull }
 
     mutating func endTransfer(succeeded: Bool, _ effects: inout Effects) {
         guard let transfer = leadership.transfer else { return }
@@ -79,9 +79,9 @@ extension Replica {
     private func mayLead(_ target: NodeID) -> Bool {
         guard target != id, configuration.incoming.voters.contains(target),
             let member = membership[target], !member.isWitness, member.priority > 0,
-            let place = place(of: target)
+            let position = position(of: target)
         else { return false }
-        return peers[place].counts(in: membership)
+        return peers[position].counts(in: membership)
     }
 
     /// The best successor, excluding members whose disk was last reported as bad.

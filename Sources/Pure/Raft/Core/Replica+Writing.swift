@@ -40,7 +40,7 @@ extension Replica {
         // Only votes wait here, and only the latest one to each member matters. This bounds the
         // queue when many requests arrive while the disk is stalled.
         held.removeAll { $0.message.to == other }
-        held.append(Held(after: hardStateWrite, message: message))
+        held.append(HeldMessage(after: hardStateWrite, message: message))
     }
 
     mutating func persisted(_ number: WriteNumber, _ effects: inout Effects) {

@@ -2,7 +2,7 @@
 ///
 /// # The caller's manual
 ///
-/// Create a `Replica` from a `Restart`, which describes the store's contents. Then pass every event
+/// Create a `Replica` from a `InitialState`, which describes the store's contents. Then pass every event
 /// to `step`, one input at a time, and carry out the resulting `Effects`. Several steps may fill
 /// one `Effects` before it is carried out. The core never waits: keep stepping while a write, an
 /// apply or a read from disk is under way.
@@ -28,7 +28,7 @@
 /// indexes ascend. A completion for work that has become obsolete is ignored.
 ///
 /// **After a crash** the store may hold all, some or none of the writes that were not persisted.
-/// Each write must be atomic, and all writes before it must be present. Create the `Restart` from
+/// Each write must be atomic, and all writes before it must be present. Create the `InitialState` from
 /// the store, with a new seed.
 ///
 /// **State machine.** Flush its state separately from the log, with its index, term and membership.
@@ -46,7 +46,7 @@
 /// | windows, probing, rejection hints, lost messages | `Replica+Replication` | `ReplicationTests` |
 /// | appends, conflicts, acknowledgements | `Replica+Following` | `ReplicationTests`, `CommitTests` |
 /// | commit by counting, own term only; apply | `Replica+Commit` | `CommitTests` |
-/// | proposals, limits, answers, forwarding | `Replica+Proposals` | `ProposalTests` |
+/// | proposals, limits, answers, forwarding | `Replica+PendingProposals` | `ProposalTests` |
 /// | joint changes, promotion, demotion, removal | `Replica+Membership` | `MembershipTests` |
 /// | ReadIndex, leases | `Replica+Reads` | `ReadTests` |
 /// | leadership transfer, stepping down | `Replica+Transfer` | `TransferTests` |
@@ -110,7 +110,7 @@ package struct Replica: Hashable, Sendable {
     package let id: NodeID
     package let incarnation: Incarnation
     package let settings: Settings
-    package internal(set) var share: Share
+    package internal(set) var share: GroupBudget
 
     // MARK: Durable once written
 
@@ -137,11 +137,11 @@ package struct Replica: Hashable, Sendable {
     package internal(set) var applied: LogIndex
     /// The last index that is durable in the state machine.
     var flushed: LogIndex
-    var applying: [Applying] = []
+    var applying: [ApplyingBatch] = []
     var applyingByteCount = 0
     var awaitsLogReadToApply = false
 
-    struct Applying: Hashable, Sendable {
+    struct ApplyingBatch: Hashable, Sendable {
         let last: LogIndex
         let byteCount: Int
     }
@@ -151,9 +151,9 @@ package struct Replica: Hashable, Sendable {
     /// The last write whose term and vote are durable. Never behind `writePersisted`.
     package internal(set) var writePromised = WriteNumber(0)
     /// Answers that wait until their term and vote are durable.
-    var held: [Held] = []
+    var held: [HeldMessage] = []
 
-    struct Held: Hashable, Sendable {
+    struct HeldMessage: Hashable, Sendable {
         let after: WriteNumber
         let message: Message
     }
@@ -164,7 +164,7 @@ package struct Replica: Hashable, Sendable {
     var now = 0
     /// Ticks that the caller missed (`Input.late`). Only leases count them.
     var lateTicks = 0
-    var draws: Draws
+    var draws: SplitMix64
     var disk = DiskHealth(probeAgeTicks: 0)
 
     // MARK: Election
@@ -177,16 +177,16 @@ package struct Replica: Hashable, Sendable {
     var leaderSilentTicks: Int
     /// Election rounds since the connection to the leader closed. Nil while a leader is heard or
     /// merely silent.
-    var hurriedRounds: Int?
+    var fastElectionRounds: Int?
     /// Numbers the latest election attempt. Starts at random, so that answers from before a restart
     /// don't match.
     var round: UInt64
     var ballots: [Ballot] = []
     /// How often this member has searched for a leader while it may not campaign itself.
     var searchCount = 0
-    let acquaintances: [NodeID]
+    let knownPeers: [NodeID]
     /// The operator's appointment to lead a new epoch, kept until its term is durable.
-    var appointment: Appointment?
+    var appointment: RecoveryAppointment?
 
     struct Ballot: Hashable, Sendable {
         let voter: NodeID
@@ -202,14 +202,14 @@ package struct Replica: Hashable, Sendable {
     var owesAcknowledgement = false
     var rejectionOwed: Acknowledgement.Rejection?
     /// The last acknowledgement that was sent to this term's leader.
-    var acknowledged = Acknowledged()
+    var acknowledged = LastAcknowledgement()
 
-    struct Acknowledged: Hashable, Sendable {
+    struct LastAcknowledgement: Hashable, Sendable {
         var match = LogIndex.zero
         var round: UInt64 = 0
     }
 
-    var loss: Loss
+    var loss: LogLoss
     var isRebuildNeeded = false
     /// The member was a witness and has no state for that time.
     var lacksState = false
@@ -224,8 +224,8 @@ package struct Replica: Hashable, Sendable {
 
     // MARK: All roles
 
-    var proposals = Proposals()
-    var readers: Readers
+    var proposals = PendingProposals()
+    var readers: PendingReads
     var built: BuiltSnapshot?
     /// A snapshot is being built, of this index or a later one.
     var buildingFrom: LogIndex?
@@ -245,7 +245,7 @@ package struct Replica: Hashable, Sendable {
     var termBefore: Term
     var commitBefore: LogIndex
 
-    package init(_ restart: Restart) throws(Violation) {
+    package init(_ restart: InitialState) throws(Violation) {
         if let flaw = restart.settings.flaw { throw Violation(flaw) }
         id = restart.id
         incarnation = restart.incarnation
@@ -271,12 +271,12 @@ package struct Replica: Hashable, Sendable {
         flushed = applied
         verified = commit
         loss = restart.loss
-        acquaintances = restart.acquaintances
+        knownPeers = restart.knownPeers
         stored = restart.stored.map { StoredSnapshot(id: $0.id, byteCount: $0.byteCount) }
-        draws = Draws(seed: restart.seed)
+        draws = SplitMix64(seed: restart.seed)
         leaderSilentTicks = settings.usesLeases ? 0 : settings.electionTicks
         round = draws.next()
-        readers = Readers(attempt: draws.next())
+        readers = PendingReads(attempt: draws.next())
         termBefore = term
         commitBefore = commit
         if isFenced { verified = .zero }
@@ -337,11 +337,11 @@ package struct Replica: Hashable, Sendable {
         }
         if role == .leader {
             continueTransfer(&effects)
-            for place in peers.indices { send(to: place, &effects) }
+            for position in peers.indices { send(to: position, &effects) }
         }
         // Clear a repaired loss permanently. A later term restarts verification, which must not
         // look like damage.
-        if !lacksWhatItLost { loss = Loss() }
+        if !hasMissingEntries { loss = LogLoss() }
         writeHardState(&effects)
         if role != .leader { acknowledge(&effects) }
         serveReads(&effects)
@@ -363,7 +363,7 @@ package struct Replica: Hashable, Sendable {
 
     private mutating func receive(_ message: Message, _ effects: inout Effects) {
         guard message.to == id, message.from != id else { return }
-        guard meet(message, &effects) else { return }
+        guard checkTerm(message, &effects) else { return }
         switch message.body {
         case .voteRequest(let request): answerVote(request, of: message, &effects)
         case .voteAnswer(let answer): count(answer, of: message, &effects)
@@ -371,8 +371,8 @@ package struct Replica: Hashable, Sendable {
             follow(append, of: message, &effects)
             if append.entries.isEmpty { endIfRemoved(&effects) }
         case .heartbeat(let heartbeat): follow(heartbeat, of: message, &effects)
-        case .acknowledge(let answer): learn(answer, of: message, &effects)
-        case .offerSnapshot(let snapshot): consider(snapshot, of: message, &effects)
+        case .acknowledge(let answer): handleAcknowledgement(answer, of: message, &effects)
+        case .offerSnapshot(let snapshot): handleSnapshotOffer(snapshot, of: message, &effects)
         case .pullSnapshot(let id, let offset):
             servePull(id, offset: offset, to: message.from, &effects)
         case .missSnapshot(let id): missed(id, &effects)
@@ -386,7 +386,7 @@ package struct Replica: Hashable, Sendable {
     }
 
     /// Compares terms before any other processing. Returns whether the message should be processed.
-    private mutating func meet(_ message: Message, _ effects: inout Effects) -> Bool {
+    private mutating func checkTerm(_ message: Message, _ effects: inout Effects) -> Bool {
         if message.term > term {
             switch message.body {
             case .append, .heartbeat, .offerSnapshot:
@@ -451,12 +451,12 @@ extension Replica {
 
     /// Whether this member neither grants nor refuses votes, because its log can't be trusted.
     package var abstains: Bool {
-        isFenced || isRebuildNeeded || lacksWhatItLost
+        isFenced || isRebuildNeeded || hasMissingEntries
     }
 
     /// Whether lost entries are still missing. Uncommitted entries may never come back; an entry of
     /// a later term then proves that nothing is missing.
-    private var lacksWhatItLost: Bool {
+    private var hasMissingEntries: Bool {
         let reached = min(verified, log.durable)
         guard reached < loss.through else { return false }
         if loss.isOfFormerStore, isAdmittedByName { return false }
@@ -472,7 +472,7 @@ extension Replica {
 
     func abstains(from request: VoteRequest) -> Bool {
         isFenced || isRebuildNeeded
-            || lacksWhatItLost
+            || hasMissingEntries
                 && !loss.isCovered(byLogEndingAt: request.lastIndex, request.lastTerm)
     }
 
@@ -497,7 +497,7 @@ extension Replica {
             hardStateChanged = true
             verified = isFenced ? .zero : commit
             leaderRound = 0
-            acknowledged = Acknowledged()
+            acknowledged = LastAcknowledgement()
             owesAcknowledgement = false
             rejectionOwed = nil
             loseProposals(&effects)
@@ -550,7 +550,7 @@ extension Effects {
 
 /// A SplitMix64 random generator (Steele, Lea, Flood 2014). It has one word of state, and is good
 /// enough to spread timeouts.
-struct Draws: Hashable, Sendable {
+struct SplitMix64: Hashable, Sendable {
     private var state: UInt64
 
     init(seed: UInt64) { state = seed }

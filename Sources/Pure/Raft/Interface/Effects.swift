@@ -164,13 +164,13 @@ package enum Notice: Hashable, Sendable {
     /// This member's log contradicts what the group has committed in a newer epoch: its store must
     /// be wiped and rejoin under a new incarnation.
     case rebuildNeeded(LogIndex)
-    case leadershipGivenUp(GiveUp)
+    case leadershipGivenUp(StepDownReason)
     case recovered(RecoveryReport)
     case recoveryRefused(String)
     case quiesced
     case woke
 
-    package enum GiveUp: Hashable, Sendable {
+    package enum StepDownReason: Hashable, Sendable {
         case quorumLost
         case diskStalled
         case diskFull
@@ -251,7 +251,7 @@ extension Notice: CustomStringConvertible {
     }
 }
 
-extension Notice.GiveUp: CustomStringConvertible {
+extension Notice.StepDownReason: CustomStringConvertible {
     package var description: String {
         switch self {
         case .quorumLost: "lost its quorum"

@@ -51,7 +51,7 @@ package enum Input: Hashable, Sendable {
     /// next report or the next completed write.
     case disk(DiskHealth)
     /// Sets the group's memory and disk limits. Without this input the settings apply.
-    case share(Share)
+    case share(GroupBudget)
     /// Wakes a quiescent group, because its leader's node may have failed.
     case wake
     /// Campaign without waiting for the timeout. For tests and for operators.

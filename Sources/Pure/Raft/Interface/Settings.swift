@@ -58,7 +58,7 @@ package struct Settings: Hashable, Sendable {
     package var promotionTicks = 40
     /// Ticks until a newcomer's probation ends. A newcomer that stayed behind this long becomes a
     /// learner again; one that kept up this long becomes an ordinary voter.
-    package var putBackTicks = 200
+    package var probationTicks = 200
 
     // MARK: Compaction and snapshots
 
@@ -87,8 +87,8 @@ package struct Settings: Hashable, Sendable {
     package init() {}
 
     /// The limits of a group that is alone on its node.
-    package var share: Share {
-        Share(
+    package var share: GroupBudget {
+        GroupBudget(
             keptByteCount: keptByteCount, cachedByteCountMax: cachedByteCountMax,
             uncommittedByteCountMax: uncommittedByteCountMax,
             applyingByteCountMax: applyingByteCountMax)
@@ -145,7 +145,7 @@ package struct Settings: Hashable, Sendable {
 
 /// The memory and disk that a group may use now, given the other groups on its node. It is never
 /// more than the settings allow, and never less than one message needs.
-package struct Share: Hashable, Sendable {
+package struct GroupBudget: Hashable, Sendable {
     package var keptByteCount: Int
     package var cachedByteCountMax: Int
     package var uncommittedByteCountMax: Int
@@ -162,9 +162,9 @@ package struct Share: Hashable, Sendable {
     }
 
     /// This share, clamped to the settings.
-    package func bounded(by settings: Settings) -> Share {
+    package func bounded(by settings: Settings) -> GroupBudget {
         let message = settings.messageByteCountMax
-        return Share(
+        return GroupBudget(
             keptByteCount: min(keptByteCount, settings.keptByteCount),
             cachedByteCountMax: min(cachedByteCountMax, settings.cachedByteCountMax),
             uncommittedByteCountMax: min(

@@ -18,9 +18,9 @@ package struct Term: Hashable, Comparable, Sendable {
 
     /// The first term of an epoch encodes the founder's position among the recovered members. So
     /// two members that are recovered at the same time by mistake don't share a term.
-    package init(epoch: UInt16, founder place: Int) {
-        precondition(place >= 0 && place < 1 << 16, "a group has fewer members")
-        rawValue = UInt64(epoch) << Self.roundBitCount + UInt64(place) + 1
+    package init(epoch: UInt16, founder position: Int) {
+        precondition(position >= 0 && position < 1 << 16, "a group has fewer members")
+        rawValue = UInt64(epoch) << Self.roundBitCount + UInt64(position) + 1
     }
 
     package var epoch: UInt16 { UInt16(truncatingIfNeeded: rawValue >> Self.roundBitCount) }

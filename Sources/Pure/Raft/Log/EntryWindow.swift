@@ -77,19 +77,19 @@ struct EntryWindow: Hashable, Sendable {
     func entries(
         from index: LogIndex, through last: LogIndex, byteCountMax: Int
     ) -> (entries: Entries, byteCount: Int) {
-        var place = place(of: index)
-        let batch = batches[place]
+        var position = position(of: index)
+        let batch = batches[position]
         // The usual case: a whole batch, untouched.
         var (run, runByteCount) =
             batch.first == index && batch.last <= last && batch.byteCount <= byteCountMax
             ? (batch.entries, batch.byteCount)
             : Self.cut(batch.entries, from: index, through: last, byteCountMax: byteCountMax)
         // Small batches are sent together: messages cost more than copying references.
-        while place + 1 < batches.count, let end = run.last?.index, end == batches[place].last,
+        while position + 1 < batches.count, let end = run.last?.index, end == batches[position].last,
             end < last
         {
-            place += 1
-            let next = batches[place]
+            position += 1
+            let next = batches[position]
             guard next.first <= last,
                 runByteCount + next.entries[next.entries.startIndex].byteCount <= byteCountMax,
                 run.count < 4 || next.entries.count < 64
@@ -118,7 +118,7 @@ struct EntryWindow: Hashable, Sendable {
         return sum
     }
 
-    private func place(of index: LogIndex) -> Int {
+    private func position(of index: LogIndex) -> Int {
         precondition(index >= first && batches.count > head, "\(index) is not in the window")
         var low = head
         var high = batches.count - 1

@@ -11,20 +11,20 @@ struct Log: Hashable, Sendable {
     private(set) var terms: TermRuns
     private(set) var window: EntryWindow
     /// The memberships from the base on, in ascending order. Never empty, because the base has one.
-    private(set) var memberships: [PlacedMembership]
+    private(set) var memberships: [IndexedMembership]
     /// Everything up to here survives a crash, in this member's log or in its state.
     private(set) var durable: LogIndex
-    private var outstanding: [Outstanding] = []
+    private var outstanding: [PendingWrite] = []
     private var sizes: SizeMarks
 
-    private struct Outstanding: Hashable, Sendable {
+    private struct PendingWrite: Hashable, Sendable {
         let number: WriteNumber
         /// The last index that this write makes durable.
         var last: LogIndex
         let startedAtTick: Int
     }
 
-    init(_ restart: Restart) {
+    init(_ restart: InitialState) {
         base = restart.base
         terms = TermRuns(
             baseIndex: restart.base.index, baseTerm: restart.base.term, runs: restart.runs,
@@ -32,7 +32,7 @@ struct Log: Hashable, Sendable {
         window = EntryWindow(first: restart.lastIndex + 1)
         memberships =
             [
-                PlacedMembership(
+                IndexedMembership(
                     index: restart.base.membershipIndex, membership: restart.base.membership)
             ] + restart.memberships
         durable = restart.lastIndex
@@ -43,14 +43,14 @@ struct Log: Hashable, Sendable {
 
     var last: LogIndex { terms.lastIndex }
     var lastTerm: Term { terms.lastTerm }
-    var membership: PlacedMembership { memberships[memberships.count - 1] }
+    var membership: IndexedMembership { memberships[memberships.count - 1] }
     var byteCount: Int { sizes.byteCount(after: base.index) }
 
     func term(at index: LogIndex) -> Term? { terms.term(at: index) }
 
     func contains(_ index: LogIndex, _ term: Term) -> Bool { terms.term(at: index) == term }
 
-    func membership(asOf index: LogIndex) -> PlacedMembership {
+    func membership(asOf index: LogIndex) -> IndexedMembership {
         // The first membership is the base's, and indexes before the base are never looked up.
         memberships.last { $0.index <= index } ?? memberships[0]
     }
@@ -98,7 +98,7 @@ struct Log: Hashable, Sendable {
 
     private mutating func note(_ entry: Entry) -> Int {
         if case .membership(let membership) = entry.payload {
-            memberships.append(PlacedMembership(index: entry.index, membership: membership))
+            memberships.append(IndexedMembership(index: entry.index, membership: membership))
         }
         return entry.byteCount
     }
@@ -112,8 +112,8 @@ struct Log: Hashable, Sendable {
             memberships.removeLast()
         }
         durable = min(durable, first - 1)
-        for place in outstanding.indices {  // Invariant 3: truncation shortens pending writes.
-            outstanding[place].last = min(outstanding[place].last, first - 1)
+        for position in outstanding.indices {  // Invariant 3: truncation shortens pending writes.
+            outstanding[position].last = min(outstanding[position].last, first - 1)
         }
     }
 
@@ -133,16 +133,16 @@ struct Log: Hashable, Sendable {
         self.base = base
         terms = TermRuns(baseIndex: base.index, baseTerm: base.term, lastIndex: base.index)
         window.removeAll(next: base.index + 1)
-        memberships = [PlacedMembership(index: base.membershipIndex, membership: base.membership)]
+        memberships = [IndexedMembership(index: base.membershipIndex, membership: base.membership)]
         durable = base.index  // in the installed state, which a restart finds
         // Invariant 3: a pending write covers no entry of the new log.
-        for place in outstanding.indices { outstanding[place].last = .zero }
+        for position in outstanding.indices { outstanding[position].last = .zero }
         sizes = SizeMarks(
             first: base.index, last: base.index, byteCount: 0, spacing: sizes.spacing)
     }
 
     private mutating func compactMemberships() {
-        let placed = PlacedMembership(index: base.membershipIndex, membership: base.membership)
+        let placed = IndexedMembership(index: base.membershipIndex, membership: base.membership)
         memberships.removeAll { $0.index <= base.index }
         memberships.insert(placed, at: 0)
     }
@@ -151,7 +151,7 @@ struct Log: Hashable, Sendable {
 
     /// Records a write that was handed out. Once it completes, the current log is durable.
     mutating func wrote(_ number: WriteNumber, atTick tick: Int) {
-        outstanding.append(Outstanding(number: number, last: last, startedAtTick: tick))
+        outstanding.append(PendingWrite(number: number, last: last, startedAtTick: tick))
     }
 
     /// Returns whether more of the log is durable than before.
@@ -216,6 +216,6 @@ private struct SizeMarks: Hashable, Sendable {
     }
 
     mutating func compact(through index: LogIndex) {
-        if let place = marks.lastIndex(where: { $0.index <= index }) { marks.removeFirst(place) }
+        if let position = marks.lastIndex(where: { $0.index <= index }) { marks.removeFirst(position) }
     }
 }

@@ -29,8 +29,8 @@ struct TermRuns: Hashable, Sendable {
     var flaw: String? {
         var expected = baseIndex + 1
         var term = baseTerm
-        for (place, run) in runs.enumerated() {
-            let isFirst = place == 0
+        for (position, run) in runs.enumerated() {
+            let isFirst = position == 0
             guard isFirst ? run.first == expected : run.first >= expected else {
                 return "terms from \(run.first) on, expected \(expected)"
             }

@@ -6,7 +6,7 @@ package import World
 
 /// The control group's tables of nodes and shards, and the settings for placing replicas.
 package struct ClusterMap: Equatable, Sendable {
-    package var nodes: [ClusterNodeItem] = []
+    package var nodes: [ClusterNodeInfo] = []
     package var shards: [UInt64: ShardRow] = [:]
     package var lostTime: Duration = .seconds(15 * 60)
     package var replicaCount = MembershipPlanner.voterCountMax
@@ -231,7 +231,7 @@ package struct GroupReconciler: Sendable {
             let isFirst = map.shards[group].map { self.isFirst(of: $0) } ?? false
             steps.append(.create(group, isFirst: isFirst))
         }
-        clearAway(map, view, into: &steps)
+        removeUnneeded(map, view, into: &steps)
         let planned = MembershipPlanner.steps(cluster, controlGroup: GroupMachines.control)
         forget(map, planned)
         for step in planned {
@@ -330,7 +330,7 @@ package struct GroupReconciler: Sendable {
     package var isKnown: Bool { map?.node(own).map(isKnown) ?? false }
 
     /// Removes replicas that are no longer needed (invariant 3).
-    private mutating func clearAway(_ map: ClusterMap, _ view: View, into steps: inout [Step]) {
+    private mutating func removeUnneeded(_ map: ClusterMap, _ view: View, into steps: inout [Step]) {
         let members = map.members
         for group in view.replicas.keys.sorted() {
             guard let replica = view.replicas[group] else { continue }
@@ -409,7 +409,7 @@ extension ShardRow {
 }
 
 extension ClusterView.Node {
-    fileprivate init(_ item: ClusterNodeItem) {
+    fileprivate init(_ item: ClusterNodeInfo) {
         let state: ClusterView.NodeState =
             switch item.row.state {
             case .joining: .joining

@@ -13,10 +13,10 @@ package struct NodeRegistry: Sendable {
     package typealias Signed = (text: String, record: NodeCertificate)
 
     package struct Admitted: Sendable {
-        package let node: ClusterNodeItem
+        package let node: ClusterNodeInfo
         package let certificate: String
         /// The other nodes that aren't removed.
-        package let peers: [ClusterNodeItem]
+        package let peers: [ClusterNodeInfo]
     }
 
     /// Another node has this address, usually because a default wasn't changed.
@@ -31,9 +31,9 @@ package struct NodeRegistry: Sendable {
         }
     }
 
-    private let control: any ControlCommanding
+    private let control: any ControlCommandClient
 
-    package init(_ control: any ControlCommanding) { self.control = control }
+    package init(_ control: any ControlCommandClient) { self.control = control }
 
     /// Registers a joining node. The control group checks the join token. `origin` is for the audit
     /// log.
@@ -88,7 +88,7 @@ package struct NodeRegistry: Sendable {
         try await record(certificate, of: node(number, among: control.nodes()), origin: nil)
     }
 
-    private func node(_ number: UInt64, among nodes: [ClusterNodeItem]) throws -> ClusterNodeItem {
+    private func node(_ number: UInt64, among nodes: [ClusterNodeInfo]) throws -> ClusterNodeInfo {
         guard let item = nodes.first(where: { $0.node == number }) else {
             throw ControlError(code: .noNode, subject: number)
         }
@@ -100,7 +100,7 @@ package struct NodeRegistry: Sendable {
 
     /// The cluster also keeps the previous certificate, which may still be in use.
     private func record(
-        _ certificate: NodeCertificate, of own: ClusterNodeItem, origin: String?
+        _ certificate: NodeCertificate, of own: ClusterNodeInfo, origin: String?
     ) async throws {
         for old in own.row.certificates.dropLast() {
             let remove = RemoveCertificate(node: own.node, fingerprint: old.fingerprint)

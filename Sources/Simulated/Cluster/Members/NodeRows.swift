@@ -21,7 +21,7 @@ extension ClusterNodeRow {
     package var addressForNodes: Endpoint? { addresses.first?.endpoint }
     package var addressForClients: Endpoint? { addresses.dropFirst().first?.endpoint }
     package var addressForChunks: Endpoint? { addresses.dropFirst(2).first?.endpoint }
-    package var addressForPeople: Endpoint? { addresses.dropFirst(3).first?.endpoint }
+    package var httpAddress: Endpoint? { addresses.dropFirst(3).first?.endpoint }
 }
 
 extension FormatVersions {
@@ -31,7 +31,7 @@ extension FormatVersions {
     }
 }
 
-extension [ClusterNodeItem] {
+extension [ClusterNodeInfo] {
     /// The nodes that should store chunks, in ascending order of their IDs.
     package var placementMembers: [PlacementMember] {
         filter { $0.row.state == .active && $0.row.roles.storage && $0.row.weight > 0 }

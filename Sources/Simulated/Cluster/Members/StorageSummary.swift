@@ -5,11 +5,11 @@ package import Schema
 /// that they agree.
 package struct StorageSummary {
     package struct Node {
-        let node: ClusterNodeItem
+        let node: ClusterNodeInfo
         let isReached: Bool
         let storage: StorageReport?
 
-        package init(_ node: ClusterNodeItem, isReached: Bool, storage: StorageReport?) {
+        package init(_ node: ClusterNodeInfo, isReached: Bool, storage: StorageReport?) {
             self.node = node
             self.isReached = isReached
             self.storage = storage
@@ -90,11 +90,11 @@ package struct StorageSummary {
 
     /// Whether repair can't finish without an operator.
     package var needsOperator: Bool {
-        !lost.isEmpty || !silentNodes.isEmpty || !failedDisks.isEmpty || isOutOfRoom
+        !lost.isEmpty || !silentNodes.isEmpty || !failedDisks.isEmpty || isOutOfSpace
     }
 
     /// Whether a node lacks replicas, and has no space for a chunk of the largest size.
-    package var isOutOfRoom: Bool {
+    package var isOutOfSpace: Bool {
         reports.contains {
             $0.byteCountFree < 16 << 20 && ($0.awaitedCount > 0 || $0.missingCount ?? 0 > 0)
         }

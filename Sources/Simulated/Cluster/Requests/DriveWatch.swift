@@ -9,7 +9,7 @@ package final class DriveWatch: Sendable {
     private struct State {
         var listeners: [UInt64: [UInt64: @Sendable () -> Void]] = [:]
         var idLast: UInt64 = 0
-        /// By shard: the drives that have changed since `takeNews`.
+        /// By shard: the drives that have changed since `takeNotification`.
         var changed: [UInt64: Set<UInt64>] = [:]
     }
 
@@ -27,33 +27,33 @@ package final class DriveWatch: Sendable {
             guard state.changed[shard]?.count ?? 0 < Self.changedCountMax else { return }
             state.changed[shard, default: []].insert(drive)
         }
-        tellListeners(of: drive)
+        notifyListeners(of: drive)
     }
 
-    private func tellListeners(of drive: UInt64) {
+    private func notifyListeners(of drive: UInt64) {
         let told = state.withLock { $0.listeners[drive]?.values.map { $0 } ?? [] }
         for tell in told { tell() }
     }
 
     /// Takes the shard's pending change notification. Returns nil if no drive of the shard has
     /// changed since the last call.
-    func takeNews(of shard: UInt64) -> GroupNews? {
+    func takeNotification(of shard: UInt64) -> ChangeNotification? {
         guard let drives = state.withLock({ $0.changed.removeValue(forKey: shard) }) else {
             return nil
         }
-        guard drives.count < Self.changedCountMax else { return GroupNews() }
-        return GroupNews(changed: drives.sorted().reduce(into: []) { $0.append(fixed: $1) })
+        guard drives.count < Self.changedCountMax else { return ChangeNotification() }
+        return ChangeNotification(changed: drives.sorted().reduce(into: []) { $0.append(fixed: $1) })
     }
 
-    func hear(_ news: GroupNews) {
-        guard let changed = news.changed else { return tellAllListeners() }
+    func hear(_ news: ChangeNotification) {
+        guard let changed = news.changed else { return notifyAllListeners() }
         var reader = KeyReader(changed[...])
-        while let drive = reader.fixed() { tellListeners(of: drive) }
+        while let drive = reader.fixed() { notifyListeners(of: drive) }
     }
 
     /// Called when any drive may have changed unnoticed.
-    package func tellAllListeners() {
-        for drive in state.withLock({ $0.listeners.keys.sorted() }) { tellListeners(of: drive) }
+    package func notifyAllListeners() {
+        for drive in state.withLock({ $0.listeners.keys.sorted() }) { notifyListeners(of: drive) }
     }
 
     package func listenerCount(of drive: UInt64) -> Int {
@@ -62,16 +62,16 @@ package final class DriveWatch: Sendable {
 
     /// Calls `tell` on any thread, after changes that this node has seen. The closure must return
     /// quickly.
-    package func listen(to drive: UInt64, _ tell: @escaping @Sendable () -> Void) -> Listening {
+    package func listen(to drive: UInt64, _ tell: @escaping @Sendable () -> Void) -> Subscription {
         state.withLock { state in
             state.idLast += 1
             state.listeners[drive, default: [:]][state.idLast] = tell
-            return Listening(watch: self, drive: drive, id: state.idLast)
+            return Subscription(watch: self, drive: drive, id: state.idLast)
         }
     }
 
     /// A subscription that ends when it is released.
-    package final class Listening: Sendable {
+    package final class Subscription: Sendable {
         private let watch: DriveWatch
         private let drive: UInt64
         private let id: UInt64

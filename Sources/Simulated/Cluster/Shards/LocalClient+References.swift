@@ -4,16 +4,16 @@ package import World
 
 // Queries that the chunk storage sends to all shards.
 extension LocalClient {
-    /// Whether drives refer to each chunk (`ReferenceSurvey`), or nil if that is unknown. Chunk IDs
+    /// Whether drives refer to each chunk (`ChunkReferenceCheck`), or nil if that is unknown. Chunk IDs
     /// have 32 bytes. Pass `table` if no control group knows the shards.
     package func areReferenced(
         _ chunks: [[UInt8]], isOfFiles: Bool = false, by table: SlotsAnswer? = nil,
         until deadline: Instant
     ) async -> [Bool]? {
-        var survey = ReferenceSurvey(chunks: chunks, isOfFiles: isOfFiles)
-        var inputs = [ReferenceSurvey.Input.begin]
+        var survey = ChunkReferenceCheck(chunks: chunks, isOfFiles: isOfFiles)
+        var inputs = [ChunkReferenceCheck.Input.begin]
         while let input = inputs.popLast() {
-            var effects = ReferenceSurvey.Effects()
+            var effects = ChunkReferenceCheck.Effects()
             survey.step(input, into: &effects)
             switch effects.outcome {
             case .areReferenced(let answer): return answer

@@ -91,7 +91,7 @@ package struct OutboxDelivery {
             end(into: &effects)
         case .looked(let answer?): take(answer, into: &effects)
         case .delivered(let delivery, isDone: true): effects.clear.append(delivery)
-        case .cleared(let delivery, isDone: true): goOn(Pair(delivery), into: &effects)
+        case .cleared(let delivery, isDone: true): proceed(Pair(delivery), into: &effects)
         case .refused(let delivery, let place):
             if placesFound.count < Self.placeCountMax { placesFound[Pair(delivery)] = place }
             holdUp(Pair(delivery), into: &effects)
@@ -105,7 +105,7 @@ package struct OutboxDelivery {
         hasFailed = true
         carried[pair] = []
         heldUp.insert(pair)
-        goOn(pair, into: &effects)
+        proceed(pair, into: &effects)
     }
 
     private mutating func take(_ answer: DeliveriesAnswer, into effects: inout Effects) {
@@ -126,7 +126,7 @@ package struct OutboxDelivery {
     }
 
     /// Starts the pair's next delivery (invariant 1), or moves on to other pairs.
-    private mutating func goOn(_ pair: Pair, into effects: inout Effects) {
+    private mutating func proceed(_ pair: Pair, into effects: inout Effects) {
         if let next = carried[pair]?.popLast() { return effects.deliver.append(next) }
         carried[pair] = nil
         carryMore(into: &effects)

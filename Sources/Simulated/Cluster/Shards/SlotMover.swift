@@ -52,8 +52,8 @@ package struct SlotMover {
         package init() {}
     }
 
-    private struct Work {
-        let item: MoveItem
+    private struct MoveProgress {
+        let item: SlotMoveInfo
         /// The move's state in the control group's table.
         var state: MoveState
         /// The progress of the destination's copy. Nil before its first answer.
@@ -75,11 +75,11 @@ package struct SlotMover {
     package private(set) var hasFailed = false
     /// Whether a long copy has to continue in the next round.
     package private(set) var isUnfinished = false
-    private var works: [UInt64: Work] = [:]
+    private var works: [UInt64: MoveProgress] = [:]
     /// The first pass reads the moves that have begun, the second the planned ones.
     private var isFirstPass = true
     /// The rest of the page, in reverse order.
-    private var waiting: [MoveItem] = []
+    private var waiting: [SlotMoveInfo] = []
     private var lastSeen: UInt64 = 0
     private var hasMore = false
 
@@ -118,8 +118,8 @@ package struct SlotMover {
 
     private mutating func beginMore(into effects: inout Effects) {
         while works.count < Self.moveCountMax, let item = waiting.popLast() {
-            works[item.move] = Work(item: item, state: item.row.state)
-            goOn(item.move, into: &effects)
+            works[item.move] = MoveProgress(item: item, state: item.row.state)
+            proceed(item.move, into: &effects)
         }
         guard works.isEmpty else { return }
         if hasMore {
@@ -184,7 +184,7 @@ package struct SlotMover {
     }
 
     /// Sends a move's next request, which depends on the move's state.
-    private mutating func goOn(_ move: UInt64, into effects: inout Effects) {
+    private mutating func proceed(_ move: UInt64, into effects: inout Effects) {
         switch works[move]?.state {
         case .planned: advance(move, to: .begun, into: &effects)
         case .begun: step(move, .leave, into: &effects)
@@ -201,7 +201,7 @@ package struct SlotMover {
         switch (asked, reply) {
         case (.advance, .state(let state)):
             works[move]?.state = state
-            goOn(move, into: &effects)
+            proceed(move, into: &effects)
         case (.step(let step), .slot(let slot)):
             take(slot, after: step, of: move, work, into: &effects)
         case (.export, .exported(let answer)): take(answer, of: move, work, into: &effects)
@@ -221,7 +221,7 @@ package struct SlotMover {
     }
 
     private mutating func take(
-        _ slot: SlotRow, after step: StepSlot, of move: UInt64, _ work: Work,
+        _ slot: SlotRow, after step: StepSlot, of move: UInt64, _ work: MoveProgress,
         into effects: inout Effects
     ) {
         let isOurs = slot.move == move
@@ -253,7 +253,7 @@ package struct SlotMover {
     }
 
     private mutating func cleared(
-        _ slot: SlotRow, at step: StepSlot, of move: UInt64, _ work: Work,
+        _ slot: SlotRow, at step: StepSlot, of move: UInt64, _ work: MoveProgress,
         into effects: inout Effects
     ) {
         switch (work.state, slot.state) {
@@ -291,7 +291,7 @@ package struct SlotMover {
     }
 
     private mutating func take(
-        _ answer: ExportAnswer, of move: UInt64, _ work: Work, into effects: inout Effects
+        _ answer: ExportAnswer, of move: UInt64, _ work: MoveProgress, into effects: inout Effects
     ) {
         guard let position = work.position, answer.slot.move == move else {
             return end(move, hasFailed: true)

@@ -9,14 +9,14 @@ extension ClusterTasks: HostHooks, RequestClient {
     package nonisolated func applied(_ group: UInt64) {
         assumeIsolated { tasks in
             tasks.checkSoon(group)
-            tasks.sendNews(of: group)
+            tasks.sendNotification(of: group)
         }
     }
 
     package nonisolated func leads(_ group: UInt64) {
         assumeIsolated { tasks in
             tasks.checkSoon(group)
-            tasks.beginNews(of: group)
+            tasks.resetNotifications(of: group)
         }
     }
 
@@ -34,13 +34,13 @@ extension ClusterTasks: HostHooks, RequestClient {
     func time(of group: UInt64) -> UInt64 { host.assumeIsolated { $0.time(of: group) } }
 
     private func begin() {
-        sendDueNews()
+        sendDueNotifications()
         let (tick, isStopping) = host.assumeIsolated { ($0.tick, $0.isStopping) }
         guard !isStopping else { return due = [] }
         // A busy group changes with every tick, and each check costs a few reads.
-        guard tick >= lookTick else { return }
-        lookTick = tick + Self.lookTicks
-        lookAround()
+        guard tick >= checkTick else { return }
+        checkTick = tick + Self.checkTicks
+        reconcile()
         guard slots != nil else { return due = [] }
         for group in takeDue(tick: tick) {
             guard host.assumeIsolated({ $0.leads(group) }) else {
@@ -52,7 +52,7 @@ extension ClusterTasks: HostHooks, RequestClient {
     }
 
     private func check(_ group: UInt64) {
-        let known = led[group] ?? Led(leadership: drawNumber())
+        let known = led[group] ?? LeaderTasks(leadership: nextNumber())
         led[group] = known
         if !known.isSweeping, tick >= known.sweepTick {
             led[group]?.isSweeping = true
@@ -70,16 +70,16 @@ extension ClusterTasks: HostHooks, RequestClient {
 
     private func ask(_ question: Question, for group: UInt64) {
         guard let leadership = led[group]?.leadership else { return }
-        ask(Asked(group: group, leadership: leadership, question: question))
+        ask(PendingRequest(group: group, leadership: leadership, question: question))
     }
 
     /// Sends a request of the reconciler to the control group.
-    func ask(_ question: ReconcilerQuestion) {
-        ask(Asked(group: GroupMachines.control, leadership: 0, question: .reconciler(question)))
+    func ask(_ question: ReconcilerRequest) {
+        ask(PendingRequest(group: GroupMachines.control, leadership: 0, question: .reconciler(question)))
     }
 
-    private func ask(_ asked: Asked) {
-        let (slots, ticket) = (slots, drawNumber())
+    private func ask(_ asked: PendingRequest) {
+        let (slots, ticket) = (slots, nextNumber())
         self.asked[ticket] = asked
         host.assumeIsolated { host in
             // A piece of a slot has to fit into one command, with the rest of that command.
@@ -97,7 +97,7 @@ extension ClusterTasks: HostHooks, RequestClient {
     private func take(_ answer: Answer, to ticket: UInt64) {
         guard let asked = asked.removeValue(forKey: ticket) else { return }
         let (group, leadership, question) = (asked.group, asked.leadership, asked.question)
-        if case .slots = question { isLookingForSlots = false }
+        if case .slots = question { isRefreshingSlots = false }
         guard !host.assumeIsolated({ $0.hasFailed }) else { return }
         var bytes: [UInt8]?
         if case .done(let answer) = answer { bytes = answer }
@@ -216,7 +216,7 @@ extension ClusterTasks: HostHooks, RequestClient {
         of delivery: Delivery, _ bytes: [UInt8]?, for group: UInt64
     ) -> OutboxDelivery.Input {
         guard let answer = bytes.flatMap({ decoded(DriveAnswer.self, $0) }) else {
-            lookForSlots(for: group)
+            refreshSlots(for: group)
             return .delivered(delivery, isDone: false)
         }
         switch answer.refused?.code {
@@ -229,15 +229,15 @@ extension ClusterTasks: HostHooks, RequestClient {
             if let shard = answer.refused?.value {
                 slots?.learn(delivery.target, isIn: shard)
             }
-        case .slotElsewhere: lookForSlots(for: group)
+        case .slotElsewhere: refreshSlots(for: group)
         default: break
         }
         return .delivered(delivery, isDone: false)
     }
 
-    private func lookForSlots(for group: UInt64) {
-        guard !isLookingForSlots else { return }
-        isLookingForSlots = true
+    private func refreshSlots(for group: UInt64) {
+        guard !isRefreshingSlots else { return }
+        isRefreshingSlots = true
         ask(.slots, for: group)
     }
 

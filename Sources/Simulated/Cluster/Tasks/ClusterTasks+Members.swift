@@ -15,7 +15,7 @@ extension ClusterTasks {
         assumeIsolated { $0.reconciler?.assignment?.voters(of: group) }
     }
 
-    func lookAround() {
+    func reconcile() {
         guard reconciler != nil else { return }
         step(.look(host.assumeIsolated { $0.view }))
     }
@@ -45,7 +45,7 @@ extension ClusterTasks {
         host.assumeIsolated { $0.tell(.done("reconciler: \(step)")) }
     }
 
-    func reconcilerAnswered(_ question: ReconcilerQuestion, _ bytes: [UInt8]?) {
+    func reconcilerAnswered(_ question: ReconcilerRequest, _ bytes: [UInt8]?) {
         switch question {
         case .command(let body):
             let answer = bytes.flatMap { decoded(ControlAnswer.self, $0) }
@@ -65,10 +65,10 @@ extension ClusterTasks {
 
 extension ReplicaHost {
     fileprivate var view: GroupReconciler.View {
-        let reached = peersReached
+        let reached = connectedPeers
         var replicas: [UInt64: GroupReconciler.View.Replica] = [:]
         let unavailable = groupsUnavailable
-        for group in groupsHere where !unavailable.contains(group) {
+        for group in localGroups where !unavailable.contains(group) {
             guard let status = status(of: group) else { continue }
             let configuration = status.membership.configuration
             replicas[group] = GroupReconciler.View.Replica(

@@ -9,7 +9,7 @@ package import Schema
 // 2. A node may have missed notifications after a change of the leader, of its connection or of the
 //    membership. It is then told that any drive may have changed.
 extension ClusterTasks {
-    struct News {
+    struct NotificationState {
         /// For each shard led here, the nodes that have missed no notification.
         fileprivate var informed: [UInt64: NodeSet] = [:]
         /// Shards whose notification was sent in this tick, and shards that wait for the next tick
@@ -18,7 +18,7 @@ extension ClusterTasks {
         fileprivate var due: Set<UInt64> = []
     }
 
-    package nonisolated func heard(_ news: GroupNews) { watch?.hear(news) }
+    package nonisolated func heard(_ news: ChangeNotification) { watch?.hear(news) }
 
     package nonisolated func linked(_ node: NodeID) {
         assumeIsolated { tasks in
@@ -31,27 +31,27 @@ extension ClusterTasks {
 
     /// Called when this node becomes a shard's leader. Other nodes may have missed notifications
     /// (invariant 2).
-    func beginNews(of shard: UInt64) { news.informed[shard] = nil }
+    func resetNotifications(of shard: UInt64) { news.informed[shard] = nil }
 
-    func sendDueNews() {
+    func sendDueNotifications() {
         let due = news.due.sorted()
         (news.sent, news.due) = ([], [])
-        for shard in due { sendNews(of: shard) }
+        for shard in due { sendNotification(of: shard) }
     }
 
-    func sendNews(of shard: UInt64) {
+    func sendNotification(of shard: UInt64) {
         guard let watch, GroupMachines.hasDrives(shard) else { return }
         guard news.sent.insert(shard).inserted else {
             news.due.insert(shard)
             return
         }
-        let (latest, informed) = (watch.takeNews(of: shard), news.informed[shard] ?? [])
+        let (latest, informed) = (watch.takeNotification(of: shard), news.informed[shard] ?? [])
         news.informed[shard] = host.assumeIsolated { host in
             guard host.leads(shard), let status = host.status(of: shard) else { return nil }
-            let outside = host.peersReached.subtracting(
+            let outside = host.connectedPeers.subtracting(
                 status.membership.configuration.incoming.voters)
             for node in outside {
-                if let news = informed.contains(node) ? latest : GroupNews() {
+                if let news = informed.contains(node) ? latest : ChangeNotification() {
                     host.send(news, to: node)
                 }
             }

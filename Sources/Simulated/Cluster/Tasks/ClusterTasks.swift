@@ -20,7 +20,7 @@ internal import World
 /// The actor runs on the lane of the node's `ReplicaHost`, which calls it (`HostHooks`).
 package actor ClusterTasks {
     /// The tasks of a group that this node leads.
-    struct Led {
+    struct LeaderTasks {
         /// Changes each time the node becomes the leader, so that answers to earlier requests are
         /// ignored.
         let leadership: UInt64
@@ -38,7 +38,7 @@ package actor ClusterTasks {
         var sweepTick = 0
     }
 
-    enum ReconcilerQuestion {
+    enum ReconcilerRequest {
         case tables(ControlQueryQuestion)
         case command(ControlCommandBody)
     }
@@ -53,10 +53,10 @@ package actor ClusterTasks {
         case moves(MovesQuery)
         case move(SlotMover.Ask)
         case slots
-        case reconciler(ReconcilerQuestion)
+        case reconciler(ReconcilerRequest)
     }
 
-    struct Asked {
+    struct PendingRequest {
         /// The group whose task sent the request. The request may go to another group.
         let group: UInt64
         let leadership: UInt64
@@ -64,11 +64,11 @@ package actor ClusterTasks {
     }
 
     /// Statistics about the background tasks, for metrics.
-    package struct Figures: Sendable {
+    package struct Statistics: Sendable {
         /// The number of groups that this node leads and has tasks for.
         package var groupCount = 0
         /// The number of pending requests.
-        package var askedCount = 0
+        package var pendingCount = 0
 
         package init() {}
     }
@@ -81,21 +81,21 @@ package actor ClusterTasks {
     package internal(set) var reconciler: GroupReconciler?
     /// Receives drive changes. Nil if nothing listens for them.
     let watch: DriveWatch?
-    var news = News()
-    var led: [UInt64: Led] = [:]
+    var news = NotificationState()
+    var led: [UInt64: LeaderTasks] = [:]
     /// Groups to check with the next tick.
     var due: Set<UInt64> = []
     /// Groups to check again after a failure, and when.
     var again: [UInt64: Int] = [:]
     /// Pending requests, by ticket.
-    var asked: [UInt64: Asked] = [:]
-    var isLookingForSlots = false
+    var asked: [UInt64: PendingRequest] = [:]
+    var isRefreshingSlots = false
     /// The tick at which due groups are checked next.
-    var lookTick = 0
+    var checkTick = 0
     private var numberLast: UInt64 = 0
 
     /// Ticks between two checks: 0.2 seconds.
-    static let lookTicks = 4
+    static let checkTicks = 4
     /// Ticks between a failure and the next attempt: a second.
     static let pauseTicks = 20
     /// Ticks until a sweep that met contradictory rows is repeated: several minutes, because each
@@ -123,15 +123,15 @@ package actor ClusterTasks {
         return tasks
     }
 
-    package var figures: Figures {
-        var figures = Figures()
-        figures.groupCount = led.count
-        figures.askedCount = asked.count
-        return figures
+    package var statistics: Statistics {
+        var statistics = Statistics()
+        statistics.groupCount = led.count
+        statistics.pendingCount = asked.count
+        return statistics
     }
 
     /// A new number for a ticket or a leadership.
-    func drawNumber() -> UInt64 {
+    func nextNumber() -> UInt64 {
         numberLast += 1
         return numberLast
     }

@@ -13,7 +13,7 @@ internal import World
 /// Numbers are little-endian. The checksum covers all bytes before it, and has the same position in
 /// every version.
 struct PageFile {
-    enum Found {
+    enum Contents {
         case nothing
         case damaged
         case version(UInt32)
@@ -44,7 +44,7 @@ struct PageFile {
         try files.syncFolder(".")
     }
 
-    func read(from files: any FileSystem) throws(FileError) -> Found {
+    func read(from files: any FileSystem) throws(FileError) -> Contents {
         let page = AlignedBuffer(capacity: AlignedBuffer.alignment)
         do throws(FileError) {
             let file = try files.open(name, OpenMode(.mustExist, isReadOnly: true))

@@ -9,7 +9,7 @@ internal import Raft
 /// 1. A damaged state is wiped in one durable write. A good one is made durable.
 /// 2. The journal is adjusted to that state, as at a start.
 /// 3. A new core takes over. Before the replica votes, it must recover every entry that it has
-///    acknowledged and lost (`Loss`).
+///    acknowledged and lost (`LogLoss`).
 ///
 /// If no other member has a copy, step 1 would delete the last one, for example on a voter that
 /// waits for a snapshot. So the state is wiped only if the log is complete from the beginning,
@@ -20,7 +20,7 @@ internal import Raft
 /// no core, and are ignored.
 extension ReplicaHost {
     /// A replica whose core was dropped, and that waits for the journal.
-    struct Retirement {
+    struct RetiringReplica {
         let isWiped: Bool
         /// The applier skips all further jobs of the replica.
         var isGivenUp: Bool
@@ -31,7 +31,7 @@ extension ReplicaHost {
             if isGivenUp { retiring[group]?.isGivenUp = true }
             return
         }
-        guard let isCopied = damage.isOfState ? core.isCopied : true else {
+        guard let isCopied = damage.affectsState ? core.isCopied : true else {
             if isGivenUp { givenUp[group] = damage }
             return spare(group)
         }
@@ -40,11 +40,11 @@ extension ReplicaHost {
             return keep(group, damage, isGivenUp)
         }
         fencedCount += 1
-        if damage.isOfDisk { disk.note(.damaged, at: tick) }
+        if damage.isDiskFault { disk.note(.damaged, at: tick) }
         tell(.fenced(group: group, damage))
         fenced.insert(group)  // first, so that a caller that retries at once is told to wait
-        letGo(group)
-        retiring[group] = Retirement(isWiped: damage.isOfState, isGivenUp: isGivenUp)
+        dropReplica(group)
+        retiring[group] = RetiringReplica(isWiped: damage.affectsState, isGivenUp: isGivenUp)
         hand(
             .note(
                 group, core.durableIndex, core.term(at: core.durableIndex) ?? .zero,
@@ -60,11 +60,11 @@ extension ReplicaHost {
             tell(.onlyCopyDamaged(group: group, damage, isGivenUp: isGivenUp))
         }
         spare(group)
-        if isGivenUp { letGo(group) }
+        if isGivenUp { dropReplica(group) }
     }
 
     /// Records damage without repairing it, also while it is unknown whether another copy exists.
-    /// The damage will be found again. `fenceGivenUp` handles states that can't apply commands any
+    /// The damage will be found again. `fenceAbandoned` handles states that can't apply commands any
     /// more.
     private func spare(_ group: UInt64) {
         disk.note(.damaged, at: tick)
@@ -72,7 +72,7 @@ extension ReplicaHost {
         step(group, .snapshotBuilt(.zero, byteCount: nil))
     }
 
-    func fenceGivenUp() {
+    func fenceAbandoned() {
         for (group, damage) in givenUp.sorted(by: { $0.key < $1.key })
         where groups[group]?.core.isCopied != nil {
             givenUp[group] = nil
@@ -81,7 +81,7 @@ extension ReplicaHost {
     }
 
     /// Handles a last copy that can't be rebuilt, because its log is incomplete.
-    func keepsDamaged(_ group: UInt64, from index: LogIndex) {
+    func keepDamagedCopy(_ group: UInt64, from index: LogIndex) {
         guard let retirement = retiring.removeValue(forKey: group) else { return }
         damagedCopies.insert(group)
         tell(
@@ -93,7 +93,7 @@ extension ReplicaHost {
 
     /// Handles old entries that have become unreadable. If they are applied, only a member that is
     /// far behind would need them, and it gets a snapshot instead.
-    func hasRotted(_ group: UInt64, from index: LogIndex) {
+    func handleCorruptEntries(_ group: UInt64, from index: LogIndex) {
         guard let core = groups[group]?.core else { return }
         disk.note(.damaged, at: tick)
         tell(.logRotted(group: group, from: index))
@@ -101,7 +101,7 @@ extension ReplicaHost {
     }
 
     /// Drops a core, and abandons its pending requests and work.
-    func letGo(_ group: UInt64) {
+    func dropReplica(_ group: UInt64) {
         guard let slot = groups.removeValue(forKey: group) else { return }
         groupsChanged()
         givenUp[group] = nil
@@ -129,13 +129,13 @@ extension ReplicaHost {
     }
 
     /// Step 3: starts the new core once both lanes have finished with the replica.
-    func reopen(_ group: UInt64, _ restart: Restart) {
+    func reopen(_ group: UInt64, _ restart: InitialState) {
         guard fenced.remove(group) != nil else { return }
         var restart = restart
         // The peers' replicas may be quiet and their connections are open, so nothing else would
         // wake them.
-        restart.acquaintances = peers.keys.sorted()
-        do throws(Violation) { try takeUp(group, restart) } catch {
+        restart.knownPeers = peers.keys.sorted()
+        do throws(Violation) { try openReplica(group, restart) } catch {
             return fail(.brokenInvariant, "group \(group): \(error)")
         }
         tell(
@@ -144,7 +144,7 @@ extension ReplicaHost {
                 missingThrough: restart.loss.through))
     }
 
-    package func tell(_ notice: NodeNotice) {
+    package func tell(_ notice: NodeEvent) {
         whenNoticed(notice)
     }
 }

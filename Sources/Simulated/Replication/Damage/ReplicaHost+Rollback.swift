@@ -14,20 +14,20 @@ internal import World
 /// replicas get new incarnations. These don't count until their leaders have caught them up and
 /// reinstated them. The journal continues after the remembered batch, so this happens once.
 ///
-/// Peers save these marks every minute (`MarksFile`), in case all nodes go down. An old mark never
+/// Peers save these marks every minute (`JournalMarksFile`), in case all nodes go down. An old mark never
 /// causes a false alarm, because a journal only grows.
 ///
 /// A torn tail doesn't count as a rollback, because only durable batches are reported.
 extension ReplicaHost {
     /// The last known position of a peer's journal.
-    func remembered(of node: NodeID) -> StoreMark? { peers[node]?.mark }
+    func remembered(of node: NodeID) -> JournalMark? { peers[node]?.mark }
 
     /// The sequence number of the last journal batch that a peer has reported, or 0 if there is
     /// none.
-    package func sequenceHeard(from node: NodeID) -> UInt64 { peers[node]?.mark?.sequence ?? 0 }
+    package func lastReportedSequence(from node: NodeID) -> UInt64 { peers[node]?.mark?.sequence ?? 0 }
 
     /// Records the store and the process at the other end of a peer's new connection.
-    func meet(_ node: NodeID, _ found: StoreMark?) {
+    func meet(_ node: NodeID, _ found: JournalMark?) {
         peers[node]?.life = found.map { ($0.incarnation, $0.life) }
     }
 
@@ -37,12 +37,12 @@ extension ReplicaHost {
     func hear(_ sequence: UInt64?, from node: NodeID) {
         guard let sequence, let life = peers[node]?.life else { return }
         if let mark = peers[node]?.mark, mark.life == life.life, mark.sequence > sequence { return }
-        peers[node]?.mark = StoreMark(
+        peers[node]?.mark = JournalMark(
             incarnation: life.incarnation, life: life.life, sequence: sequence)
     }
 
     /// Checks a peer's mark of this node's journal for a rollback.
-    func take(_ remembered: StoreMark?, from node: NodeID) {
+    func take(_ remembered: JournalMark?, from node: NodeID) {
         guard let remembered, let found, remembered.incarnation == found.incarnation else { return }
         let own = remembered.life == found.life ? max(sequence, found.sequence) : found.sequence
         // No journal reaches 2^47 batches, so such a mark is invalid.
@@ -51,40 +51,40 @@ extension ReplicaHost {
         disownedThrough = remembered.sequence
         tell(.rolledBack(found: own, remembered: remembered.sequence, by: node))
         for group in groupNumbers { fence(group, .logWentBack) }
-        dueRound()
+        scheduleRound()
     }
 
     // MARK: Saved marks, for a restart of the whole cluster
 
     /// Saves the peers' journal marks when they are due and have changed. Called on every tick.
-    func keepMarks() {
-        guard tick >= markTick, !isKeepingMarks else { return }
+    func saveMarks() {
+        guard tick >= markTick, !isSavingMarks else { return }
         markTick = tick + settings.markTicks
         let marks = peers.compactMapValues(\.mark)
-        guard marks != marksKept else { return }
-        isKeepingMarks = true
+        guard marks != savedMarks else { return }
+        isSavingMarks = true
         snapshotLane.run { [files = world.files, host = self] in
             // A failed write, as on a full disk, is retried next time.
-            let isKept = (try? MarksFile.write(marks, to: files)) != nil
+            let isKept = (try? JournalMarksFile.write(marks, to: files)) != nil
             host.enter { host in
-                host.isKeepingMarks = false
-                if isKept { host.marksKept = marks }
+                host.isSavingMarks = false
+                if isKept { host.savedMarks = marks }
             }
         }
     }
 
     /// The last batch of a peer's journal that this node has saved, and so still knows after a
     /// crash.
-    package func sequenceKept(from node: NodeID) -> UInt64 { marksKept[node]?.sequence ?? 0 }
+    package func lastSavedSequence(from node: NodeID) -> UInt64 { savedMarks[node]?.sequence ?? 0 }
 }
 
 /// Stores the last known positions of the peers' journals.
-enum MarksFile {
+enum JournalMarksFile {
     private static let nodeCountMax = 64
     private static let file = PageFile(
         name: "peers", magic: "cairn-mk", wordCount: 4 * nodeCountMax)
 
-    static func write(_ marks: [NodeID: StoreMark], to files: any FileSystem) throws(FileError) {
+    static func write(_ marks: [NodeID: JournalMark], to files: any FileSystem) throws(FileError) {
         var words = marks.sorted { $0.key < $1.key }.prefix(nodeCountMax).flatMap { node, mark in
             [node.rawValue + 1, mark.incarnation, mark.life, mark.sequence]
         }
@@ -94,11 +94,11 @@ enum MarksFile {
 
     /// Returns no marks if the file is missing, damaged or of another version. The marks are only
     /// an extra safeguard.
-    static func read(from files: any FileSystem) throws(FileError) -> [NodeID: StoreMark] {
+    static func read(from files: any FileSystem) throws(FileError) -> [NodeID: JournalMark] {
         guard case .words(let words) = try file.read(from: files) else { return [:] }
-        var marks: [NodeID: StoreMark] = [:]
+        var marks: [NodeID: JournalMark] = [:]
         for place in stride(from: 0, to: words.count, by: 4) where words[place] > 0 {
-            marks[NodeID(words[place] - 1)] = StoreMark(
+            marks[NodeID(words[place] - 1)] = JournalMark(
                 incarnation: words[place + 1], life: words[place + 2], sequence: words[place + 3])
         }
         return marks

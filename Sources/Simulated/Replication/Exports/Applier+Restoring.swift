@@ -31,7 +31,7 @@ package enum RestoreError: Error, CustomStringConvertible {
 }
 
 /// A group's state while it is assembled from the blocks of a backup.
-package struct Restoring: Sendable {
+package struct PartialRestore: Sendable {
     let group: UInt64
     fileprivate let applied: AppliedState
     fileprivate var digest = StateDigest()
@@ -72,13 +72,13 @@ package struct Restoring: Sendable {
 /// Each entry is applied with its original index and time, because IDs are derived from them. The
 /// newly founded group continues after that index, like a replica whose log begins with a snapshot.
 extension Applier {
-    package func beginRestoring(_ restoring: Restoring) throws {
+    package func beginRestoring(_ restoring: PartialRestore) throws {
         var batch = WriteBatch()
         batch.removeAll(in: GroupKeys(group: restoring.group).all)
         try store.write(batch)
     }
 
-    package func add(_ body: [UInt8], to restoring: inout Restoring) throws {
+    package func add(_ body: [UInt8], to restoring: inout PartialRestore) throws {
         let keys = GroupKeys(group: restoring.group)
         var batch = WriteBatch()
         try restoring.forEachPair(of: body) { key, value in
@@ -87,7 +87,7 @@ extension Applier {
         try store.write(batch)
     }
 
-    package func finish(_ restoring: Restoring) throws {
+    package func finish(_ restoring: PartialRestore) throws {
         let keys = GroupKeys(group: restoring.group)
         guard restoring.isWhole,
             let group = Group(keys, restoring.applied, on: store)

@@ -7,8 +7,8 @@ internal import World
 struct Export {
     let group: UInt64
     /// The exported state. Nil until it is captured.
-    var source: StateSource?
-    var whenOpen: (@Sendable (Result<ExportedState, NotDone>) -> Void)?
+    var source: CapturedState?
+    var whenOpen: (@Sendable (Result<ExportedState, RequestRefusal>) -> Void)?
     /// When the export expires. Each read extends the deadline.
     var deadlineTick: Int
 }
@@ -17,9 +17,9 @@ struct Export {
 struct LogExport: Sendable {
     let group: UInt64
     let read: LogRead
-    let whenDone: @Sendable (Result<ExportedLog, NotDone>) -> Void
+    let whenDone: @Sendable (Result<ExportedLog, RequestRefusal>) -> Void
 
-    func finish(_ found: LogWriter.Reading) {
+    func finish(_ found: LogWriter.ReadResult) {
         guard !found.isLost || !found.entries.isEmpty else {
             return whenDone(
                 .failure(.refused(reason: "the group's log is damaged here; try another node")))
@@ -48,7 +48,7 @@ extension ReplicaHost {
     private static let logByteCountMax = 1 << 20
 
     package func openExport(
-        of group: UInt64, whenOpen: @escaping @Sendable (Result<ExportedState, NotDone>) -> Void
+        of group: UInt64, whenOpen: @escaping @Sendable (Result<ExportedState, RequestRefusal>) -> Void
     ) {
         guard let slot = groups[group], !hasFailed else {
             return whenOpen(.failure(.noGroup(group)))
@@ -62,25 +62,25 @@ extension ReplicaHost {
                         waiting: exports.count, max: Self.exportCountMax,
                         retryAfter: settings.tick * 20)))
         }
-        let number = drawNumber()
+        let number = nextNumber()
         exports[number] = Export(
             group: group, whenOpen: whenOpen, deadlineTick: tick + Self.exportTicks)
         enqueue(.capture(group, .export(number)))
     }
 
-    func isOpen(_ number: UInt64, _ source: StateSource) {
+    func isOpen(_ number: UInt64, _ source: CapturedState) {
         guard let whenOpen = exports[number]?.whenOpen else { return }
         exports[number]?.source = source
         exports[number]?.whenOpen = nil
         whenOpen(.success(ExportedState(export: number, state: source.applied)))
     }
 
-    func isNotOpen(_ number: UInt64, _ reason: NotDone) {
+    func isNotOpen(_ number: UInt64, _ reason: RequestRefusal) {
         exports.removeValue(forKey: number)?.whenOpen?(.failure(reason))
     }
 
     package func readExport(
-        _ page: ExportPage, whenDone: @escaping @Sendable (Result<ExportedPage, NotDone>) -> Void
+        _ page: ExportPage, whenDone: @escaping @Sendable (Result<ExportedPage, RequestRefusal>) -> Void
     ) {
         guard let source = exports[page.export]?.source, !isStopping, !hasFailed else {
             return whenDone(.failure(.refused(reason: "the export is no longer open on this node")))
@@ -88,7 +88,7 @@ extension ReplicaHost {
         exports[page.export]?.deadlineTick = tick + Self.exportTicks
         let (lane, host, blockByteCount) = (lane, self, settings.snapshotBlockByteCount)
         snapshotLane.run {
-            let result: Result<ExportedPage, NotDone>
+            let result: Result<ExportedPage, RequestRefusal>
             do {
                 var pages = ExportPages(source, blockByteCount: blockByteCount)
                 result = .success(try pages.read(page))
@@ -112,7 +112,7 @@ extension ReplicaHost {
 
     package func exportLog(
         of group: UInt64, from first: LogIndex, through last: LogIndex,
-        whenDone: @escaping @Sendable (Result<ExportedLog, NotDone>) -> Void
+        whenDone: @escaping @Sendable (Result<ExportedLog, RequestRefusal>) -> Void
     ) {
         guard let core = groups[group]?.core, !hasFailed else {
             return whenDone(.failure(.noGroup(group)))
@@ -135,7 +135,7 @@ extension ReplicaHost {
             }
         }
         logExports.append(export)
-        dueRound()
+        scheduleRound()
     }
 
     func expireExports() {

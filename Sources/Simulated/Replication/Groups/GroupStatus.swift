@@ -56,7 +56,7 @@ package struct GroupStatus: Sendable {
 }
 
 /// A preview of a membership change, for an operator to review.
-package struct MembershipOutline: Equatable, Sendable, CustomStringConvertible {
+package struct MembershipPreview: Equatable, Sendable, CustomStringConvertible {
     package struct Step: Equatable, Sendable {
         package let configuration: Configuration
         /// How many members may be down during this step, no matter which ones.

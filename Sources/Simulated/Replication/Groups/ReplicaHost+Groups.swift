@@ -79,7 +79,7 @@ extension ReplicaHost {
             return whenDone(.stillMember(identity.node, group: group))
         }
         changing[group] = whenDone
-        letGo(group)
+        dropReplica(group)
         hand(.remove(group, .removed))
     }
 
@@ -94,7 +94,7 @@ extension ReplicaHost {
         case (.note(let group, _, _, _), .refused(let error)):
             preconditionFailure("group \(group): a note is never refused: \(error)")
         case (.note(let group, _, _, _), .lost(let index)):
-            keepsDamaged(group, from: index)
+            keepDamagedCopy(group, from: index)
         case (_, .lost): preconditionFailure("only a note needs the log")
         case (.note(let group, _, _, _), .done):
             guard let retirement = retiring.removeValue(forKey: group) else { break }
@@ -104,14 +104,14 @@ extension ReplicaHost {
         case (.remove(let group, _), .refused(let error)):
             preconditionFailure("group \(group): removing a group only frees space: \(error)")
         case (.create(let group, let base, let incarnation), .done):
-            var restart = Restart(
+            var restart = InitialState(
                 id: identity.node, incarnation: incarnation, seed: world.random.next(),
                 membership: base.membership)
             restart.settings = settings.raft
             enqueue(.create(group, base))
             removed.remove(group)
             do {
-                try takeUp(group, restart)
+                try openReplica(group, restart)
                 changing.removeValue(forKey: group)?(nil)
             } catch {
                 fail(.brokenInvariant, "group \(group): \(error)")

@@ -32,7 +32,7 @@ extension ReplicaHost {
     ) {
         guard groups[group] != nil else { return whenDone(.noGroup(group)) }
         guard !isStopping else { return whenDone(.stopping) }
-        let id = ProposalID(drawNumber())
+        let id = ProposalID(nextNumber())
         groups[group]?.changes.memberships[id] = change(whenDone)
         step(group, .changeMembership(id, plan))
     }
@@ -122,7 +122,7 @@ extension ReplicaHost {
             transfer.change.whenDone(succeeded ? nil : .transferFailed(to: target))
         case .roleChanged(let role, _, _):
             if role == .leader { hooks?.leads(group) }
-            loseWaiting(group)
+            failUncommitted(group)
         case .rebuildNeeded: rebuild(group)
         case .recovered: recoveryEnded(group, nil)
         case .recoveryRefused(let reason): recoveryEnded(group, .recoveryRefused(reason: reason))
@@ -179,7 +179,7 @@ extension ReplicaHost {
     }
 
     func addPeer(_ node: NodeID, at endpoint: Endpoint?) {
-        let mark = peers[node]?.mark ?? marksKept[node]
+        let mark = peers[node]?.mark ?? savedMarks[node]
         peers[node] = Peer(endpoint: endpoint)
         peers[node]?.mark = mark
         peers[node]?.heardTick = tick
@@ -193,11 +193,11 @@ extension ReplicaHost {
         for node in peers.keys.sorted() {
             guard let peer = peers[node] else { continue }
             let links = [peer.isReady ? peer.link : nil, peer.bulkFrom].compactMap { $0 }
-            if !links.allSatisfy({ showsKey(of: node, $0) }) { disconnect(node) }
+            if !links.allSatisfy({ presentsKey(of: node, $0) }) { disconnect(node) }
         }
     }
 
-    func showsKey(of node: NodeID, _ link: any MessageLink) -> Bool {
+    func presentsKey(of node: NodeID, _ link: any MessageConnection) -> Bool {
         guard peerName != nil, let known = peerKeys[node], link.peerKey != known else {
             return true
         }

@@ -4,7 +4,7 @@ internal import Schema
 /// Recovers a group that has permanently lost its quorum. Only an operator starts a recovery,
 /// because it can lose acknowledged writes. The steps are:
 ///
-/// 1. Get a `recoveryReport` from every surviving member. `RecoverySurvey` finds the member with
+/// 1. Get a `recoveryReport` from every surviving member. `RecoveryAssessment` finds the member with
 ///    the latest log, and the entries at risk.
 /// 2. Call `recover` on that member with the survey's plan. It leads a new epoch with the plan's
 ///    voters.
@@ -36,14 +36,14 @@ extension ReplicaHost {
         guard changing[group] == nil, groups[group] != nil else { return }
         changing[group] = { _ in }
         rebuilding.insert(group)
-        letGo(group)
+        dropReplica(group)
         hand(.remove(group, .rebuilt))
     }
 }
 
 /// Combines the reports of the surviving members: which member should lead, and which entries may
 /// be lost.
-package struct RecoverySurvey: Sendable, CustomStringConvertible {
+package struct RecoveryAssessment: Sendable, CustomStringConvertible {
     /// The full member with the latest log. Members that don't abstain are preferred if one of them
     /// has the highest commit index.
     package let leader: NodeID
@@ -69,7 +69,7 @@ package struct RecoverySurvey: Sendable, CustomStringConvertible {
     /// a member that is only briefly unreachable may have entries that no other has.
     package init(
         _ reports: [RecoveryReport], givenUp: NodeSet
-    ) throws(RecoverySurveyError) {
+    ) throws(RecoveryAssessmentError) {
         guard let membership = Self.membership(reports) else { throw .noReports }
         let full = reports.filter {
             membership[$0.id]?.isWitness == false && $0.membership.epoch == membership.epoch
@@ -134,7 +134,7 @@ package struct RecoverySurvey: Sendable, CustomStringConvertible {
     }
 }
 
-package enum RecoverySurveyError: Error, Equatable, Sendable, CustomStringConvertible {
+package enum RecoveryAssessmentError: Error, Equatable, Sendable, CustomStringConvertible {
     case noReports
     case noFullMember
     case quorumIsLeft(NodeSet)

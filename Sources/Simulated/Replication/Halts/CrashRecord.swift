@@ -38,7 +38,7 @@ struct CrashRecord {
     private var isWatching = false
     private var needsSync = false
 
-    init(in files: any FileSystem, _ restarts: [UInt64: Restart]) {
+    init(in files: any FileSystem, _ restarts: [UInt64: InitialState]) {
         file = try? files.open(Self.fileName, OpenMode(.createIfMissing))
         let found = read()
         for (group, restart) in restarts where restart.applied.index < restart.lastIndex {
@@ -131,7 +131,7 @@ struct CrashRecord {
 
 extension Applier {
     /// Starts to watch the entries that are replayed, and returns the groups that are halted.
-    func watchReplay(of restarts: [UInt64: Restart]) -> [UInt64: LogIndex] {
+    func watchReplay(of restarts: [UInt64: InitialState]) -> [UInt64: LogIndex] {
         let record = CrashRecord(in: folder.files, restarts)
         crashes = record
         return record.halts

@@ -58,7 +58,7 @@ struct EntryGate {
 }
 
 extension LogWriter {
-    func decisions(_ restarts: [UInt64: Restart]) throws -> [UInt64: [SkipDecision]] {
+    func decisions(_ restarts: [UInt64: InitialState]) throws -> [UInt64: [SkipDecision]] {
         var found: [UInt64: [SkipDecision]] = [:]
         for (group, restart) in restarts.sorted(by: { $0.key < $1.key }) {
             found[group] = try decisions(of: group, restart)
@@ -68,7 +68,7 @@ extension LogWriter {
 
     /// The decisions in the part of a group's log that a new core has to apply. Damaged entries
     /// come from the leader again, and the host checks them then.
-    func decisions(of group: UInt64, _ restart: Restart) throws -> [SkipDecision] {
+    func decisions(of group: UInt64, _ restart: InitialState) throws -> [SkipDecision] {
         var decisions: [SkipDecision] = []
         var next = max(restart.applied.index, restart.base.index) + 1
         while next <= restart.lastIndex {

@@ -55,8 +55,8 @@ extension ReplicaHost {
     }
 
     /// Proposes to skip an entry; `haltedEntry` shows the result. Callers check the other members
-    /// first (`SkipSurvey`). The call may be repeated.
-    package func skipEntry(_ index: LogIndex, of group: UInt64) throws(NotDone) {
+    /// first (`SkipSafetyCheck`). The call may be repeated.
+    package func skipEntry(_ index: LogIndex, of group: UInt64) throws(RequestRefusal) {
         guard let gate = gates[group], gate.haltedAt == index, leads(group) else {
             throw .refused(
                 reason: "node \(identity.node) does not lead group \(group), or is not halted at "
@@ -65,14 +65,14 @@ extension ReplicaHost {
         guard !gate.decisions.contains(where: { $0.target == index }) else { return }
         var commands = [Command(kind: .skip, number: index.rawValue, version: entryVersion).bytes]
         stamp(&commands, of: group)
-        step(group, .propose(ProposalID(drawNumber()), commands))
+        step(group, .propose(ProposalID(nextNumber()), commands))
     }
 
     /// Replaces the skipped entries of an export by their refusals (invariant 4). Only the state
     /// knows of decisions that were applied before this start.
     func replaceSkipped(
         in log: ExportedLog, from first: LogIndex, of group: UInt64,
-        whenDone: @escaping @Sendable (Result<ExportedLog, NotDone>) -> Void
+        whenDone: @escaping @Sendable (Result<ExportedLog, RequestRefusal>) -> Void
     ) {
         guard let state, !log.entries.isEmpty else { return whenDone(.success(log)) }
         let (lane, delay) = (lane, settings.tick * 4)

@@ -22,7 +22,7 @@ extension Answer {
     }
 }
 
-extension NotDone {
+extension RequestRefusal {
     package var failure: Failure {
         let (code, retryAfter): (FailureCode, Duration?) =
             switch self {

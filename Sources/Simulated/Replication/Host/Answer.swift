@@ -5,11 +5,11 @@ package enum Answer: Equatable, Sendable {
     case done([UInt8])
     case opened(session: UInt64)
     /// The request was not executed, and never will be.
-    case refused(NotDone)
+    case refused(RequestRefusal)
     /// The request may have taken effect, or still may. Retry with the same session and number.
     case unknown
     /// The request may have taken effect, but its outcome is lost. It won't take effect later.
-    case forgotten(Forgotten)
+    case forgotten(UnknownOutcome)
 
     init(_ outcome: Sessions.Outcome) {
         self =
@@ -27,7 +27,7 @@ package enum Answer: Equatable, Sendable {
 }
 
 /// The reason why a request's outcome can no longer be determined.
-package enum Forgotten: Error, Equatable, Sendable, CustomStringConvertible {
+package enum UnknownOutcome: Error, Equatable, Sendable, CustomStringConvertible {
     case sessionExpired
     case answerForgotten(windowCount: UInt64)
 
@@ -43,7 +43,7 @@ package enum Forgotten: Error, Equatable, Sendable, CustomStringConvertible {
     }
 }
 
-package enum NotDone: Error, Equatable, Sendable, CustomStringConvertible {
+package enum RequestRefusal: Error, Equatable, Sendable, CustomStringConvertible {
     case overloaded(waiting: Int, max: Int, retryAfter: Duration)
     case noLeader(retryAfter: Duration)
     /// The leader's disk is full. Leadership moves to a node with free space, if there is one.

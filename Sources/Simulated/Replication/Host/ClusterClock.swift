@@ -10,20 +10,20 @@ package struct ClusterClock: Sendable {
     /// A peer's date expires after this time, because monotonic clocks drift apart.
     private static let memory: Duration = .seconds(600)
 
-    private struct Heard {
+    private struct PeerClock {
         /// The peer's date minus this node's monotonic clock, in nanoseconds.
         var ahead: Int64
         var at: Instant
     }
 
-    private var heard: [NodeID: Heard] = [:]
+    private var heard: [NodeID: PeerClock] = [:]
 
     package init() {}
 
     package mutating func hear(_ date: WallTime, from node: NodeID, at now: Instant) {
         // An absurd date must not cause an overflow.
         guard 0...Int64.max / 2 ~= date.nanosecondsSince1970 else { return }
-        heard[node] = Heard(ahead: date.nanosecondsSince1970 - Int64(now.nanoseconds), at: now)
+        heard[node] = PeerClock(ahead: date.nanosecondsSince1970 - Int64(now.nanoseconds), at: now)
     }
 
     package mutating func forget(_ node: NodeID) { heard[node] = nil }

@@ -83,7 +83,7 @@ extension ReplicaHost {
     var entryVersion: UInt8 { UInt8(clamping: clusterVersion) }
 
     /// Updates the cluster's format version from the control group. Calls may be late or repeated.
-    package func clusterWorks(at version: UInt32) {
+    package func setClusterVersion(at version: UInt32) {
         guard version > clusterVersion else { return }
         if let refusal = versions.refusal(ofClusterAt: version) { return fail(.tooOld, refusal) }
         clusterVersion = version

@@ -21,7 +21,7 @@ package protocol HostHooks: AnyObject, Sendable {
 
     /// Called when a peer reports changes in a group that it leads, or when a snapshot has replaced
     /// the state of a group.
-    func heard(_ news: GroupNews)
+    func heard(_ news: ChangeNotification)
 
     /// The nodes that should stay in a group. Leader balancing chooses only among them. Nil allows
     /// any member.

@@ -11,7 +11,7 @@ package struct HostSettings: Sendable {
     /// A connection reconnects after losing several packets in a row. Retransmissions back off
     /// exponentially, so the next one could come long after the network has recovered.
     package var link = {
-        var settings = LinkSettings()
+        var settings = ConnectionSettings()
         settings.stream.unacknowledgedMax = .milliseconds(1500)
         return settings
     }()
@@ -25,7 +25,7 @@ package struct HostSettings: Sendable {
     /// Ticks without a write after which the disk is probed.
     package var probeTicks = 10
     /// Replaces `probeTicks` while the node is idle.
-    package var restProbeTicks = 60
+    package var idleProbeTicks = 60
     /// The memory budget for the log entries of all groups. Half of it is for durable entries. When
     /// it is used up, the node refuses requests.
     package var entryByteCountMax = 512 << 20
@@ -40,7 +40,7 @@ package struct HostSettings: Sendable {
     package var silenceTicksMax = 60
     /// Ticks between connection checks on an idle node. A quarter of `silenceTicksMax`, so that
     /// four messages have to be lost before a connection counts as dead.
-    package var restTicks: Int { max(1, silenceTicksMax / 4) }
+    package var idleTicks: Int { max(1, silenceTicksMax / 4) }
     /// The longest backoff between attempts to reach a peer. It starts at one tick, and jitter may
     /// double it, to a second at most. It is short because two restarted nodes must reach each
     /// other before the third node may fail.
@@ -52,7 +52,7 @@ package struct HostSettings: Sendable {
     /// How many removed groups are remembered individually.
     package var removedCountMax = 256
     /// Ticks for which a disk counts as bad after a fault. The period doubles with each fault
-    /// (`DiskRecord`), from a minute to an hour.
+    /// (`DiskFaultHistory`), from a minute to an hour.
     package var diskProbationTicks = 1200...72_000
     /// Ticks between leadership transfers for balancing. 0 turns balancing off.
     package var balanceTicks = 200
@@ -61,7 +61,7 @@ package struct HostSettings: Sendable {
     /// Ticks between two messages that send this node's wall-clock time to its peers.
     package var dateTicks = 20
     /// How far a node's clock may differ from the cluster's date before the node reports
-    /// `NodeNotice.clockDiffers`.
+    /// `NodeEvent.clockDiffers`.
     package var clockTolerance: Duration = .seconds(5)
     /// The disk bandwidth per tick for each of building, verifying and installing snapshots, and
     /// for scrubbing: 160 MB a second, which leaves capacity for other work.
@@ -90,12 +90,12 @@ package struct HostSettings: Sendable {
     ///
     /// Group counts are rounded up to powers of two, so limits rarely change and are never too
     /// large.
-    func share(groupCount: Int, awakeCount: Int, journalByteCount: Int) -> Raft.Share {
+    func share(groupCount: Int, awakeCount: Int, journalByteCount: Int) -> Raft.GroupBudget {
         func roundedUp(_ count: Int) -> Int {
             count <= 1 ? 1 : 1 << (Int.bitWidth - (count - 1).leadingZeroBitCount)
         }
         let awake = roundedUp(awakeCount)
-        return Raft.Share(
+        return Raft.GroupBudget(
             keptByteCount: journalByteCount / 4 / roundedUp(groupCount),
             cachedByteCountMax: entryByteCountMax / 2 / awake,
             uncommittedByteCountMax: entryByteCountMax / 4 / awake,

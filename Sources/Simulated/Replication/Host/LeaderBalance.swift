@@ -8,7 +8,7 @@ internal import World
 /// two, so that a group never moves back. If n nodes could hand over a group at once, each acts
 /// with probability 1/n: otherwise all would choose the same target.
 ///
-/// A node with a bad disk (`DiskRecord`) gets no leadership, and hands over every group that it
+/// A node with a bad disk (`DiskFaultHistory`) gets no leadership, and hands over every group that it
 /// leads. Otherwise groups would return to it between two stalls.
 package enum LeaderBalance {
     /// A group that this node leads, and the other members that could lead it.

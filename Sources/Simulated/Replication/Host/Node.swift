@@ -69,7 +69,7 @@ package enum Node {
         machine: any StateMachine, world: World,
         whenStarted: @escaping @Sendable (ReplicaHost) -> Void,
         whenFailed: @escaping @Sendable (NodeFailure) -> Void,
-        whenNoticed: @escaping @Sendable (NodeNotice) -> Void = { _ in }
+        whenNoticed: @escaping @Sendable (NodeEvent) -> Void = { _ in }
     ) throws(NetworkError) -> ReplicaHost {
         let eventLane = try world.makeLane("replicas", false)
         let logLane = try world.makeLane("journal", true)
@@ -83,7 +83,7 @@ package enum Node {
             logLane: logLane, stateLane: stateLane, flushLane: flushLane,
             snapshotLane: snapshotLane, whenFailed: whenFailed, whenNoticed: whenNoticed)
         let stateFolder = StateFolder(files: world.files, openStore: openStore)
-        let snapshots = SnapshotKeeper(
+        let snapshots = SnapshotManager(
             files: world.files, folder: snapshotFolder,
             byteCountMaxAtOnce: setup.settings.snapshotByteCountPerTick,
             blockByteCount: setup.settings.snapshotBlockByteCount,
@@ -93,13 +93,13 @@ package enum Node {
         @Sendable func run(on lane: any Lane, _ step: @escaping @Sendable () throws -> Void) {
             lane.run {
                 do { try step() } catch {
-                    guard setup.waitsForRoom, isOfRoom(error) else {
-                        stateFolder.condemn(after: error)
+                    guard setup.waitsForRoom, isOutOfSpace(error) else {
+                        stateFolder.markDamaged(after: error)
                         return whenFailed(
                             NodeFailure(.device, "node \(setup.identity.node): \(error)"))
                     }
                     whenNoticed(.waitsForRoom(reason: "\(error)"))
-                    let pause = Pause()
+                    let pause = RetryTimer()
                     pause.timer = lane.makeTimer {
                         run(on: lane, step)
                         lane.run { pause.timer = nil }
@@ -118,7 +118,7 @@ package enum Node {
                 try identity.write(to: world.files)
                 if !setup.isNew { whenNoticed(.identityRestored) }
             }
-            let marks = try MarksFile.read(from: world.files)
+            let marks = try JournalMarksFile.read(from: world.files)
             let isJournalDamaged = notices.contains(where: \.isAlarming)
             run(on: stateLane) {
                 let opened = try stateFolder.open(isNew: setup.isNew)
@@ -142,7 +142,7 @@ package enum Node {
                         try applier.assumeIsolated { applier in
                             for (group, _) in damages { try applier.clear(group) }
                         }
-                        if opened.isLost { stateFolder.isDoneWithout() }
+                        if opened.isLost { stateFolder.finishRecovery() }
                         let halts = applier.assumeIsolated { $0.watchReplay(of: restarts) }
                         eventLane.run {
                             host.assumeIsolated { host in
@@ -170,16 +170,16 @@ package enum Node {
 }
 
 /// Keeps a timer until it has fired. `@unchecked Sendable`, because only the timer's lane uses it.
-private final class Pause: @unchecked Sendable {
+private final class RetryTimer: @unchecked Sendable {
     var timer: (any LaneTimer)?
 }
 
 /// Whether an error only means that a disk is full.
-func isOfRoom(_ error: any Error) -> Bool {
+func isOutOfSpace(_ error: any Error) -> Bool {
     switch error {
     case let error as FileError: error.kind == .full
     case let error as StoreError: error.kind == .full
-    case let error as JournalError: error.isOfRoom
+    case let error as JournalError: error.isOutOfSpace
     case OpenError.noRoom: true
     default: false
     }

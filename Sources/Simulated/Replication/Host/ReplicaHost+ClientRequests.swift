@@ -13,7 +13,7 @@ extension ReplicaHost {
                 operation: command.operation, trace: command.trace, ticket: ticket, client: client)
         case .read(let read):
             let awaited = read.wait.map { wait in
-                Awaited(
+                WaitCondition(
                     key: wait.key, known: wait.known,
                     patience: .milliseconds(Int64(min(wait.milliseconds, 60_000))))
             }

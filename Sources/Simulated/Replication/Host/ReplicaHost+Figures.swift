@@ -3,7 +3,7 @@ package import Raft
 internal import World
 
 /// The current statistics of a node's replicas, for metrics and status requests.
-package struct HostFigures: Sendable {
+package struct HostStatistics: Sendable {
     package struct Peer: Sendable {
         package let node: NodeID
         package let isConnected: Bool
@@ -28,10 +28,10 @@ package struct HostFigures: Sendable {
     package var sentMessageCount = 0
     package var byteCountSent = 0
     package var byteCountReceived = 0
-    package var refusedLinkCount = 0
+    package var rejectedConnectionCount = 0
     /// The journal's statistics. Nil before its first write.
     package var journal: Statistics?
-    package var state = Applier.Figures()
+    package var state = Applier.Statistics()
     package var checkedGroupCount = 0
     package var disk = DiskState.well
     package var isClockOff = false
@@ -43,34 +43,34 @@ package struct HostFigures: Sendable {
 }
 
 extension ReplicaHost {
-    package var figures: HostFigures {
-        var figures = HostFigures()
-        figures.groups = groupNumbers.compactMap(status)
-        figures.fenced = fenced.sorted()
-        figures.installing = installing.sorted()
-        figures.peers = peers.sorted { $0.key < $1.key }.map { node, peer in
-            HostFigures.Peer(
+    package var statistics: HostStatistics {
+        var statistics = HostStatistics()
+        statistics.groups = groupNumbers.compactMap(status)
+        statistics.fenced = fenced.sorted()
+        statistics.installing = installing.sorted()
+        statistics.peers = peers.sorted { $0.key < $1.key }.map { node, peer in
+            HostStatistics.Peer(
                 node: node, isConnected: peer.isReady, byteCountQueued: peer.byteCountQueued,
                 byteCountUnsent: peer.link?.byteCountUnsent ?? 0,
                 roundTrip: peer.link?.roundTrip, disk: peer.disk,
                 mismatch: peer.mismatch)
         }
-        figures.waitingCount = groups.values.reduce(0) { $0 + $1.requests.waitingCount }
-        figures.entryByteCount = entryByteCount
-        figures.entryByteCountMax = settings.entryByteCountMax
-        figures.sentFrameCount = sentRoundCount
-        figures.sentMessageCount = sentMessageCount
-        figures.byteCountSent = byteCountSent
-        figures.byteCountReceived = byteCountReceived
-        figures.refusedLinkCount = refusedLinkCount
-        figures.journal = journalFigures
-        figures.state = stateFigures
-        figures.checkedGroupCount = checkedCount
-        figures.disk = diskState
-        figures.isClockOff = clockDiffers
-        figures.clusterVersion = clusterVersion
-        figures.isStopping = isStopping
-        return figures
+        statistics.waitingCount = groups.values.reduce(0) { $0 + $1.requests.waitingCount }
+        statistics.entryByteCount = entryByteCount
+        statistics.entryByteCountMax = settings.entryByteCountMax
+        statistics.sentFrameCount = sentRoundCount
+        statistics.sentMessageCount = sentMessageCount
+        statistics.byteCountSent = byteCountSent
+        statistics.byteCountReceived = byteCountReceived
+        statistics.rejectedConnectionCount = rejectedConnectionCount
+        statistics.journal = journalStatistics
+        statistics.state = stateStatistics
+        statistics.checkedGroupCount = checkedCount
+        statistics.disk = diskState
+        statistics.isClockOff = clockDiffers
+        statistics.clusterVersion = clusterVersion
+        statistics.isStopping = isStopping
+        return statistics
     }
 
     // MARK: Stages of commands
@@ -86,7 +86,7 @@ extension ReplicaHost {
         slot.stopwatch.propose(id, count: count, of: group, at: world.clock.now())
     }
 
-    func note(_ stage: Stopwatch.Stage, through index: LogIndex, of slot: Group) {
+    func note(_ stage: StageTimer.Stage, through index: LogIndex, of slot: Group) {
         guard !slot.stopwatch.isIdle else { return }
         slot.stopwatch.note(stage, through: index, at: world.clock.now())
     }
@@ -111,7 +111,7 @@ extension ReplicaHost {
 }
 
 extension Applier.Outcome {
-    func work(in time: Duration) -> StateWork {
+    func work(in time: Duration) -> StateBatchSample {
         var (entryCount, queryCount) = (0, 0)
         for report in reports {
             switch report {
@@ -120,6 +120,6 @@ extension Applier.Outcome {
             default: break
             }
         }
-        return StateWork(entryCount: entryCount, queryCount: queryCount, time: time)
+        return StateBatchSample(entryCount: entryCount, queryCount: queryCount, time: time)
     }
 }

@@ -4,20 +4,20 @@ internal import World
 
 /// The host's work with the journal: one batch at a time, on the journal's lane (invariant 1).
 extension ReplicaHost {
-    private struct LogDone: Sendable {
+    private struct LogBatchResult: Sendable {
         var writes: [GroupWrite]
-        var left = LogWriter.Remainder()
-        var hasRoom = true
-        var reads: [(group: UInt64, read: LogRead, found: LogWriter.Reading)]
+        var left = LogWriter.UnwrittenPart()
+        var hasSpace = true
+        var reads: [(group: UInt64, read: LogRead, found: LogWriter.ReadResult)]
         /// The reopened groups. `restart` is nil if the journal was too full to reopen a group.
-        var restarts: [(group: UInt64, found: FoundState, restart: Restart?)] = []
+        var restarts: [(group: UInt64, found: OpenedState, restart: InitialState?)] = []
         var decisions: [UInt64: [SkipDecision]] = [:]
         var tasks: [(GroupTask, GroupTask.Outcome)] = []
-        var exports: [(LogExport, LogWriter.Reading)] = []
+        var exports: [(LogExport, LogWriter.ReadResult)] = []
         /// The first damaged entry of each group.
         var rotten: [(group: UInt64, index: LogIndex)] = []
         var sequence: UInt64 = 0
-        var figures: Statistics?
+        var statistics: Statistics?
         var time = Duration.zero
         /// Whether the journal has recorded a rollback. Nil if there was none to record.
         var isDisowned: Bool?
@@ -26,17 +26,17 @@ extension ReplicaHost {
     /// Queues a task to run after the writes that groups have made so far.
     func hand(_ task: GroupTask) {
         groupTasks.append(task)
-        dueRound()
+        scheduleRound()
     }
 
-    func handToLog() {
+    func submitToLog() {
         let isProbeDue = tick - lastWriteTick >= settings.probeTicks
         guard !isLogBusy, let log,
             !writes.isEmpty || !logReads.isEmpty || !reopenings.isEmpty || !groupTasks.isEmpty
                 || isProbeDue || disownedThrough != nil || !logExports.isEmpty
         else { return }
         isLogBusy = true
-        handedToLogTick = tick
+        logSubmitTick = tick
         let (batch, reads, reopenings, tasks) = (writes, logReads, reopenings, groupTasks)
         writes = []
         logReads = []
@@ -55,8 +55,8 @@ extension ReplicaHost {
             do {
                 let done = try log.assumeIsolated { log in
                     let began = log.clock.now()
-                    var done = LogDone(writes: batch, reads: [])
-                    if batch.isEmpty && isProbeDue { done.hasRoom = try log.probe() }
+                    var done = LogBatchResult(writes: batch, reads: [])
+                    if batch.isEmpty && isProbeDue { done.hasSpace = try log.probe() }
                     done.left = try log.write(batch)
                     for (group, read) in reads {
                         done.reads.append((group, read, try log.read(read, of: group)))
@@ -80,7 +80,7 @@ extension ReplicaHost {
                         done.rotten = try log.scrub(byteCountMax: scrubByteCount)
                     }
                     done.sequence = log.sequenceLast
-                    done.figures = log.journal.statistics
+                    done.statistics = log.journal.statistics
                     done.time = log.clock.now() - began
                     return done
                 }
@@ -91,23 +91,23 @@ extension ReplicaHost {
         }
     }
 
-    private func measure(_ done: LogDone) {
-        journalFigures = done.figures
-        guard let meter, !done.writes.isEmpty, let figures = done.figures else { return }
+    private func measure(_ done: LogBatchResult) {
+        journalStatistics = done.statistics
+        guard let meter, !done.writes.isEmpty, let statistics = done.statistics else { return }
         meter.logWorked(
-            LogWork(
+            JournalWriteSample(
                 entryCount: done.writes.reduce(0) { $0 + $1.write.entries.count },
                 byteCount: done.writes.reduce(0) { sum, write in
                     write.write.entries.reduce(sum) { $0 + $1.byteCount }
-                }, time: done.time, syncTime: figures.syncDurationLast))
+                }, time: done.time, syncTime: statistics.syncDurationLast))
     }
 
-    private func logIsDone(_ done: LogDone) {
+    private func logIsDone(_ done: LogBatchResult) {
         isLogBusy = false
         sequence = done.sequence
         measure(done)
         if done.isDisowned == true { disownedThrough = nil }
-        isLogFull = !done.left.places.isEmpty || !done.hasRoom
+        isLogFull = !done.left.places.isEmpty || !done.hasSpace
         if done.left.places.isEmpty { lastWriteTick = tick }
         var numbers: [UInt64: WriteNumber] = [:]
         var left = done.left.places[...]
@@ -146,8 +146,8 @@ extension ReplicaHost {
             if let restart { reopen(group, restart) } else { reopenings.append((group, found)) }
         }
         for (task, outcome) in done.tasks { self.done(task, outcome) }
-        for (group, index) in done.rotten { hasRotted(group, from: index) }
+        for (group, index) in done.rotten { handleCorruptEntries(group, from: index) }
         // A full journal is tried again with the next tick.
-        if !isLogFull && !(writes.isEmpty && logReads.isEmpty) { dueRound() }
+        if !isLogFull && !(writes.isEmpty && logReads.isEmpty) { scheduleRound() }
     }
 }

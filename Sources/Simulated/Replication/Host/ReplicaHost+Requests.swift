@@ -12,21 +12,21 @@ struct Requests {
     /// Commands that have arrived since the last round.
     var commands: [[UInt8]] = []
     var commandWaiters: [Waiter] = []
-    var readers: [Reader] = []
+    var readers: [PendingRead] = []
     /// Commands that are proposed, but not yet known to be in a log.
     var proposed: [ProposalID: [Waiter]] = [:]
     /// Commands that are in the log, by index, with their terms.
     var appended: [LogIndex: (term: Term, waiter: Waiter)] = [:]
-    var asked: [ReadID: [Reader]] = [:]
+    var asked: [ReadID: [PendingRead]] = [:]
     /// The start times of reads. They are only recorded if the host collects metrics.
     var readsBegun: [ReadID: Instant] = [:]
     var waitingCount = 0
 }
 
-struct Reader {
+struct PendingRead {
     let group: UInt64
     let query: [UInt8]
-    var awaited: Awaited?
+    var awaited: WaitCondition?
     let waiter: Requests.Waiter
 }
 
@@ -100,48 +100,48 @@ extension ReplicaHost {
             return client.answered(
                 ticket, .refused(.tooLarge(byteCount: bytes.count, max: byteCountMax)))
         }
-        guard entryByteCount + byteCountAsked + bytes.count <= settings.entryByteCountMax else {
+        guard entryByteCount + byteCountUnproposed + bytes.count <= settings.entryByteCountMax else {
             return client.answered(
                 ticket,
                 .refused(
                     .overloaded(
-                        waiting: entryByteCount + byteCountAsked, max: settings.entryByteCountMax,
+                        waiting: entryByteCount + byteCountUnproposed, max: settings.entryByteCountMax,
                         retryAfter: settings.tick * 4)))
         }
-        byteCountAsked += bytes.count
+        byteCountUnproposed += bytes.count
         begin(slot)
         slot.requests.commands.append(bytes)
         slot.requests.commandWaiters.append(waiter(ticket, client))
         slot.requests.waitingCount += 1
         asking.insert(group)
-        dueRound()
+        scheduleRound()
     }
 
     /// A linearizable read from this node's replica, which needn't be the leader. With `awaited`,
     /// the read waits until the answer differs from the one that the caller knows.
     package func query(
-        _ group: UInt64, _ query: [UInt8], awaiting awaited: Awaited? = nil, ticket: UInt64,
+        _ group: UInt64, _ query: [UInt8], awaiting awaited: WaitCondition? = nil, ticket: UInt64,
         client: any RequestClient
     ) {
         let slot: Group
         do { slot = try admitting(group) } catch { return client.answered(ticket, .refused(error)) }
         slot.requests.readers.append(
-            Reader(group: group, query: query, awaited: awaited, waiter: waiter(ticket, client)))
+            PendingRead(group: group, query: query, awaited: awaited, waiter: waiter(ticket, client)))
         slot.requests.waitingCount += 1
         asking.insert(group)
-        dueRound()
+        scheduleRound()
     }
 
     /// Queries only the local replica, whose answer may be stale. Used for recovery, when there is
     /// no quorum.
-    package func queryHere(
+    package func queryLocal(
         _ group: UInt64, _ query: [UInt8], ticket: UInt64, client: any RequestClient
     ) {
         do { try admitting(group, evenIfHalted: true).requests.waitingCount += 1 } catch {
             return client.answered(ticket, .refused(error))
         }
-        let read = ReadTicket(number: drawNumber())
-        tickets[read] = Reader(group: group, query: query, waiter: waiter(ticket, client))
+        let read = ReadTicket(number: nextNumber())
+        tickets[read] = PendingRead(group: group, query: query, waiter: waiter(ticket, client))
         enqueue(.query(group, read, query))
     }
 
@@ -151,7 +151,7 @@ extension ReplicaHost {
     }
 
     /// Returns the group if it can accept another request.
-    private func admitting(_ group: UInt64, evenIfHalted: Bool = false) throws(NotDone) -> Group {
+    private func admitting(_ group: UInt64, evenIfHalted: Bool = false) throws(RequestRefusal) -> Group {
         guard !fenced.contains(group) else {
             throw .rebuilding(group, retryAfter: settings.tick * 4)
         }
@@ -171,22 +171,22 @@ extension ReplicaHost {
 
     // MARK: Proposing
 
-    func drawNumber() -> UInt64 {
+    func nextNumber() -> UInt64 {
         numberNext += 1
         return numberNext
     }
 
-    func proposeWhatWaits() {
+    func proposePending() {
         guard !asking.isEmpty else { return }
         let asked = asking.sorted()
         asking.removeAll(keepingCapacity: true)
-        byteCountAsked = 0
+        byteCountUnproposed = 0
         for group in asked {
             guard let slot = groups[group] else { continue }
             if !slot.requests.commands.isEmpty { propose(group, slot) }
             let readers = slot.requests.readers
             guard !readers.isEmpty else { continue }
-            let id = ReadID(drawNumber())
+            let id = ReadID(nextNumber())
             if meter != nil { slot.requests.readsBegun[id] = world.clock.now() }
             slot.requests.readers = []
             slot.requests.asked[id] = readers
@@ -210,7 +210,7 @@ extension ReplicaHost {
                 if end > first, byteCount > settings.raft.messageByteCountMax { break }
                 end += 1
             }
-            let id = ProposalID(drawNumber())
+            let id = ProposalID(nextNumber())
             slot.requests.proposed[id] = Array(waiters[first..<end])
             proposed(id, count: end - first, of: group, slot)
             step(group, .propose(id, Array(commands[first..<end])))
@@ -265,14 +265,14 @@ extension ReplicaHost {
             for waiter in waiters { self.answer(group, waiter, .refused(reason)) }
         case .unknown:
             // This may follow `appended` if the accepting leader has lost its leadership. In that
-            // case `loseWaiting` has already answered.
+            // case `failUncommitted` has already answered.
             groups[group]?.stopwatch.forget(answer.id)
             let waiters = groups[group]?.requests.proposed.removeValue(forKey: answer.id) ?? []
             for waiter in waiters { self.answer(group, waiter, .unknown) }
         }
     }
 
-    private func notDone(_ refusal: Refusal, of group: UInt64) -> NotDone {
+    private func notDone(_ refusal: Refusal, of group: UInt64) -> RequestRefusal {
         switch refusal {
         case .notLeader, .transferring, .leaderTooNew: noLeader(of: group)
         case .overloaded(let count, let max):
@@ -287,7 +287,7 @@ extension ReplicaHost {
 
     /// A leaving member without a leader has most likely been removed, and would wait in vain: the
     /// last entry that it gets is the one before its removal.
-    private func noLeader(of group: UInt64) -> NotDone {
+    private func noLeader(of group: UInt64) -> RequestRefusal {
         if let core = groups[group]?.core, core.leader == nil {
             let (configuration, own) = (core.membership.configuration, identity.node)
             let stays =
@@ -324,8 +324,8 @@ extension ReplicaHost {
         for reader in readers {
             switch read.outcome {
             case .ready:
-                let ticket = ReadTicket(number: drawNumber())
-                tickets[ticket] = Reader(
+                let ticket = ReadTicket(number: nextNumber())
+                tickets[ticket] = PendingRead(
                     group: group, query: reader.query, waiter: reader.waiter)
                 if let awaited = reader.awaited {
                     patience[ticket] = tickNow + Int(awaited.patience / settings.tick)
@@ -356,7 +356,7 @@ extension ReplicaHost {
     /// Answers "unknown" for uncommitted commands whose leader has stepped down or is unreachable.
     /// They may never commit. Only a new entry at the same index would reveal that, and none comes
     /// while all callers wait.
-    func loseWaiting(_ group: UInt64) {
+    func failUncommitted(_ group: UInt64) {
         guard let slot = groups[group], !slot.requests.appended.isEmpty else { return }
         let (term, commit, hasLeader) = (slot.core.term, slot.core.commit, slot.core.leader != nil)
         let lost = slot.requests.appended.filter { index, entry in
@@ -369,7 +369,7 @@ extension ReplicaHost {
     }
 
     /// Answers "unknown" to callers whose entries a snapshot has replaced.
-    func forgetWaiting(_ group: UInt64) {
+    func failReplacedBySnapshot(_ group: UInt64) {
         let waiting = groups[group]?.requests.appended ?? [:]
         groups[group]?.requests.appended = [:]
         for (_, entry) in waiting.sorted(by: { $0.key < $1.key }) {
@@ -378,7 +378,7 @@ extension ReplicaHost {
     }
 
     /// Ends the waiting queries that have timed out, or all of them when the node stops.
-    private func endPatience() {
+    private func expireWaitingQueries() {
         for (ticket, deadlineTick) in patience.sorted(by: { $0.key.number < $1.key.number })
         where isStopping || deadlineTick <= tick {
             patience[ticket] = nil
@@ -388,7 +388,7 @@ extension ReplicaHost {
 
     func expireRequests() {
         expireExports()
-        endPatience()
+        expireWaitingQueries()
         for group in groupNumbers {
             expireChanges(of: group)
             guard let requests = groups[group]?.requests, requests.waitingCount > 0 else {

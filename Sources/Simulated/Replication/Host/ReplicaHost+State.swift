@@ -6,7 +6,7 @@ internal import World
 /// The host's work with the store: one batch of jobs at a time, on the state's lane (invariant 1).
 /// Flushes run concurrently.
 extension ReplicaHost {
-    func handToState() {
+    func submitToState() {
         guard !isStateBusy, let state, !jobs.isEmpty else { return }
         if !jobsHeld.isEmpty {
             // Only reads run until the next tick. Writes are held back, in order.
@@ -25,7 +25,7 @@ extension ReplicaHost {
                 let time = stateLane.clock.now() - began
                 lane.run { host.assumeIsolated { $0.stateIsDone(outcome, in: time) } }
             } catch {
-                stateFolder?.condemn(after: error)
+                stateFolder?.markDamaged(after: error)
                 let kind: NodeFailure.Kind = error is EntryTooNew ? .tooOld : .device
                 lane.run { host.assumeIsolated { $0.fail(kind, "\(error)") } }
             }
@@ -34,7 +34,7 @@ extension ReplicaHost {
 
     private func stateIsDone(_ outcome: Applier.Outcome, in time: Duration) {
         isStateBusy = false
-        stateFigures = outcome.figures
+        stateStatistics = outcome.statistics
         meter?.stateWorked(outcome.work(in: time))
         isStoreFull = outcome.isFull
         timeSeen = max(timeSeen, outcome.timeLatest)
@@ -46,7 +46,7 @@ extension ReplicaHost {
             take(report)
         }
         if outcome.isFlushDue, takesWrites { beginFlush() }
-        if !jobs.isEmpty { dueRound() }
+        if !jobs.isEmpty { scheduleRound() }
     }
 
     func beginFlush() {
@@ -77,7 +77,7 @@ extension ReplicaHost {
                     }
                 }
             } catch {
-                stateFolder?.condemn(after: error)
+                stateFolder?.markDamaged(after: error)
                 lane.run { host.assumeIsolated { $0.notFlushed(error) } }
             }
         }
@@ -85,7 +85,7 @@ extension ReplicaHost {
 
     private func notFlushed(_ error: any Error) {
         isFlushing = false
-        guard isOfRoom(error) else { return fail(.device, "\(error)") }
+        guard isOutOfSpace(error) else { return fail(.device, "\(error)") }
         isFlushFull = true
         isStateDirty = true
     }
@@ -123,12 +123,12 @@ extension ReplicaHost {
         case .notCaptured(let group, .snapshot):
             step(group, .snapshotBuilt(.zero, byteCount: nil))
         case .notCaptured(_, .check): checking = nil
-        case .notCaptured(let group, .comparison(let place)): pull(group, place, PullTerms())
+        case .notCaptured(let group, .comparison(let place)): pull(group, place, PullOptions())
         case .installing(let group): if groups[group] != nil { installing.insert(group) }
         case .installed(let group, let id):
-            forgetWaiting(group)
+            failReplacedBySnapshot(group)
             step(group, .snapshotInstalled(id))
-            hooks?.heard(GroupNews())
+            hooks?.heard(ChangeNotification())
         case .digest(let group, let index, let digest): compare(group, index, digest)
         case .inconsistent(let group, let reason):
             guard inconsistencies.updateValue(reason, forKey: group) != reason else { break }

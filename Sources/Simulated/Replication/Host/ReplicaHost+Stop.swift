@@ -3,7 +3,7 @@ internal import Raft
 /// Graceful shutdown: leadership moves to other nodes first, pending requests get their answers if
 /// there is time, and everything is flushed and sealed for the next start.
 extension ReplicaHost {
-    struct Stopping {
+    struct PendingShutdown {
         let deadlineTick: Int
         let whenDone: @Sendable () -> Void
     }
@@ -15,8 +15,8 @@ extension ReplicaHost {
     /// `whenDone` is never called after `whenFailed`.
     package func stop(whenDone: @escaping @Sendable () -> Void) {
         guard !hasFailed, stopping == nil else { return }
-        endRest()
-        stopping = Stopping(deadlineTick: tick + settings.stopTicks, whenDone: whenDone)
+        endIdlePause()
+        stopping = PendingShutdown(deadlineTick: tick + settings.stopTicks, whenDone: whenDone)
         continueStopping()
     }
 
@@ -34,12 +34,12 @@ extension ReplicaHost {
         if !isNeeded || tick >= stopping.deadlineTick { end(stopping) }
     }
 
-    private func end(_ stopping: Stopping) {
+    private func end(_ stopping: PendingShutdown) {
         endAll()
-        for group in groupNumbers { letGo(group) }
+        for group in groupNumbers { dropReplica(group) }
         for (_, whenDone) in changing.sorted(by: { $0.key < $1.key }) { whenDone(.unknown) }
         changing = [:]
-        closeLinks()
+        closeConnections()
         finish(stopping.whenDone)
     }
 }

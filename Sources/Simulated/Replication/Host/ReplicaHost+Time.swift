@@ -6,10 +6,10 @@ extension ReplicaHost {
     func timePassed() {
         guard !hasFailed else { return }
         tick += armedTicks
-        // Set this first, because the work below may call `endRest`.
+        // Set this first, because the work below may call `endIdlePause`.
         armedTicks = 1
         let diskStateBefore = diskState
-        let health = lookAtDisk()
+        let health = checkDisk()
         // A quiet leader has to wake up to transfer its leadership.
         let wakesLeaders = isDiskStalled || diskState != .well && diskState != diskStateBefore
         // Retries the held jobs in their original order.
@@ -32,31 +32,31 @@ extension ReplicaHost {
         let isFlushDue =
             takesWrites ? tick % settings.flushTicks == 0 && isStateDirty : tick % 10 == 0
         if isFlushDue { beginFlush() }
-        goOnWithSnapshots()
-        if tick >= lookAroundTick {
-            lookAroundTick = tick + 8
+        advanceSnapshots()
+        if tick >= housekeepingTick {
+            housekeepingTick = tick + 8
             expireRequests()
             balanceLeaders()
-            shareOut()
+            distributeBudgets()
         }
         if !isStopping { expireRelay() }
         expireForwarding()
         hooks?.ticked()
         continueStopping()
-        tickLinks()
-        fenceGivenUp()
-        keepMarks()
+        tickConnections()
+        fenceAbandoned()
+        saveMarks()
         if tick >= dateTick {
             dateTick = tick + settings.dateTicks
             tickClock()
         }
         let rests = isIdle
-        arm(ticks: rests ? settings.restTicks : 1)
-        if !rests || tick - lastWriteTick >= settings.restProbeTicks { dueRound() }
+        arm(ticks: rests ? settings.idleTicks : 1)
+        if !rests || tick - lastWriteTick >= settings.idleProbeTicks { scheduleRound() }
     }
 
     /// Recomputes each group's limits when the number of groups, or of awake groups, has changed.
-    func shareOut() {
+    func distributeBudgets() {
         guard let log else { return }
         let awakeCount = groups.values.count { !$0.core.isQuiescent }
         let share = settings.share(
@@ -92,7 +92,7 @@ extension ReplicaHost {
             && !isStateBusy && !isStateDirty && !isFlushing && !isRoundDue && tickets.isEmpty
             && snapshotJobs.isEmpty && !isSnapshotLaneBusy && !hasSnapshotTasks
             && installing.isEmpty && jobsHeld.isEmpty && takesWrites && reopenings.isEmpty
-            && fenced.isEmpty && strangers.isEmpty && changing.isEmpty && stopping == nil
+            && fenced.isEmpty && unauthenticated.isEmpty && changing.isEmpty && stopping == nil
             && groups.values.allSatisfy {
                 $0.core.isQuiescent && $0.requests.waitingCount == 0 && $0.changes.isEmpty
             }
@@ -107,7 +107,7 @@ extension ReplicaHost {
     }
 
     /// Ends an idle pause because input has arrived.
-    func endRest() {
+    func endIdlePause() {
         guard armedTicks > 1 else { return }
         tick = tickNow
         arm(ticks: 1)
@@ -126,7 +126,7 @@ extension ReplicaHost {
     }
 
     private func tickClock() {
-        tellDate()
+        sendDate()
         guard let date else { return }
         let own = world.clock.wallTime().nanosecondsSince1970
         let ahead = Duration.nanoseconds(own - date.nanosecondsSince1970)

@@ -27,7 +27,7 @@ package actor ReplicaHost {
     package internal(set) var clusterVersion: UInt32
     package let settings: HostSettings
     let whenFailed: @Sendable (NodeFailure) -> Void
-    let whenNoticed: @Sendable (NodeNotice) -> Void
+    let whenNoticed: @Sendable (NodeEvent) -> Void
 
     var groups: [UInt64: Group] = [:]
     /// The sorted keys of `groups`, cached until the keys change.
@@ -39,14 +39,14 @@ package actor ReplicaHost {
     var isForgettingRemoved = false
     /// Groups with new requests since the last round, and the total size of the new commands.
     var asking: Set<UInt64> = []
-    var byteCountAsked = 0
+    var byteCountUnproposed = 0
     /// The size of all groups' entries in memory.
     private(set) var entryByteCount = 0
     /// The limits that each group was last given.
-    var share: Raft.Share
+    var share: Raft.GroupBudget
     /// Replicas that start from scratch once their old data is deleted.
     var rebuilding: Set<UInt64> = []
-    var stopping: Stopping?
+    var stopping: PendingShutdown?
     private var effects = Effects()
     private(set) var isRoundDue = false
     package private(set) var hasFailed = false
@@ -63,7 +63,7 @@ package actor ReplicaHost {
     var armedAt = Instant(nanoseconds: 0)
     var armedTicks = 1
     /// When to check next for expired requests and for changed leaders.
-    var lookAroundTick = 0
+    var housekeepingTick = 0
     /// The number of groups that this node led when they were last counted.
     var ledCount = 0
     var balanceTick = 0
@@ -72,7 +72,7 @@ package actor ReplicaHost {
     /// When to send this node's date to its peers next.
     var dateTick = 0
 
-    var disk: DiskRecord
+    var disk: DiskFaultHistory
     /// The disk state that was last reported to peers and observers.
     var diskState = DiskState.well
 
@@ -85,8 +85,8 @@ package actor ReplicaHost {
     /// Replicas that are out of service because of damage.
     var fenced: Set<UInt64> = []
     /// Fenced replicas that wait for the journal.
-    var retiring: [UInt64: Retirement] = [:]
-    var reopenings: [(group: UInt64, found: FoundState)] = []
+    var retiring: [UInt64: RetiringReplica] = [:]
+    var reopenings: [(group: UInt64, found: OpenedState)] = []
     /// Damaged replicas without another copy that have been reported.
     var damagedCopies: Set<UInt64> = []
     /// The damage of groups that have stopped applying entries, while it is unknown whether another
@@ -99,11 +99,11 @@ package actor ReplicaHost {
     /// The sequence number of the last batch that is known to be durable, or 0 if unknown.
     package internal(set) var sequence: UInt64 = 0
     /// The journal's position when this process opened it.
-    var found: StoreMark?
+    var found: JournalMark?
     /// The marks of the peers' journals, as last saved to disk.
-    var marksKept: [NodeID: StoreMark] = [:]
+    var savedMarks: [NodeID: JournalMark] = [:]
     var markTick = 0
-    var isKeepingMarks = false
+    var isSavingMarks = false
     /// When to scrub the next part of the journal.
     var scrubTick = 0
     /// After a rollback: the last batch that the journal has lost, until the journal has recorded
@@ -113,7 +113,7 @@ package actor ReplicaHost {
     var isLogFull = false
     var lastWriteTick = 0
     /// When the log received its current batch.
-    var handedToLogTick = 0
+    var logSubmitTick = 0
 
     // MARK: The state
 
@@ -138,13 +138,13 @@ package actor ReplicaHost {
 
     // MARK: Snapshots
 
-    var snapshots: SnapshotKeeper?
+    var snapshots: SnapshotManager?
     let snapshotLane: any Lane
     var snapshotJobs: [SnapshotJob] = []
     var isSnapshotLaneBusy = false
     var hasSnapshotTasks = false
     /// The options of the snapshot pull that the core is handling now.
-    var pullTerms = PullTerms()
+    var pullTerms = PullOptions()
     /// Groups whose state is being replaced. The installation continues at the next tick.
     var installing: Set<UInt64> = []
     /// The group whose state is being checked, the group checked last, and the number of checks.
@@ -167,7 +167,7 @@ package actor ReplicaHost {
 
     // MARK: Callers and peers
 
-    var tickets: [ReadTicket: Reader] = [:]
+    var tickets: [ReadTicket: PendingRead] = [:]
     /// The deadlines of queries that wait for a changed answer.
     var patience: [ReadTicket: Int] = [:]
     var numberNext: UInt64
@@ -179,25 +179,25 @@ package actor ReplicaHost {
     let peerName: (@Sendable (NodeID) -> PeerName)?
     /// SHA-256 of the public keys of other nodes, as far as they are known (`setPeerKeys`).
     var peerKeys: [NodeID: [UInt8]] = [:]
-    var strangers: [Stranger] = []
+    var unauthenticated: [UnauthenticatedConnection] = []
     /// The number of incoming connections that were rejected, for example for a wrong certificate
     /// or an incomplete handshake.
-    package internal(set) var refusedLinkCount = 0
+    package internal(set) var rejectedConnectionCount = 0
     /// Counters for metrics: the frames sent to peers, and the groups' messages in them.
     package internal(set) var sentRoundCount = 0
     package internal(set) var sentMessageCount = 0
     var byteCountSent = 0
     var byteCountReceived = 0
     /// The latest statistics from the journal and the state.
-    var journalFigures: Statistics?
-    var stateFigures = Applier.Figures()
+    var journalStatistics: Statistics?
+    var stateStatistics = Applier.Statistics()
     var listener: (any Listener)?
     var coder = Coder()
     var frame: [UInt8] = []
 
     package var hooks: (any HostHooks)?
     package var observer: (any ReplicaObserver)?
-    package var meter: (any ReplicaMeter)?
+    package var meter: (any ReplicaMetricsSink)?
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe lane.asUnownedSerialExecutor()
@@ -211,15 +211,15 @@ package actor ReplicaHost {
         var changes = Changes()
         var digests = DigestComparison()
         var clock = GroupClock()
-        var stopwatch = Stopwatch()
+        var stopwatch = StageTimer()
         /// The entries that the journal has lost. Cleared once they are recovered.
-        var loss: Loss
+        var loss: LogLoss
         /// The time through which the core has been given ticks. Leases depend on it.
         var tickedThrough: Instant
         /// This group's part of the host's `entryByteCount`.
         var entryByteCount = 0
 
-        init(_ restart: Restart, at now: Instant) throws(Violation) {
+        init(_ restart: InitialState, at now: Instant) throws(Violation) {
             core = try Replica(restart)
             loss = restart.loss
             tickedThrough = now
@@ -238,7 +238,7 @@ package actor ReplicaHost {
         flushLane: any Lane,
         snapshotLane: any Lane,
         whenFailed: @escaping @Sendable (NodeFailure) -> Void,
-        whenNoticed: @escaping @Sendable (NodeNotice) -> Void
+        whenNoticed: @escaping @Sendable (NodeEvent) -> Void
     ) {
         self.identity = identity
         self.versions = versions
@@ -252,7 +252,7 @@ package actor ReplicaHost {
         self.snapshotLane = snapshotLane
         self.whenFailed = whenFailed
         self.whenNoticed = whenNoticed
-        disk = DiskRecord(probationTicks: settings.diskProbationTicks)
+        disk = DiskFaultHistory(probationTicks: settings.diskProbationTicks)
         share = settings.raft.share
         self.peerName = peerName
         self.peers = peers.mapValues { Peer(endpoint: $0) }
@@ -262,25 +262,25 @@ package actor ReplicaHost {
 
     /// Starts the groups that were found on disk, and the host's timer.
     func start(
-        _ restarts: [UInt64: Restart], removed: RemovedGroups, log: LogWriter, state: Applier,
-        in stateFolder: StateFolder, snapshots: SnapshotKeeper, marks: [NodeID: StoreMark],
+        _ restarts: [UInt64: InitialState], removed: RemovedGroups, log: LogWriter, state: Applier,
+        in stateFolder: StateFolder, snapshots: SnapshotManager, marks: [NodeID: JournalMark],
         isDiskDamaged: Bool, at endpoint: Endpoint
     ) throws {
         if isDiskDamaged { disk.note(.damaged, at: tick) }
         self.log = log
         self.state = state
         self.stateFolder = stateFolder
-        found = StoreMark(
+        found = JournalMark(
             incarnation: identity.incarnation.rawValue, life: world.random.next(),
             sequence: log.sequenceFound)
         sequence = log.sequenceFound == .max ? 0 : log.sequenceFound
-        marksKept = marks
+        savedMarks = marks
         for (node, peer) in peers { peer.mark = marks[node] }
         self.removed = removed
         self.snapshots = snapshots
         for (group, restart) in restarts { try add(group, restart) }
         groupsChanged()
-        shareOut()
+        distributeBudgets()
         try listen(at: endpoint)
         let timer = lane.makeTimer { [weak self] in self?.assumeIsolated { $0.timePassed() } }
         self.timer = timer
@@ -291,13 +291,13 @@ package actor ReplicaHost {
         lastWriteTick = tick
     }
 
-    func takeUp(_ group: UInt64, _ restart: Restart) throws(Violation) {
+    func openReplica(_ group: UInt64, _ restart: InitialState) throws(Violation) {
         try add(group, restart)
         groupsChanged()
         step(group, .share(share))
     }
 
-    private func add(_ group: UInt64, _ restart: Restart) throws(Violation) {
+    private func add(_ group: UInt64, _ restart: InitialState) throws(Violation) {
         groups[group] = try Group(restart, at: world.clock.now())
     }
 
@@ -336,11 +336,11 @@ package actor ReplicaHost {
             }
             flushLane.run {
                 do { try state.flush() } catch {
-                    guard isOfRoom(error) else { return fail(error) }
+                    guard isOutOfSpace(error) else { return fail(error) }
                 }
                 logLane.run {
                     do { try log.assumeIsolated { try $0.seal() } } catch {
-                        guard isOfRoom(error) else { return fail(error) }
+                        guard isOutOfSpace(error) else { return fail(error) }
                     }
                     lane.run { whenDone() }
                 }
@@ -362,7 +362,7 @@ package actor ReplicaHost {
             observer.stepped(group, core, after: input, effects)
         }
         gather(group)
-        dueRound()
+        scheduleRound()
     }
 
     private func count(entriesOf slot: Group) {
@@ -378,10 +378,10 @@ package actor ReplicaHost {
         }
         guard let slot = groups[group] else { return }
         if slot.loss.through > 0, !slot.core.abstains {
-            groups[group]?.loss = Loss()
+            groups[group]?.loss = LogLoss()
             tell(.healed(group: group))
         }
-        let loss = groups[group]?.loss ?? Loss()
+        let loss = groups[group]?.loss ?? LogLoss()
         for write in effects.writes {
             writes.append(
                 GroupWrite(
@@ -390,7 +390,7 @@ package actor ReplicaHost {
         }
         for message in effects.messages {
             if case .pullSnapshot(let id, let offset) = message.body {
-                enqueue(.compare(group, SnapshotPlace(id: id, offset: offset, pull: message), nil))
+                enqueue(.compare(group, PullPosition(id: id, offset: offset, pull: message), nil))
             } else {
                 queue(message.wire(group: group), to: message.to)
             }
@@ -413,8 +413,8 @@ package actor ReplicaHost {
         for read in reads { readAnswered(group, read) }
     }
 
-    func dueRound() {
-        endRest()
+    func scheduleRound() {
+        endIdlePause()
         guard !isRoundDue else { return }
         isRoundDue = true
         lane.run { [weak self] in self?.assumeIsolated { $0.endRound() } }
@@ -423,12 +423,12 @@ package actor ReplicaHost {
     private func endRound() {
         isRoundDue = false
         guard !hasFailed else { return }
-        proposeWhatWaits()
+        proposePending()
         // The journal and the state go first, so that they work while messages are encoded.
-        handToLog()
-        handToState()
+        submitToLog()
+        submitToState()
         sendQueued()
-        handToSnapshots()
+        submitToSnapshots()
     }
 
     func forgetEntries(of slot: Group) {
@@ -449,7 +449,7 @@ package actor ReplicaHost {
 
     func enqueue(_ job: StateJob) {
         jobs.append(job)
-        dueRound()
+        scheduleRound()
     }
 }
 
@@ -463,7 +463,7 @@ extension ReplicaHost {
     package var endpoint: Endpoint? { listener?.endpoint }
 
     /// The groups on this node, in ascending order.
-    package var groupsHere: [UInt64] { groupNumbers }
+    package var localGroups: [UInt64] { groupNumbers }
 
     /// The disk state that is reported to peers.
     package var ownDisk: Schema.DiskState { diskState.wire ?? .well }

@@ -28,7 +28,7 @@ extension Peer {
 
     func enqueue(_ message: GroupMessage) {
         queued.append(message)
-        byteCountQueued += message.byteCountAbout
+        byteCountQueued += message.estimatedByteCount
     }
 
     /// Queues the held messages, when other messages go to the peer or `commitDelay` has passed.
@@ -50,6 +50,6 @@ extension ReplicaHost {
         // Usually no held message is left, because they went out with other messages.
         guard !hasFailed, peers.values.contains(where: { !$0.commits.isEmpty }) else { return }
         for peer in peers.values { peer.enqueueCommits() }
-        dueRound()
+        scheduleRound()
     }
 }

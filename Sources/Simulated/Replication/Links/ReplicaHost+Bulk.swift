@@ -6,11 +6,11 @@ internal import World
 /// that no heartbeat, vote or entry waits behind such data. The sender opens a connection for one
 /// direction, and closes it when it is idle. If the peer can't be reached at its known address, the
 /// data goes over the normal connection.
-struct BulkLink {
-    enum Cargo {
+struct BulkConnection {
+    enum BulkPayload {
         case piece(GroupMessage)
-        case errand(ErrandCall)
-        case reply(ErrandReply)
+        case errand(RelayRequest)
+        case reply(RelayResponse)
         case request(ClientRequest)
         case answer(ClientAnswer)
     }
@@ -20,14 +20,14 @@ struct BulkLink {
     static let byteCountMin = 64 << 10
     private static let waitingCountMax = 64
 
-    let link: any MessageLink
+    let link: any MessageConnection
     let deadlineTick: Int
     var isReady = false
     /// The tick at which data was last sent.
     var sentTick: Int
-    private(set) var waiting: [Cargo] = []
+    private(set) var waiting: [BulkPayload] = []
 
-    init(_ link: any MessageLink, at tick: Int, deadlineTick: Int) {
+    init(_ link: any MessageConnection, at tick: Int, deadlineTick: Int) {
         self.link = link
         self.deadlineTick = deadlineTick
         sentTick = tick
@@ -35,11 +35,11 @@ struct BulkLink {
 
     /// Queues a payload, or drops it if the queue is full. As after any network loss, it is
     /// requested again.
-    mutating func add(_ cargo: Cargo) {
+    mutating func add(_ cargo: BulkPayload) {
         if waiting.count < Self.waitingCountMax { waiting.append(cargo) }
     }
 
-    mutating func takeWaiting() -> [Cargo] {
+    mutating func takeWaiting() -> [BulkPayload] {
         defer { waiting = [] }
         return waiting
     }
@@ -55,13 +55,13 @@ extension Peer {
 }
 
 extension ReplicaHost {
-    func send(_ cargo: BulkLink.Cargo, to node: NodeID) {
+    func send(_ cargo: BulkConnection.BulkPayload, to node: NodeID) {
         guard let peer = peers[node], peer.isReady, let link = peer.link else { return }
         if peer.bulk == nil {
             guard let endpoint = peer.endpoint, tickNow >= peer.bulkDialTick else {
                 return send(cargo, on: link)
             }
-            peer.bulk = BulkLink(
+            peer.bulk = BulkConnection(
                 dial(node, at: endpoint, .bulk), at: tickNow,
                 deadlineTick: tickNow + settings.handshakeTicks)
         }
@@ -75,7 +75,7 @@ extension ReplicaHost {
 
     /// Handles an accepted handshake. Returns false if `connection` isn't the peer's bulk
     /// connection.
-    func bulkIsReady(_ node: NodeID, _ link: any MessageLink) -> Bool {
+    func bulkIsReady(_ node: NodeID, _ link: any MessageConnection) -> Bool {
         guard let peer = peers[node], peer.bulk?.link === link else { return false }
         peer.bulk?.isReady = true
         peer.bulk?.sentTick = tickNow
@@ -93,7 +93,7 @@ extension ReplicaHost {
     }
 
     /// Handles a closed connection. Returns false if it isn't a bulk connection.
-    func bulkClosed(_ link: any MessageLink) -> Bool {
+    func bulkClosed(_ link: any MessageConnection) -> Bool {
         for peer in peers.values {
             if let bulk = peer.bulk, bulk.link === link {
                 peer.bulk = nil

@@ -58,11 +58,11 @@ extension ReplicaHost {
                 halt: haltRefusal(of: group)?.failure))
     }
 
-    private func haltRefusal(of group: UInt64) -> NotDone? {
+    private func haltRefusal(of group: UInt64) -> RequestRefusal? {
         haltedEntry(of: group).map { .halted(group, at: $0.rawValue) }
     }
 
-    private func refusalToForward(_ body: ClientRequestBody) -> NotDone? {
+    private func refusalToForward(_ body: ClientRequestBody) -> RequestRefusal? {
         if isStopping { return .stopping }
         let byteCount = body.byteCount
         // A query doesn't go into the log, so only the connection limits it.
@@ -82,9 +82,9 @@ extension ReplicaHost {
     private func forward(_ request: Forwarding.Request) {
         guard let peer = relayPeer(for: request.group) else {
             return request.whenAnswered(
-                .refused(request.halt ?? NotDone.noGroup(request.group).failure))
+                .refused(request.halt ?? RequestRefusal.noGroup(request.group).failure))
         }
-        let ticket = drawNumber()
+        let ticket = nextNumber()
         // Half of the usual time leaves the client enough to ask another peer.
         forwarding.sent[ticket] = (request, peer, tickNow + settings.requestTicks / 2)
         forwarding.byteCount += request.body.byteCount

@@ -4,7 +4,7 @@ package import Schema
 internal import World
 
 /// The connection to one other node. The node with the lower ID dials, so two nodes share one
-/// connection, apart from bulk data (`BulkLink`). The node with the higher ID dials after a long
+/// connection, apart from bulk data (`BulkConnection`). The node with the higher ID dials after a long
 /// silence, because its own address may have changed.
 ///
 /// The first byte of each message is its type: `H` a Hello, `A` the answer to it, `R` a round, `D`
@@ -18,20 +18,20 @@ final class Peer {
     /// The peer's address. Nil for a node that has connected but isn't known yet. Such a peer is
     /// dropped with its connection, unless it is in a group.
     var endpoint: Endpoint?
-    var link: (any MessageLink)?
+    var link: (any MessageConnection)?
     var isReady = false
     var handshakeDeadlineTick = 0
-    var bulk: BulkLink?
+    var bulk: BulkConnection?
     var bulkDialTick = 0
     /// The bulk connection that the peer has opened.
-    var bulkFrom: (any MessageLink)?
+    var bulkFrom: (any MessageConnection)?
     /// The ticks at which a message was last sent and last received.
     var sentTick = 0
     var heardTick = 0
     /// The store and the process at the other end of the connection.
     var life: (incarnation: UInt64, life: UInt64)?
     /// The last known position of the peer's journal.
-    var mark: StoreMark?
+    var mark: JournalMark?
     /// The number of groups that the peer leads. Nil until it has reported that on this connection.
     var ledCount: Int?
     /// The reason why the last handshake found the peer incompatible, if it did.
@@ -58,8 +58,8 @@ final class Peer {
 }
 
 /// An incoming connection whose peer hasn't identified itself yet.
-struct Stranger {
-    let link: any MessageLink
+struct UnauthenticatedConnection {
+    let link: any MessageConnection
     let deadlineTick: Int
 }
 
@@ -77,7 +77,7 @@ private enum FrameKind: UInt8 {
 
 /// Passes a connection's events to the host, in the host's isolation. Retains the host for as long
 /// as the connection is open.
-private final class LinkEntrance: LinkHandler {
+private final class PeerConnectionHandler: ConnectionHandler {
     private let host: ReplicaHost
     /// The node that was dialled; nil for an incoming connection.
     private let dialled: NodeID?
@@ -89,18 +89,18 @@ private final class LinkEntrance: LinkHandler {
         self.traffic = traffic
     }
 
-    func linkOpened(_ link: any MessageLink) {
+    func connectionOpened(_ link: any MessageConnection) {
         guard let dialled else { return }
-        host.assumeIsolated { $0.sayHello(to: dialled, traffic, on: link) }
+        host.assumeIsolated { $0.sendHello(to: dialled, traffic, on: link) }
     }
 
-    func link(_ link: any MessageLink, received message: RawSpan) {
+    func link(_ link: any MessageConnection, received message: RawSpan) {
         host.assumeIsolated { $0.received(message, on: link, dialled: dialled) }
     }
 
-    func linkDrained(_ link: any MessageLink) {}
+    func connectionDrained(_ link: any MessageConnection) {}
 
-    func linkClosed(_ link: any MessageLink, reason: NetworkError) {
+    func connectionClosed(_ link: any MessageConnection, reason: NetworkError) {
         host.assumeIsolated { $0.closed(link) }
     }
 }
@@ -108,7 +108,7 @@ private final class LinkEntrance: LinkHandler {
 extension ReplicaHost {
     /// The limit for the messages in one round. It keeps a frame well below the connection's limit.
     private static let byteCountRoundMax = 1 << 20
-    private static let strangerCountMax = 64
+    private static let unauthenticatedCountMax = 64
 
     func listen(at endpoint: Endpoint) throws(NetworkError) {
         listener = try world.messages.listen(
@@ -117,20 +117,20 @@ extension ReplicaHost {
             refused: { [weak self] remote, reason in
                 guard let self else { return }
                 whenNoticed(.linkRefused(remote, reason))
-                lane.run { [weak self] in self?.assumeIsolated { $0.refusedLinkCount += 1 } }
+                lane.run { [weak self] in self?.assumeIsolated { $0.rejectedConnectionCount += 1 } }
             })
     }
 
-    private func accept(_ link: any MessageLink) -> (any LinkHandler)? {
-        guard !hasFailed, strangers.count < Self.strangerCountMax else { return nil }
-        endRest()
-        strangers.append(
-            Stranger(link: link, deadlineTick: tick + settings.handshakeTicks))
-        return LinkEntrance(host: self)
+    private func accept(_ link: any MessageConnection) -> (any ConnectionHandler)? {
+        guard !hasFailed, unauthenticated.count < Self.unauthenticatedCountMax else { return nil }
+        endIdlePause()
+        unauthenticated.append(
+            UnauthenticatedConnection(link: link, deadlineTick: tick + settings.handshakeTicks))
+        return PeerConnectionHandler(host: self)
     }
 
-    func tickLinks() {
-        for stranger in strangers where tick >= stranger.deadlineTick { stranger.link.abort() }
+    func tickConnections() {
+        for stranger in unauthenticated where tick >= stranger.deadlineTick { stranger.link.abort() }
         for node in peers.keys.sorted() {
             guard let peer = peers[node] else { continue }
             tickBulk(peer)
@@ -153,26 +153,26 @@ extension ReplicaHost {
 
     func dial(
         _ node: NodeID, at endpoint: Endpoint, _ traffic: TrafficClass
-    ) -> any MessageLink {
+    ) -> any MessageConnection {
         world.messages.connect(
             to: endpoint, expecting: peerName?(node), settings: settings.link, on: lane,
-            handler: LinkEntrance(host: self, dialled: node, traffic))
+            handler: PeerConnectionHandler(host: self, dialled: node, traffic))
     }
 
     /// Silence is the only sign of a peer that has vanished without closing the connection.
-    private func keepAlive(_ node: NodeID, _ peer: Peer, _ link: any MessageLink) {
+    private func keepAlive(_ node: NodeID, _ peer: Peer, _ link: any MessageConnection) {
         if tick - peer.heardTick >= settings.silenceTicksMax { return link.abort() }
         guard tick - peer.sentTick >= settings.silenceTicksMax / 4 else { return }
         peers[node]?.sentTick = tick
         sendRound([], on: link)
     }
 
-    func closed(_ link: any MessageLink) {
-        strangers.removeAll { $0.link === link }
+    func closed(_ link: any MessageConnection) {
+        unauthenticated.removeAll { $0.link === link }
         guard !bulkClosed(link),
             let node = peers.first(where: { $0.value.link === link })?.key
         else { return }
-        endRest()
+        endIdlePause()
         peers[node]?.abortBulk()
         let wasReady = peers[node]?.isReady ?? false
         let delay =
@@ -196,8 +196,8 @@ extension ReplicaHost {
 
     // MARK: Handshake
 
-    fileprivate func sayHello(
-        to node: NodeID, _ traffic: TrafficClass, on link: any MessageLink
+    fileprivate func sendHello(
+        to node: NodeID, _ traffic: TrafficClass, on link: any MessageConnection
     ) {
         send(
             .hello,
@@ -210,7 +210,7 @@ extension ReplicaHost {
     }
 
     fileprivate func received(
-        _ message: RawSpan, on link: any MessageLink, dialled: NodeID?
+        _ message: RawSpan, on link: any MessageConnection, dialled: NodeID?
     ) {
         guard !hasFailed else { return }
         byteCountReceived += message.byteCount
@@ -228,10 +228,10 @@ extension ReplicaHost {
                     peer.link === link || peer.bulk?.link === link
                 else { return }
                 if case .refused(let refused) = reply.answer, refused.reason == .version {
-                    keepsApart(dialled, refused.versionMin, refused.versionMax)
+                    reportVersionMismatch(dialled, refused.versionMin, refused.versionMax)
                 }
                 guard case .accepted(let accepted) = reply.answer,
-                    accepted.node == dialled.rawValue, showsKey(of: dialled, link)
+                    accepted.node == dialled.rawValue, presentsKey(of: dialled, link)
                 else { return link.abort() }
                 if bulkIsReady(dialled, link) { return }
                 meet(dialled, accepted.found)
@@ -256,10 +256,10 @@ extension ReplicaHost {
                 clusterClock.hear(date, from: node, at: world.clock.now())
             case .errand:
                 guard let (node, _) = sender(on: link) else { return }
-                carryOut(try coder.decode(ErrandCall.self, from: body), for: node)
+                carryOut(try coder.decode(RelayRequest.self, from: body), for: node)
             case .errandReply:
                 guard sender(on: link) != nil else { return }
-                let reply = try coder.decode(ErrandReply.self, from: body)
+                let reply = try coder.decode(RelayResponse.self, from: body)
                 timeSeen = max(timeSeen, reply.time ?? 0)
                 relayAnswered(reply.ticket, reply.answer.map { .done($0) } ?? .unknown)
             case .request:
@@ -271,7 +271,7 @@ extension ReplicaHost {
                 forwardingAnswered(answer.ticket, answer.body)
             case .news:
                 guard sender(on: link) != nil else { return }
-                hooks?.heard(try coder.decode(GroupNews.self, from: body))
+                hooks?.heard(try coder.decode(ChangeNotification.self, from: body))
             case .hello, .answer: link.abort()
             }
         } catch {
@@ -279,12 +279,12 @@ extension ReplicaHost {
         }
     }
 
-    private func sender(on link: any MessageLink) -> (node: NodeID, peer: Peer)? {
+    private func sender(on link: any MessageConnection) -> (node: NodeID, peer: Peer)? {
         peers.first { ($0.value.link === link && $0.value.isReady) || $0.value.bulkFrom === link }
             .map { ($0.key, $0.value) }
     }
 
-    private func welcome(_ hello: Hello, on link: any MessageLink) {
+    private func welcome(_ hello: Hello, on link: any MessageConnection) {
         let node = NodeID(hello.node)
         let versions = versionsNow
         let refusal: Schema.Refusal? =
@@ -300,20 +300,20 @@ extension ReplicaHost {
                 .notAMember
             } else if let name = peerName?(node), link.peer != name {
                 .identity
-            } else if !showsKey(of: node, link) {
+            } else if !presentsKey(of: node, link) {
                 .identity
             } else {
                 nil
             }
         if let refusal {
-            if refusal == .version { keepsApart(node, hello.versionMin, hello.versionMax) }
+            if refusal == .version { reportVersionMismatch(node, hello.versionMin, hello.versionMax) }
             let refused = Refused(
                 reason: refusal, message: "node \(identity.node) refuses: \(refusal)",
                 versionMin: versions.min, versionMax: versions.max)
             send(.answer, HelloReply(answer: .refused(refused)), on: link)
             return link.close()
         }
-        strangers.removeAll { $0.link === link }
+        unauthenticated.removeAll { $0.link === link }
         if peers[node] == nil { addPeer(node, at: nil) }
         let isBulk = hello.traffic == .bulk
         let old = isBulk ? peers[node]?.bulkFrom : peers[node]?.link
@@ -342,7 +342,7 @@ extension ReplicaHost {
     }
 
     /// Reports a version mismatch, only once until a handshake succeeds.
-    private func keepsApart(_ node: NodeID, _ versionMin: UInt32, _ versionMax: UInt32) {
+    private func reportVersionMismatch(_ node: NodeID, _ versionMin: UInt32, _ versionMax: UInt32) {
         guard peers[node] != nil, versionMin <= versionMax else { return }
         let reason = FormatVersions.mismatch(
             identity.node, versionsNow, node, FormatVersions(versionMin...versionMax))
@@ -357,7 +357,7 @@ extension ReplicaHost {
         peers[node]?.heardTick = tickNow
         peers[node]?.dialDelayTicks = 1
         if let link = peers[node]?.link {
-            tellDate(on: link)
+            sendDate(on: link)
             sendRound([], on: link)  // reports this node's status
         }
         hooks?.linked(node)
@@ -369,19 +369,19 @@ extension ReplicaHost {
             else { continue }
             step(group, .wake)
         }
-        dueRound()
+        scheduleRound()
     }
 
     /// The peers whose connections are ready.
-    package var peersReached: NodeSet { NodeSet(peers.filter(\.value.isReady).keys) }
+    package var connectedPeers: NodeSet { NodeSet(peers.filter(\.value.isReady).keys) }
 
-    func tellDate() {
+    func sendDate() {
         for node in peers.keys.sorted() {
-            if let peer = peers[node], peer.isReady, let link = peer.link { tellDate(on: link) }
+            if let peer = peers[node], peer.isReady, let link = peer.link { sendDate(on: link) }
         }
     }
 
-    private func tellDate(on link: any MessageLink) {
+    private func sendDate(on link: any MessageConnection) {
         var bytes = [FrameKind.date.rawValue]
         bytes.append(
             littleEndian: UInt64(bitPattern: world.clock.wallTime().nanosecondsSince1970))
@@ -402,7 +402,7 @@ extension ReplicaHost {
         else { return }
         if peer.holdsBack(message, at: tick) { return armForCommits() }
         peer.enqueue(message)
-        dueRound()
+        scheduleRound()
     }
 
     private func dropQueue(to node: NodeID) {
@@ -424,7 +424,7 @@ extension ReplicaHost {
                 var end = first
                 var byteCount = 0
                 while end < queued.count {
-                    byteCount += queued[end].byteCountAbout
+                    byteCount += queued[end].estimatedByteCount
                     if end > first, byteCount > Self.byteCountRoundMax { break }
                     end += 1
                 }
@@ -434,7 +434,7 @@ extension ReplicaHost {
         }
     }
 
-    private func sendRound(_ messages: [GroupMessage], on link: any MessageLink) {
+    private func sendRound(_ messages: [GroupMessage], on link: any MessageConnection) {
         sentRoundCount += 1
         sentMessageCount += messages.count
         let count = isStopping ? Peer.stoppingCount : UInt32(truncatingIfNeeded: ledCount)
@@ -446,7 +446,7 @@ extension ReplicaHost {
         send(.round, round, on: link)
     }
 
-    func send(_ cargo: BulkLink.Cargo, on link: any MessageLink) {
+    func send(_ cargo: BulkConnection.BulkPayload, on link: any MessageConnection) {
         switch cargo {
         case .piece(let message): sendRound([message], on: link)
         case .errand(let call): send(.errand, call, on: link)
@@ -457,30 +457,30 @@ extension ReplicaHost {
     }
 
     /// Sends a payload over the normal or the bulk connection, depending on its size.
-    func send(_ cargo: BulkLink.Cargo, byteCount: Int, to node: NodeID) {
-        guard byteCount < BulkLink.byteCountMin else { return send(cargo, to: node) }
+    func send(_ cargo: BulkConnection.BulkPayload, byteCount: Int, to node: NodeID) {
+        guard byteCount < BulkConnection.byteCountMin else { return send(cargo, to: node) }
         if let peer = peers[node], peer.isReady, let link = peer.link { send(cargo, on: link) }
     }
 
     /// Sends a change notification. The peer's `HostHooks.heard` receives it, unless the connection
     /// closes first.
-    package func send(_ news: GroupNews, to node: NodeID) {
+    package func send(_ news: ChangeNotification, to node: NodeID) {
         if let peer = peers[node], peer.isReady, let link = peer.link {
             send(.news, news, on: link)
         }
     }
 
-    func closeLinks() {
+    func closeConnections() {
         sendQueued()
         for node in peers.keys.sorted() {
             peers[node]?.link?.close()
             peers[node]?.bulk?.link.close()
         }
-        for stranger in strangers { stranger.link.abort() }
+        for stranger in unauthenticated { stranger.link.abort() }
     }
 
     /// A message that the connection refuses is lost, as on any network.
-    private func send(_ kind: FrameKind, _ message: some Schema.Message, on link: any MessageLink) {
+    private func send(_ kind: FrameKind, _ message: some Schema.Message, on link: any MessageConnection) {
         frame.removeAll(keepingCapacity: true)
         do throws(SchemaError) {
             try coder.encode(message, into: &frame)
@@ -520,13 +520,13 @@ extension ReplicaHost {
             }
             // The core passes a pull on without its options, so the host keeps them during the
             // step.
-            if case .snapshotPull(let pull) = wire.body { pullTerms = PullTerms(pull) }
+            if case .snapshotPull(let pull) = wire.body { pullTerms = PullOptions(pull) }
             step(group, .receive(message))
-            pullTerms = PullTerms()
+            pullTerms = PullOptions()
         }
     }
 
-    func pull(_ group: UInt64, _ place: SnapshotPlace, _ terms: PullTerms) {
+    func pull(_ group: UInt64, _ place: PullPosition, _ terms: PullOptions) {
         var message = place.pull.wire(group: group)
         if case .snapshotPull(var pull) = message.body {
             pull.held = terms.sums.isEmpty ? nil : terms.sums
@@ -554,7 +554,7 @@ extension ReplicaHost {
 
 extension GroupMessage {
     /// A size estimate for enforcing limits, slightly above the size on the wire.
-    var byteCountAbout: Int {
+    var estimatedByteCount: Int {
         switch body {
         case .append(let append): append.entries.reduce(128) { $0 + $1.payload.count + 24 }
         case .proposal(let proposal): proposal.commands.reduce(128) { $0 + $1.count + 8 }
@@ -565,7 +565,7 @@ extension GroupMessage {
     }
 }
 
-extension PullTerms {
+extension PullOptions {
     fileprivate init(_ pull: SnapshotPull) {
         sums = pull.held ?? []
         blockCountMax = pull.blockCountMax.map(Int.init(clamping:))

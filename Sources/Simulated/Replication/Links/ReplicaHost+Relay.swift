@@ -47,11 +47,11 @@ extension ReplicaHost: RequestClient {
         guard let node = relayPeer(for: request.group) else {
             return client.answered(ticket, .unknown)
         }
-        let number = drawNumber()
+        let number = nextNumber()
         relay.sent[number] = Relay.Request(
             group: request.group, peer: node, deadlineTick: tick + settings.requestTicks,
             ticket: ticket, client: client)
-        let call = ErrandCall(
+        let call = RelayRequest(
             ticket: number, group: request.group, isQuery: request.isQuery, body: request.body,
             after: timeSeen)
         send(.errand(call), byteCount: request.body.count, to: node)
@@ -99,9 +99,9 @@ extension ReplicaHost: RequestClient {
 
     /// Executes a peer's request. Like any request, it is refused on overload or if the group isn't
     /// here.
-    func carryOut(_ call: ErrandCall, for node: NodeID) {
+    func carryOut(_ call: RelayRequest, for node: NodeID) {
         timeSeen = max(timeSeen, call.after ?? 0)
-        let ticket = drawNumber()
+        let ticket = nextNumber()
         relay.received[ticket] = (node, call.ticket)
         carryOut(
             GroupRequest(call.group, isQuery: call.isQuery, call.body), ticket: ticket,
@@ -116,7 +116,7 @@ extension ReplicaHost: RequestClient {
             }
             var bytes: [UInt8]?
             if case .done(let answer) = answer { bytes = answer }
-            let reply = ErrandReply(ticket: theirs, answer: bytes, time: host.timeSeen)
+            let reply = RelayResponse(ticket: theirs, answer: bytes, time: host.timeSeen)
             host.send(.reply(reply), byteCount: bytes?.count ?? 0, to: node)
         }
     }

@@ -5,7 +5,7 @@ internal import World
 
 extension LogWriter {
     /// The values that all cores of this node share.
-    struct Origin: Sendable {
+    struct CoreParameters: Sendable {
         let identity: NodeIdentity
         let settings: Raft.Settings
         let random: any RandomSource
@@ -14,7 +14,7 @@ extension LogWriter {
     /// Opens the journal, or creates it with the founding groups on a new node. Also returns the
     /// groups that the journal knows.
     static func open(_ setup: NodeSetup, world: World, lane: any Lane) throws
-        -> (LogWriter, [UInt64: KnownGroup], [NodeNotice])
+        -> (LogWriter, [UInt64: KnownGroup], [NodeEvent])
     {
         let folder = Node.journalFolder
         if setup.isNew {
@@ -25,7 +25,7 @@ extension LogWriter {
         }
         let journal: Journal
         var groups: [UInt64] = []
-        var notices: [NodeNotice] = []
+        var notices: [NodeEvent] = []
         var isLost = false
         var sequenceFound: UInt64 = 0
         do throws(JournalError) {
@@ -33,12 +33,12 @@ extension LogWriter {
             (journal, recovery) = try Journal.open(
                 files: world.files, folder: folder, store: setup.store, settings: setup.journal,
                 clock: world.clock)
-            sequenceFound = recovery.isVouched ? recovery.sequenceLast : .max
+            sequenceFound = recovery.isTrusted ? recovery.sequenceLast : .max
             groups = recovery.groups.map(\.hardState.group)
             notices = recovery.findings.map { .found($0) }
             // A crash in the middle of the first start leaves an empty journal that is not damaged.
             let isDamaged = recovery.findings.contains(where: \.isAlarming)
-            isLost = !recovery.isVouched && (isDamaged || !setup.isNew)
+            isLost = !recovery.isTrusted && (isDamaged || !setup.isNew)
         } catch {
             guard case .absent = error, setup.isNew else { throw error }
             journal = try Journal.create(
@@ -47,7 +47,7 @@ extension LogWriter {
         }
         let writer = LogWriter(
             journal: journal, sequenceFound: sequenceFound,
-            origin: Origin(
+            origin: CoreParameters(
                 identity: setup.identity, settings: setup.settings.raft, random: world.random),
             files: world.files, settings: setup.journal, lane: lane)
         let known = try writer.assumeIsolated { writer in
@@ -61,10 +61,10 @@ extension LogWriter {
     }
 
     /// Returns the starting state for the core of each group.
-    func begin(_ found: [UInt64: FoundState]) throws -> [UInt64: Restart] {
-        var restarts: [UInt64: Restart] = [:]
+    func begin(_ found: [UInt64: OpenedState]) throws -> [UInt64: InitialState] {
+        var restarts: [UInt64: InitialState] = [:]
         for (group, state) in found.sorted(by: { $0.key < $1.key }) {
-            let restart = try Self.takeUp(group, state, origin, journal, batch)
+            let restart = try Self.openReplica(group, state, origin, journal, batch)
             groups[group] = Tail(base: restart.base, last: restart.lastIndex)
             restarts[group] = restart
         }
@@ -73,24 +73,24 @@ extension LogWriter {
 
     /// Returns the starting state for a new core that replaces a dropped one. Nil if the journal is
     /// too full at the moment.
-    func reopen(_ group: UInt64, _ state: FoundState) throws -> Restart? {
+    func reopen(_ group: UInt64, _ state: OpenedState) throws -> InitialState? {
         do {
-            let restart = try Self.takeUp(group, state, origin, journal, batch)
+            let restart = try Self.openReplica(group, state, origin, journal, batch)
             groups[group] = Tail(base: restart.base, last: restart.lastIndex)
             promises[group] = nil
             return restart
-        } catch let error as JournalError where error.isOfRoom {
+        } catch let error as JournalError where error.isOutOfSpace {
             batch.removeAll()
             return nil
         }
     }
 
-    private static func takeUp(
-        _ group: UInt64, _ state: FoundState, _ origin: Origin, _ journal: Journal, _ batch: Batch
-    ) throws -> Restart {
+    private static func openReplica(
+        _ group: UInt64, _ state: OpenedState, _ origin: CoreParameters, _ journal: Journal, _ batch: Batch
+    ) throws -> InitialState {
         while true {
             batch.removeAll()  // discards leftovers of an attempt that ran out of space
-            var restart = Restart(
+            var restart = InitialState(
                 id: origin.identity.node, incarnation: origin.identity.incarnation,
                 seed: origin.random.next())
             restart.settings = origin.settings
@@ -98,7 +98,7 @@ extension LogWriter {
             restart.applied = state.applied
             var log = journal.state(of: group)
             if let known = log, try KnownGroup(known).absence == .rebuilt { log = nil }
-            if let log, log.isVouched {
+            if let log, log.isTrusted {
                 restart.incarnation = Incarnation(log.hardState.incarnation)
             } else {
                 // This store may have forgotten its promises, so its peers must not count on them.
@@ -106,7 +106,7 @@ extension LogWriter {
             }
             if let log {
                 try take(log, of: group, state, journal, into: &restart)
-                if !log.isVouched { restart.loss.beginAnew() }
+                if !log.isTrusted { restart.loss.beginAnew() }
             } else {
                 restart.base = state.applied
                 restart.lastIndex = state.applied.index
@@ -126,8 +126,8 @@ extension LogWriter {
 
     /// Determines where the log begins and ends, from the group's journal records and its state.
     private static func take(
-        _ log: RecoveredGroup, of group: UInt64, _ state: FoundState, _ journal: Journal,
-        into restart: inout Restart
+        _ log: RecoveredGroup, of group: UInt64, _ state: OpenedState, _ journal: Journal,
+        into restart: inout InitialState
     ) throws {
         guard let kept = decoded(GroupHardState.self, log.hardState.opaque),
             let keptBase = LogBase(kept.start)
@@ -146,15 +146,15 @@ extension LogWriter {
         let applied = restart.applied
         let last = LogIndex(log.lastIndex)
         let lastTerm =
-            log.isVouched ? journal.term(group: group, index: last.rawValue).map { Term($0) } : nil
+            log.isTrusted ? journal.term(group: group, index: last.rawValue).map { Term($0) } : nil
         let isBehind = applied.index.rawValue < log.baseIndex
-        let isLogWhole = log.isVouched && log.lost.isEmpty
+        let isLogWhole = log.isTrusted && log.lost.isEmpty
         // With a single copy, no other member can repair the log.
         let isOnlyCopy =
             try (isBehind || !isLogWhole)
             && membership(of: log, from: keptBase, journal).isOnlyCopy(at: restart.id)
         if isOnlyCopy, isBehind || state.isLost { throw OpenError.onlyCopyLost(group: group) }
-        guard !isBehind, log.isVouched || isOnlyCopy else {
+        guard !isBehind, log.isTrusted || isOnlyCopy else {
             // The log is unreliable: either the state was abandoned, or lost records may have
             // truncated entries that are still here. Those entries may not be a prefix of any
             // leader's log. The missing entries come from the leader; until then this member has
@@ -234,12 +234,12 @@ extension LogWriter {
 
     /// Makes the journal match `restart`, before anything is appended.
     private static func settle(
-        _ restart: Restart, of group: UInt64, _ log: RecoveredGroup?, in batch: Batch
+        _ restart: InitialState, of group: UInt64, _ log: RecoveredGroup?, in batch: Batch
     ) throws(JournalError) {
         let (base, last) = (restart.base, restart.lastIndex)
         let hasBase = base.index.rawValue == log?.baseIndex ?? 0
         let keepsEntries = last > base.index || hasBase && last == base.index
-        if keepsEntries, hasBase, last.rawValue == log?.lastIndex ?? 0, log?.isVouched ?? false {
+        if keepsEntries, hasBase, last.rawValue == log?.lastIndex ?? 0, log?.isTrusted ?? false {
             return
         }
         if !keepsEntries {
@@ -262,7 +262,7 @@ extension LogWriter {
     /// Reads the log's size and its membership entries into `restart`. Returns false if an entry
     /// turns out to be lost.
     private static func readEntries(
-        of group: UInt64, _ journal: Journal, into restart: inout Restart
+        of group: UInt64, _ journal: Journal, into restart: inout InitialState
     ) throws -> Bool {
         let lost = try readAll(
             of: group, from: restart.base.index.rawValue + 1,
@@ -273,21 +273,21 @@ extension LogWriter {
             guard case .membership(let membership)? = Payload(.membership, entry.payload)
             else { throw OpenError.unreadable(group: group) }
             restart.memberships.append(
-                PlacedMembership(index: LogIndex(entry.index), membership: membership))
+                IndexedMembership(index: LogIndex(entry.index), membership: membership))
         }
         return lost == nil
     }
 }
 
 extension GroupHardState {
-    init(commit: LogIndex, _ base: LogBase, _ loss: Loss) {
+    init(commit: LogIndex, _ base: LogBase, _ loss: LogLoss) {
         self.init(commit: commit.rawValue, start: LogStart(base), damagedThrough: 0)
         self.loss = loss
     }
 
-    var loss: Loss {
+    var loss: LogLoss {
         get {
-            Loss(
+            LogLoss(
                 through: LogIndex(damagedThrough), term: Term(damagedTerm ?? Term.zero.rawValue),
                 isOfFormerStore: isDamageOfFormerStore ?? false)
         }

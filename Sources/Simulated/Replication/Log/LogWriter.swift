@@ -7,7 +7,7 @@ internal import World
 package struct GroupWrite: Sendable {
     let group: UInt64
     let incarnation: Incarnation
-    let loss: Loss
+    let loss: LogLoss
     let write: Write
 }
 
@@ -17,7 +17,7 @@ package actor LogWriter {
     private let lane: any Lane
     let journal: Journal
     let batch: Batch
-    let origin: Origin
+    let origin: CoreParameters
     /// The sequence number of the last batch when the journal was opened. `UInt64.max` if the
     /// journal knows that batches are missing.
     nonisolated let sequenceFound: UInt64
@@ -45,7 +45,7 @@ package actor LogWriter {
     }
 
     init(
-        journal: sending Journal, sequenceFound: UInt64, origin: Origin, files: any FileSystem,
+        journal: sending Journal, sequenceFound: UInt64, origin: CoreParameters, files: any FileSystem,
         settings: JournalSettings, lane: any Lane
     ) {
         self.lane = lane
@@ -59,7 +59,7 @@ package actor LogWriter {
     }
 
     /// The part of a batch of writes that isn't durable.
-    struct Remainder: Sendable {
+    struct UnwrittenPart: Sendable {
         /// The positions of the writes that have to be repeated.
         var places: [Int] = []
         /// For each group, the write whose term and vote are durable.
@@ -70,7 +70,7 @@ package actor LogWriter {
     /// group's writes are durable up to the first one with entries, and terms and votes of the
     /// others are durable as well. The journal is told which entries the groups no longer need. The
     /// rest has to be written again. A thrown error terminates the process.
-    func write(_ writes: [GroupWrite]) throws(JournalError) -> Remainder {
+    func write(_ writes: [GroupWrite]) throws(JournalError) -> UnwrittenPart {
         var durableCount = 0
         for (place, write) in writes.enumerated() {
             if !batch.isEmpty, batch.byteCount + Self.byteCount(of: write) > batchByteCountMax {
@@ -80,7 +80,7 @@ package actor LogWriter {
             try add(write)
         }
         if !batch.isEmpty, try !commit() { return try writeWithoutEntries(writes, durableCount) }
-        return Remainder()
+        return UnwrittenPart()
     }
 
     /// Writes the batch. Returns false if the journal is full; then none of the batch is written.
@@ -90,7 +90,7 @@ package actor LogWriter {
             undo.removeAll(keepingCapacity: true)
             return true
         } catch {
-            guard error.isOfRoom else { throw error }
+            guard error.isOutOfSpace else { throw error }
             batch.removeAll()
             for (group, tail) in undo.reversed() { groups[group] = tail }
             undo.removeAll(keepingCapacity: true)
@@ -102,7 +102,7 @@ package actor LogWriter {
     /// Releases free space, so they are written first, even if they are queued after writes that
     /// don't fit.
     private func writeWithoutEntries(_ writes: [GroupWrite], _ first: Int)
-        throws(JournalError) -> Remainder
+        throws(JournalError) -> UnwrittenPart
     {
         var left: [Int] = []
         var blocked: Set<UInt64> = []
@@ -117,7 +117,7 @@ package actor LogWriter {
         }
         let remaining = left.map { writes[$0] }
         try release(remaining)
-        return Remainder(places: left, promised: try promise(remaining))
+        return UnwrittenPart(places: left, promised: try promise(remaining))
     }
 
     /// Makes terms and votes of the remaining writes durable without their entries. The commit
@@ -214,7 +214,7 @@ package actor LogWriter {
     }
 
     /// The result of reading log entries from disk.
-    struct Reading: Sendable {
+    struct ReadResult: Sendable {
         var entries: Entries = []
         /// True if the following entries are unreadable. If false, an empty result means that the
         /// entries were released.
@@ -224,16 +224,16 @@ package actor LogWriter {
     /// Reads log entries, and applies the byte limit again, because the journal counts only
     /// payloads. The core also counts an overhead per entry, and expects the result to be within
     /// its limit.
-    func read(_ read: LogRead, of group: UInt64) throws(JournalError) -> Reading {
+    func read(_ read: LogRead, of group: UInt64) throws(JournalError) -> ReadResult {
         let stored: StoredEntries
         do {
             stored = try journal.read(
                 group: group, from: read.first.rawValue, byteCountMax: read.byteCountMax)
         } catch {
-            if case .released = error { return Reading() }
+            if case .released = error { return ReadResult() }
             throw error
         }
-        var reading = Reading(isLost: stored.lost != nil)
+        var reading = ReadResult(isLost: stored.lost != nil)
         var byteCount = 0
         for entry in stored.entries where entry.index <= read.last.rawValue {
             guard let kind = LogEntryKind(rawValue: UInt32(entry.kind)),
@@ -269,7 +269,7 @@ package actor LogWriter {
             try journal.prepare()
             try journal.seal()
         } catch {
-            guard error.isOfRoom else { throw error }
+            guard error.isOutOfSpace else { throw error }
             return false
         }
         return true
@@ -297,7 +297,7 @@ package actor LogWriter {
     /// journal is too full at the moment.
     func disown(through sequence: UInt64) throws(JournalError) -> Bool {
         do { try journal.disown(through: sequence) } catch {
-            guard error.isOfRoom else { throw error }
+            guard error.isOutOfSpace else { throw error }
             return false
         }
         return true

@@ -4,7 +4,7 @@ internal import Schema
 internal import World
 
 /// The progress of a snapshot that replaces a group's state, piece by piece.
-struct Installing: Sendable {
+struct SnapshotInstallation: Sendable {
     let description: SnapshotDescription
     let path: String
     var offset = 0
@@ -14,14 +14,14 @@ struct Installing: Sendable {
 
 extension Applier {
     /// Captures a group's state for a snapshot or a scrub. Nil while the state is being replaced.
-    func source(_ number: UInt64) -> StateSource? {
+    func source(_ number: UInt64) -> CapturedState? {
         guard let group = groups[number], installing[number] == nil else { return nil }
-        return StateSource(
+        return CapturedState(
             group: number, applied: group.applied, base: group.base, snapshot: store.snapshot())
     }
 
     /// Installs a witness's snapshot, which has only a log position and no data.
-    func installPlace(_ number: UInt64, _ base: LogBase) throws(StoreError) {
+    func installWitnessSnapshot(_ number: UInt64, _ base: LogBase) throws(StoreError) {
         let group = Group(GroupKeys(group: number), founding: base, on: store)
         var batch = WriteBatch()
         batch.put(group.keys.applied, encoded(group.applied))
@@ -37,14 +37,14 @@ extension Applier {
         var batch = WriteBatch()
         let offer = SnapshotOffer(
             start: LogStart(description.base), byteCount: description.byteCount)
-        batch.put(keys.replacement, encoded(Replacement(snapshot: offer)))
+        batch.put(keys.replacement, encoded(StateReplacement(snapshot: offer)))
         try store.write(batch)
         try store.flush()
         batch.removeAll()
         batch.removeAll(in: keys.state)
         batch.remove(keys.applied)
         try store.write(batch)
-        installing[number] = Installing(
+        installing[number] = SnapshotInstallation(
             description: description, path: folder.incoming(number, description.id))
     }
 
@@ -70,7 +70,7 @@ extension Applier {
                         batch.put(keys.key(ofState: key), Array(value))
                     }
                 } catch {
-                    throw notWhole(step)
+                    throw corruptSnapshotError(step)
                 }
                 try store.write(batch)
             }
@@ -81,21 +81,21 @@ extension Applier {
     }
 
     /// The snapshot's next block, or nil at the end.
-    private func body(of step: Installing) throws -> [UInt8]? {
+    private func body(of step: SnapshotInstallation) throws -> [UInt8]? {
         do throws(FileError) {
             return try SnapshotFile.body(at: step.offset, of: step.path, in: folder.files)
         } catch {
             // A disk that loses durable writes may also lose the file's name.
             guard error.kind == .notFound else { throw error }
-            throw notWhole(step)
+            throw corruptSnapshotError(step)
         }
     }
 
-    private func finishInstalling(_ number: UInt64, _ step: Installing) throws(StoreError) {
+    private func finishInstalling(_ number: UInt64, _ step: SnapshotInstallation) throws(StoreError) {
         let keys = GroupKeys(group: number)
         guard let applied = step.applied, let group = Group(keys, applied, on: store),
             group.base == step.description.base, group.digest == step.digest
-        else { throw notWhole(step) }
+        else { throw corruptSnapshotError(step) }
         var batch = WriteBatch()
         batch.put(keys.applied, encoded(applied))
         batch.remove(keys.replacement)
@@ -107,7 +107,7 @@ extension Applier {
         folder.remove(step.path)
     }
 
-    private func notWhole(_ step: Installing) -> StoreError {
+    private func corruptSnapshotError(_ step: SnapshotInstallation) -> StoreError {
         folder.remove(step.path)
         return StoreError(
             .corrupt, "the snapshot \(step.description) was damaged while it was installed")

@@ -21,10 +21,10 @@ extension ReplicaHost {
 
     func enqueue(_ job: SnapshotJob) {
         snapshotJobs.append(job)
-        dueRound()
+        scheduleRound()
     }
 
-    func handToSnapshots() {
+    func submitToSnapshots() {
         guard !isSnapshotLaneBusy, let snapshots, !snapshotJobs.isEmpty else { return }
         isSnapshotLaneBusy = true
         let batch = snapshotJobs
@@ -48,7 +48,7 @@ extension ReplicaHost {
         isSnapshotLaneBusy = false
         hasSnapshotTasks = hasMore
         for report in reports where !hasFailed { take(report) }
-        if !snapshotJobs.isEmpty { dueRound() }
+        if !snapshotJobs.isEmpty { scheduleRound() }
     }
 
     private func take(_ report: SnapshotReport) {
@@ -74,7 +74,7 @@ extension ReplicaHost {
             step(group, .snapshotStored(id, byteCount: byteCount))
         case .cleared(let group, let found):
             reopenings.append((group, found))
-            dueRound()
+            scheduleRound()
         case .removed(let group): isRemoved(group)
         case .damaged(let group, let damage): fence(group, damage)
         }
@@ -94,13 +94,13 @@ extension ReplicaHost {
 
     /// Whether the core waits for this piece. The check avoids holding a captured state for an
     /// abandoned snapshot.
-    func isAwaited(_ place: SnapshotPlace, _ group: UInt64) -> Bool {
+    func isAwaited(_ place: PullPosition, _ group: UInt64) -> Bool {
         guard let awaited = groups[group]?.core.awaitedPiece else { return false }
         return awaited == (place.id, place.offset)
     }
 
     /// Advances snapshot work and state checks. Called on every tick.
-    func goOnWithSnapshots() {
+    func advanceSnapshots() {
         for group in installing.sorted() { enqueue(.goOnInstalling(group)) }
         installing = []
         // A piece may take longer than a tick, so the next one waits until the lane is free.

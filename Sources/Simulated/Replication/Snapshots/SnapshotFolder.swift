@@ -10,7 +10,7 @@ struct SnapshotFolder: Sendable {
     /// snapshot can wait.
     private static let byteCountReserved = 256 << 20
 
-    static func hasRoom(
+    static func hasSpace(
         for byteCount: UInt64, in files: any FileSystem
     ) throws(FileError) -> Bool {
         try files.byteCountFree() - byteCountReserved >= Int(clamping: byteCount)
@@ -44,7 +44,7 @@ struct SnapshotFolder: Sendable {
     }
 
     /// Keeps the intact part of a group's newest incoming snapshot, and removes its other files.
-    func takeStock(_ group: UInt64) throws(FileError) -> FoundState.SnapshotPart? {
+    func recoverIncoming(_ group: UInt64) throws(FileError) -> OpenedState.SnapshotPart? {
         var newest: (id: SnapshotID, file: String)?
         for name in try files.list(path) {
             let words = name.split(separator: ".")
@@ -66,6 +66,6 @@ struct SnapshotFolder: Sendable {
         // place.
         let file = try files.open(newest.file, OpenMode(.mustExist))
         try file.truncate(byteCount: byteCount)
-        return FoundState.SnapshotPart(id: newest.id, byteCount: UInt64(byteCount))
+        return OpenedState.SnapshotPart(id: newest.id, byteCount: UInt64(byteCount))
     }
 }

@@ -27,29 +27,29 @@ enum SnapshotOutcome {
 /// Writes a state into a file. A file with a wrong digest is never sent, because every receiver
 /// would refuse it.
 struct SnapshotBuild: SnapshotTask {
-    let source: StateSource
+    let source: CapturedState
     let path: String
     private let files: any FileSystem
     /// A block ends once it reaches this size.
     private let blockByteCount: Int
     private var writer: SnapshotFile.Writer?
-    private var walk: StateWalk
+    private var walk: StateScan
     private var digest = StateDigest()
     private var pairs: [UInt8] = []
 
-    init(_ source: StateSource, path: String, _ files: any FileSystem, blockByteCount: Int) {
+    init(_ source: CapturedState, path: String, _ files: any FileSystem, blockByteCount: Int) {
         self.source = source
         self.path = path
         self.files = files
         self.blockByteCount = blockByteCount
-        walk = StateWalk(source)
+        walk = StateScan(source)
     }
 
     var group: UInt64 { source.group }
 
     mutating func goOn(byteCountMax: Int) -> SnapshotOutcome? {
         do {
-            guard try SnapshotFolder.hasRoom(for: UInt64(byteCountMax), in: files) else {
+            guard try SnapshotFolder.hasSpace(for: UInt64(byteCountMax), in: files) else {
                 return .notBuilt
             }
             var writer =
@@ -81,14 +81,14 @@ struct SnapshotBuild: SnapshotTask {
 
 /// Recomputes a state's digest, and checks the row with its applied index. This finds damage in
 /// data that is otherwise never read.
-struct StateCheck: SnapshotTask {
-    private let source: StateSource
-    private var walk: StateWalk
+struct StateScrub: SnapshotTask {
+    private let source: CapturedState
+    private var walk: StateScan
     private var digest = StateDigest()
 
-    init(_ source: StateSource) {
+    init(_ source: CapturedState) {
         self.source = source
-        walk = StateWalk(source)
+        walk = StateScan(source)
     }
 
     var group: UInt64 { source.group }
@@ -115,17 +115,17 @@ struct StateCheck: SnapshotTask {
 }
 
 /// A resumable scan over all pairs of a state.
-struct StateWalk: Sendable {
+struct StateScan: Sendable {
     private let snapshot: any StoreSnapshot
     private var rest: KeyRange
 
-    init(_ source: StateSource) {
+    init(_ source: CapturedState) {
         snapshot = source.snapshot
         rest = GroupKeys(group: source.group).state
     }
 
     /// Starts after `key`, which has no group prefix. An empty key starts at the beginning.
-    init(_ source: StateSource, after key: [UInt8]) {
+    init(_ source: CapturedState, after key: [UInt8]) {
         self.init(source)
         guard !key.isEmpty else { return }
         let keys = GroupKeys(group: source.group)
@@ -158,7 +158,7 @@ struct StateWalk: Sendable {
 }
 
 /// Verifies a whole incoming snapshot before it may replace the state.
-struct SnapshotCheck: SnapshotTask {
+struct SnapshotVerification: SnapshotTask {
     let group: UInt64
     private let description: SnapshotDescription
     private let path: String

@@ -4,7 +4,7 @@ internal import Schema
 internal import World
 
 /// A group's stored state at the time when its core is created.
-package struct FoundState: Sendable {
+package struct OpenedState: Sendable {
     let applied: LogBase
     /// True if the store had a later state, which is damaged or gone.
     var isLost = false
@@ -22,10 +22,10 @@ extension Applier {
     /// journal has lost them. Reports the groups whose state is damaged. Deletes the remains of
     /// removed groups.
     func open(_ known: [UInt64: KnownGroup], isStoreLost: Bool = false) throws
-        -> (found: [UInt64: FoundState], damages: [(group: UInt64, damage: Damage)])
+        -> (found: [UInt64: OpenedState], damages: [(group: UInt64, damage: Damage)])
     {
         try folder.make()
-        var found: [UInt64: FoundState] = [:]
+        var found: [UInt64: OpenedState] = [:]
         var damages: [(UInt64, Damage)] = []
         for group in (known.keys + (try storedGroups(besides: Array(known.keys)))).sorted() {
             let known = known[group]
@@ -38,9 +38,9 @@ extension Applier {
             let founding = known?.founding ?? .founding(.empty)
             let (applied, damage) = try open(group, founding: founding)
             if let damage { damages.append((group, damage)) }
-            found[group] = FoundState(
+            found[group] = OpenedState(
                 applied: applied, isLost: damage != nil || isStoreLost && applied == founding,
-                stored: try folder.takeStock(group))
+                stored: try folder.recoverIncoming(group))
         }
         return (found, damages)
     }
@@ -124,7 +124,7 @@ extension Applier {
     private func stored(_ number: UInt64) throws -> Group? {
         let keys = GroupKeys(group: number)
         if let row = try store.read(keys.replacement) {
-            guard let offer = decoded(Replacement.self, row)?.snapshot,
+            guard let offer = decoded(StateReplacement.self, row)?.snapshot,
                 let base = LogBase(offer.start)
             else { return nil }
             let description = SnapshotDescription(base: base, byteCount: offer.byteCount)

@@ -2,7 +2,7 @@ internal import KeyValue
 internal import World
 
 /// Makes a query wait until its answer differs from the one that the caller already has.
-package struct Awaited: Sendable {
+package struct WaitCondition: Sendable {
     /// The key of the state machine's row whose next write may change the answer.
     package let key: [UInt8]
     package let known: [UInt8]
@@ -19,13 +19,13 @@ package struct Awaited: Sendable {
 /// A waiting query costs nothing until its row changes. The query is kept, and runs again each time
 /// the row is written.
 extension Applier {
-    struct Waiting: Sendable {
+    struct WaitingQuery: Sendable {
         let ticket: ReadTicket
         let query: [UInt8]
         let key: [UInt8]
         let known: PairHash
 
-        func isNews(_ answer: [UInt8]) -> Bool { known != Waiting.hash(query, answer) }
+        func hasChanged(_ answer: [UInt8]) -> Bool { known != WaitingQuery.hash(query, answer) }
 
         static func hash(_ query: [UInt8], _ answer: [UInt8]) -> PairHash {
             unsafe PairHash(query.span.bytes, answer.span.bytes)
@@ -33,7 +33,7 @@ extension Applier {
     }
 
     func answer(
-        _ query: [UInt8], awaiting awaited: Awaited?, for ticket: ReadTicket, of group: UInt64
+        _ query: [UInt8], awaiting awaited: WaitCondition?, for ticket: ReadTicket, of group: UInt64
     ) throws {
         let answer = try answer(query, of: group)
         guard let awaited, answer == awaited.known, groups[group] != nil else {
@@ -42,8 +42,8 @@ extension Applier {
         let key = GroupKeys(group: group).key(.machine, awaited.key)
         groups[group]?.machine.state.watched.insert(key)
         waiting[group, default: []].append(
-            Waiting(
-                ticket: ticket, query: query, key: key, known: Waiting.hash(query, answer)))
+            WaitingQuery(
+                ticket: ticket, query: query, key: key, known: WaitingQuery.hash(query, answer)))
     }
 
     /// Reruns the queries whose rows were written. Called after entries are applied.
@@ -54,7 +54,7 @@ extension Applier {
         answerWaiting(of: group) { waiting throws(StoreError) in
             guard touched.contains(waiting.key) else { return nil }
             let answer = try answer(waiting.query, of: group)
-            return waiting.isNews(answer) ? answer : nil
+            return waiting.hasChanged(answer) ? answer : nil
         }
     }
 
@@ -66,9 +66,9 @@ extension Applier {
     }
 
     private func answerWaiting(
-        of group: UInt64, _ answer: (Waiting) throws(StoreError) -> [UInt8]?
+        of group: UInt64, _ answer: (WaitingQuery) throws(StoreError) -> [UInt8]?
     ) {
-        var left: [Waiting] = []
+        var left: [WaitingQuery] = []
         for waiting in waiting.removeValue(forKey: group) ?? [] {
             do throws(StoreError) {
                 if let answer = try answer(waiting) {

@@ -7,14 +7,14 @@ package import World
 /// A job that the host gives to the applier. Jobs run in order.
 package enum StateJob: Sendable {
     case apply(UInt64, Entries)
-    case query(UInt64, ReadTicket, [UInt8], Awaited? = nil)
+    case query(UInt64, ReadTicket, [UInt8], WaitCondition? = nil)
     /// Answers a waiting query with its current result.
     case endWaiting(UInt64, ReadTicket)
     case writeOut
     /// Sets the applied changes aside, so that `flush` can write them in the background.
     case setAside
     /// Captures the group's state as it is now, for the given purpose.
-    case capture(UInt64, StatePurpose)
+    case capture(UInt64, CapturePurpose)
     case install(UInt64, SnapshotDescription)
     case goOnInstalling(UInt64)
     /// The replica is out of service. Wipes or flushes its state, and reports what remains.
@@ -59,12 +59,12 @@ package enum StateJob: Sendable {
     }
 }
 
-package enum StatePurpose: Sendable {
+package enum CapturePurpose: Sendable {
     case snapshot
     case check
     /// The state is captured to find the parts of a snapshot that this node already has, before
     /// pulling it.
-    case comparison(SnapshotPlace)
+    case comparison(PullPosition)
     /// The state is captured for a backup export.
     case export(UInt64)
 }
@@ -88,8 +88,8 @@ package enum StateReport: Sendable {
     /// The changes are durable after `flush`. `isAll` is false if an earlier part is still set
     /// aside, so that later changes aren't included.
     case setAside([(group: UInt64, through: LogIndex)], isAll: Bool)
-    case captured(StateSource, StatePurpose)
-    case notCaptured(UInt64, StatePurpose)
+    case captured(CapturedState, CapturePurpose)
+    case notCaptured(UInt64, CapturePurpose)
     case installing(UInt64)
     case installed(UInt64, SnapshotID)
     case digest(UInt64, index: LogIndex, StateDigest)
@@ -128,9 +128,9 @@ package actor Applier {
     /// The groups' initial bases, if known.
     var foundings: [UInt64: LogBase] = [:]
     private var batch = WriteBatch()
-    var installing: [UInt64: Installing] = [:]
+    var installing: [UInt64: SnapshotInstallation] = [:]
     /// Queries that wait for a changed answer.
-    var waiting: [UInt64: [Waiting]] = [:]
+    var waiting: [UInt64: [WaitingQuery]] = [:]
     var outcome = Outcome()
     /// Whether the store ran out of space in its last write.
     private var isFull = false
@@ -140,11 +140,11 @@ package actor Applier {
     var crashes: CrashRecord?
     /// Groups compare their digests after each entry whose index is a multiple of this interval.
     private let digestInterval: UInt64
-    /// The limit for the `KnownHashes` of all groups. The default holds about 250,000 hashes.
+    /// The limit for the `PairHashCache` of all groups. The default holds about 250,000 hashes.
     private let byteCountKnownMax: Int
 
     /// Changes of all groups that are being written, or wait to be. They are never modified.
-    private nonisolated let aside = Mutex(Aside())
+    private nonisolated let aside = Mutex(FlushBuffer())
     /// Groups with changes in the buffer that is being written, and the applied index of every
     /// group at that time.
     private var asideGroups: [UInt64] = []
@@ -165,7 +165,7 @@ package actor Applier {
     /// the write.
     private static let byteCountPendingMax = 32 << 20
 
-    private struct Aside: Sendable {
+    private struct FlushBuffer: Sendable {
         /// For each group in order: the row with its applied index, and its changes.
         var groups: [(key: [UInt8], applied: [UInt8], changes: Changes)] = []
         /// The batch is kept to reuse its memory.
@@ -202,7 +202,7 @@ package actor Applier {
     }
 
     /// The memory use of all groups.
-    package struct Figures: Sendable {
+    package struct Statistics: Sendable {
         /// The size of the changes that aren't in the store yet.
         package var byteCountPending = 0
         package var sessionCount = 0
@@ -220,7 +220,7 @@ package actor Applier {
         package var timeLatest: UInt64 = 0
         /// Whether enough changes are pending to start a flush.
         package var isFlushDue = false
-        package var figures = Figures()
+        package var statistics = Statistics()
 
         package init() {}
     }
@@ -258,7 +258,7 @@ package actor Applier {
                 guard case .query(let group, let ticket, _, _) = job else { throw error }
                 outcome.reports.append(.notAnswered(ticket))
                 outcome.reports.append(.inconsistent(group, reason: error.reason))
-            } catch let error as Withheld {
+            } catch let error as WithheldEntry {
                 giveUp(error.group, .withheld(from: error.index))
             } catch let error as SkippedEntries.WasApplied {
                 giveUp(error.group, .appliedSkippedEntry(error.index))
@@ -267,8 +267,8 @@ package actor Applier {
         crashes?.sync()
         outcome.isFlushDue = byteCountPending >= Self.byteCountPendingGoal
         outcome.isFull = isFull
-        outcome.figures.byteCountPending = byteCountPending
-        outcome.figures.sessionCount = sessionCount
+        outcome.statistics.byteCountPending = byteCountPending
+        outcome.statistics.sessionCount = sessionCount
         outcome.timeLatest = timeLatest
         return outcome
     }
@@ -344,7 +344,7 @@ package actor Applier {
             outcome.reports.append(
                 source(group).map { .captured($0, purpose) } ?? .notCaptured(group, purpose))
         case .install(let group, let description) where description.byteCount == 0:
-            try installPlace(group, description.base)
+            try installWitnessSnapshot(group, description.base)
             outcome.reports.append(.installed(group, description.id))
         case .install(let group, let description):
             try beginInstalling(group, description)
@@ -367,7 +367,7 @@ package actor Applier {
     // MARK: Applying
 
     /// A command was never sent to this replica, because it was a witness. Its log is incomplete.
-    private struct Withheld: Error {
+    private struct WithheldEntry: Error {
         let group: UInt64
         let index: LogIndex
     }
@@ -390,7 +390,7 @@ package actor Applier {
         applied.reserveCapacity(entries.count)
         for entry in entries {
             precondition(entry.index == group.base.index + 1, "entries are applied in order")
-            if case .withheld = entry.payload { throw Withheld(group: number, index: entry.index) }
+            if case .withheld = entry.payload { throw WithheldEntry(group: number, index: entry.index) }
             group.isAhead = true
             group.base.index = entry.index
             group.base.term = entry.term
@@ -529,7 +529,7 @@ package actor Applier {
         for (number, _) in asidePlaces {
             guard let group = groups[number] else { continue }
             guard group.isAhead else {
-                group.machine.state.pending.giveMemoryBack()
+                group.machine.state.pending.releaseMemory()
                 continue
             }
             all.append(

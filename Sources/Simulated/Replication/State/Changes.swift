@@ -1,7 +1,7 @@
 internal import KeyValue
 
 /// A pair's hash or its absence, known without reading the store.
-enum PairKnown: Sendable {
+enum CachedPairHash: Sendable {
     case pair(PairHash)
     /// The pair doesn't exist.
     case nothing
@@ -14,11 +14,11 @@ enum PairKnown: Sendable {
 /// write to the store.
 struct Changes: ChangedValues, Sendable {
     private struct Change {
-        var known: PairKnown
+        var known: CachedPairHash
         var valueStart: Int
         /// A new value of at most this size overwrites the old one in place.
         var valueByteCount: Int
-        /// The writer keeps the pair's hash itself, so `KnownHashes` needn't.
+        /// The writer keeps the pair's hash itself, so `PairHashCache` needn't.
         var isKnownElsewhere: Bool
     }
 
@@ -66,7 +66,7 @@ struct Changes: ChangedValues, Sendable {
 
     // MARK: Reading
 
-    func known(_ key: RawSpan) -> PairKnown? { keys.number(of: key).map { changes[$0].known } }
+    func known(_ key: RawSpan) -> CachedPairHash? { keys.number(of: key).map { changes[$0].known } }
 
     /// Calls `body` with a change's value. Returns nil if the pair was removed.
     func withValue<Result>(_ number: Int, _ body: (RawSpan) -> Result) -> Result? {
@@ -105,7 +105,7 @@ struct Changes: ChangedValues, Sendable {
     }
 
     /// Removes the changes, and saves their hashes in `hashes`. Keeps the memory.
-    mutating func removeAll(keeping hashes: inout KnownHashes) {
+    mutating func removeAll(keeping hashes: inout PairHashCache) {
         for (number, change) in changes.enumerated() {
             keys.withKey(number) {
                 hashes.keep(change.known, of: $0, isKnownElsewhere: change.isKnownElsewhere)
@@ -118,7 +118,7 @@ struct Changes: ChangedValues, Sendable {
 }
 
 /// A read-only view of fixed changes on top of a store.
-struct ChangedStore: StoreReader {
+struct OverlayStore: StoreReader {
     /// The changes, which must be sorted.
     let changes: Changes
     let base: any StoreReader

@@ -6,7 +6,7 @@ package struct GroupState {
     let keys: GroupKeys
     let pending: WriteBuffer
     private(set) var digest: StateDigest
-    private var hashes = KnownHashes()
+    private var hashes = PairHashCache()
     var sessions = SessionTable()
     /// The cache of `SkippedEntries`. Nil until the rows are read.
     var skipped: [SkippedEntries.Row]?
@@ -112,7 +112,7 @@ package struct GroupState {
     }
 
     /// The pair's current contribution to the digest.
-    private func known(_ full: [UInt8]) throws(StoreError) -> PairKnown {
+    private func known(_ full: [UInt8]) throws(StoreError) -> CachedPairHash {
         let key = unsafe full.span.bytes
         if let known = pending.known(key) ?? hashes[key] { return known }
         return try pending.read(key) { value in

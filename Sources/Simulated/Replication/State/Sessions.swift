@@ -170,11 +170,11 @@ package enum Sessions {
         state.sessions.keep(number, hash, answer.count, at: place, of: session)
         guard let known = state.sessions[session] else { return }
         try see(session, known, time: time, &state)
-        if known.byteCount > answerByteCountMax { try giveWay(session, &state) }
+        if known.byteCount > answerByteCountMax { try evictAnswers(session, &state) }
     }
 
     /// Evicts answers, lowest number first, until the rest fit.
-    private static func giveWay(_ session: UInt64, _ state: inout GroupState) throws(StoreError) {
+    private static func evictAnswers(_ session: UInt64, _ state: inout GroupState) throws(StoreError) {
         guard var known = state.sessions[session] else { return }
         while known.byteCount > answerByteCountMax, let lowest = known.lowest,
             lowest < known.highest

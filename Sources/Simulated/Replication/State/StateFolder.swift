@@ -20,7 +20,7 @@ struct StateFolder: Sendable {
     private static let lossName = "state-lost"
     /// The name of the file that marks a store as damaged. The file is in the store's folder, so
     /// that it moves along when the folder is set aside.
-    private static let condemnation = "condemned"
+    private static let damageMarkerName = "condemned"
 
     let files: any FileSystem
     /// Opens the store in the folder called `name`, and creates it if it is missing.
@@ -28,7 +28,7 @@ struct StateFolder: Sendable {
 
     struct Opened {
         let store: any Store
-        var notice: NodeNotice?
+        var notice: NodeEvent?
         /// Whether the store has lost, or may have lost, the node's earlier data.
         let isLost: Bool
     }
@@ -37,17 +37,17 @@ struct StateFolder: Sendable {
     func open(isNew: Bool) throws -> Opened {
         let names = try files.list(".")
         let isMissing = !names.contains(Self.name) && !isNew
-        if isMissing { try writeDown(Self.lossName) }
+        if isMissing { try createMarker(Self.lossName) }
         do throws(StoreError) {
-            if let reason = try condemned() { throw StoreError(.corrupt, reason) }
+            if let reason = try damageReason() { throw StoreError(.corrupt, reason) }
             return Opened(
                 store: try openStore(), notice: isMissing ? .storeMissing : nil,
                 isLost: isMissing || names.contains(Self.lossName))
         } catch {
             guard error.kind == .corrupt else { throw error }  // Invariant 2: only damage.
-            try writeDown(Self.lossName)  // Invariant 1: record the loss first.
+            try createMarker(Self.lossName)  // Invariant 1: record the loss first.
             let (folder, byteCount) = try setAside()
-            let notice = NodeNotice.storeSetAside(
+            let notice = NodeEvent.storeSetAside(
                 folder: folder, byteCount: byteCount, reason: error.reason)
             return Opened(store: try openStore(), notice: notice, isLost: true)
         }
@@ -55,7 +55,7 @@ struct StateFolder: Sendable {
 
     /// Called once the node has started without the lost store. Deletes the record of the loss, and
     /// all but the latest folder that was set aside.
-    func isDoneWithout() {
+    func finishRecovery() {
         do throws(FileError) {
             for number in try asideNumbers().dropLast() { try remove(Self.asideName(number)) }
             try remove(Self.lossName)
@@ -63,7 +63,7 @@ struct StateFolder: Sendable {
         } catch {}  // the next start tries again
     }
 
-    private func writeDown(_ path: String) throws(FileError) {
+    private func createMarker(_ path: String) throws(FileError) {
         _ = try files.open(path, OpenMode(.createIfMissing))
         try files.syncFolder(".")
     }
@@ -71,14 +71,14 @@ struct StateFolder: Sendable {
     /// Called when an error stops the node. If the error is damage, marks the store to be set aside
     /// at the next start, which might otherwise notice it only while serving. If the mark can't be
     /// written, the node will hit the damage again.
-    func condemn(after error: any Error) {
+    func markDamaged(after error: any Error) {
         guard let error = error as? StoreError, error.kind == .corrupt else { return }
         let bytes = Array(error.reason.utf8.prefix(AlignedBuffer.alignment))
         let buffer = AlignedBuffer(capacity: AlignedBuffer.alignment)
         _ = unsafe buffer.append(bytes.span.bytes)
         do throws(FileError) {
             let file = try files.open(
-                "\(Self.name)/\(Self.condemnation)", OpenMode(.createIfMissing))
+                "\(Self.name)/\(Self.damageMarkerName)", OpenMode(.createIfMissing))
             try file.write([buffer], at: 0)
             try file.syncData()
             try files.syncFolder(Self.name)
@@ -86,11 +86,11 @@ struct StateFolder: Sendable {
     }
 
     /// The reason why the store was marked as damaged, or nil if it wasn't.
-    private func condemned() throws(StoreError) -> String? {
+    private func damageReason() throws(StoreError) -> String? {
         let buffer = AlignedBuffer(capacity: AlignedBuffer.alignment)
         do throws(FileError) {
             let file = try files.open(
-                "\(Self.name)/\(Self.condemnation)", OpenMode(.mustExist, isReadOnly: true))
+                "\(Self.name)/\(Self.damageMarkerName)", OpenMode(.mustExist, isReadOnly: true))
             try file.read(into: buffer, at: 0)
         } catch {
             switch error.kind {
@@ -109,7 +109,7 @@ struct StateFolder: Sendable {
         try files.rename(Self.name, to: folder)
         try files.syncFolder(".")
         // If the folder is put back, it is checked again.
-        try? remove("\(folder)/\(Self.condemnation)")
+        try? remove("\(folder)/\(Self.damageMarkerName)")
         return (folder, byteCount)
     }
 

@@ -32,7 +32,7 @@ final class WriteBuffer: StoreReader {
     // MARK: Reading
 
     /// The buffered change of a key. Nil if the key wasn't changed.
-    func known(_ key: RawSpan) -> PairKnown? {
+    func known(_ key: RawSpan) -> CachedPairHash? {
         changes.known(key) ?? aside?.known(key)
     }
 
@@ -47,7 +47,7 @@ final class WriteBuffer: StoreReader {
         guard !range.isEmpty else { return }
         changes.sort()
         aside?.sort()
-        let below = aside.map { ChangedStore(changes: $0, base: base) } ?? base
+        let below = aside.map { OverlayStore(changes: $0, base: base) } ?? base
         // Scan a copy, because `body` may read the buffer.
         let changes = changes
         try changes.scan(range, descending: descending, over: below, body)
@@ -62,7 +62,7 @@ final class WriteBuffer: StoreReader {
     }
 
     /// Drops the changes once they are written, and saves their hashes in `hashes`.
-    func forgetChanges(keeping hashes: inout KnownHashes) {
+    func forgetChanges(keeping hashes: inout PairHashCache) {
         changes.removeAll(keeping: &hashes)
     }
 
@@ -77,14 +77,14 @@ final class WriteBuffer: StoreReader {
     }
 
     /// Drops the changes that were set aside once they are written, and reuses their memory.
-    func forgetAside(keeping hashes: inout KnownHashes) {
+    func forgetAside(keeping hashes: inout PairHashCache) {
         guard var written = aside.take() else { return }
         written.removeAll(keeping: &hashes)
         spare = written
     }
 
     /// Frees the unused memory of an idle group.
-    func giveMemoryBack() {
+    func releaseMemory() {
         spare = Changes()
         if changes.isEmpty { changes = Changes() }
     }

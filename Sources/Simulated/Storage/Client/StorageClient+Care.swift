@@ -19,7 +19,7 @@ extension StorageClient {
     private func digests(
         at node: UInt64, since epoch: UInt64
     ) async throws(StorageError) -> [PartitionDigests.Partition] {
-        if node == own, let local { return try await local.vouchedDigests().partitions }
+        if node == own, let local { return try await local.confirmedDigests().partitions }
         let reply = try await ask(node, .digest(DigestChunks()), until: now + Self.answerTime)
         guard case .digests(let answer) = reply.body, answer.epoch >= epoch,
             let digests = PartitionDigests.decoded(answer.digests)

@@ -92,7 +92,7 @@ extension StorageClient {
         }
         let piece = StoreChunk(
             chunk: chunk.id.fixed, byteCount: UInt32(chunk.byteCount), offset: 0,
-            checksum: chunk.checksum, epoch: epoch, forUpkeep: isForUpkeep)
+            checksum: chunk.checksum, epoch: epoch, forUpkeep: isForMaintenance)
         _ = try await ask(node, .store(piece), sending: chunk, until: deadline)
     }
 
@@ -134,7 +134,7 @@ extension StorageClient {
         for node in nodes.shuffled(by: id) where !order.contains(node) { order.append(node) }
         let read = ReadChunk(
             chunk: id.fixed, offset: UInt32(range.lowerBound), byteCount: UInt32(range.count),
-            forUpkeep: isForUpkeep, isLastCopy: isLastCopy ? true : nil)
+            forUpkeep: isForMaintenance, isLastCopy: isLastCopy ? true : nil)
         let attempt = ReadAttempt(order)
         let result = await withCheckedContinuation { continuation in
             attempt.whenDecided = { continuation.resume(returning: $0) }
@@ -174,13 +174,13 @@ extension StorageClient {
     }
 
     /// The hedging delay: after this long, the request is also sent to another owner.
-    static let patience = Duration.milliseconds(300)
+    static let hedgeDelay = Duration.milliseconds(300)
 
     private func readNext(_ read: ReadChunk, _ attempt: ReadAttempt, _ deadline: Instant) {
         guard let node = attempt.next() else { return }
         Task(executorPreference: lane) { await self.read(read, at: node, attempt, deadline) }
         // Busy nodes send chunks for maintenance slowly on purpose.
-        ring(at: now + Self.patience * (read.purpose == .upkeep && isBusy ? 8 : 1)) { [self] in
+        ring(at: now + Self.hedgeDelay * (read.purpose == .upkeep && isBusy ? 8 : 1)) { [self] in
             if attempt.isLast(node) { readNext(read, attempt, deadline) }
         }
     }
@@ -247,7 +247,7 @@ extension StorageClient {
         _ = bytes.buffer.withBytes { chunk.append($0.extracting(bytes.range)) }
         // The length may come from a client, and a part of a chunk must not be stored under the
         // whole chunk's hash.
-        guard chunk.isGenuine else { throw .malformed }
+        guard chunk.matchesHash else { throw .malformed }
         _ = chunk.checksum  // computed here, and not on the disk's lane
         return chunk
     }
@@ -301,7 +301,7 @@ private final class StoreAttempt: @unchecked Sendable {
         guard let decide = whenDecided else { return }
         func isEnough(_ nodes: Set<UInt64>) -> Bool {
             tables.allSatisfy { owners in
-                owners.count(where: nodes.contains) >= PlacementView.copyCountNeeded(of: owners)
+                owners.count(where: nodes.contains) >= PlacementView.writeQuorum(of: owners)
             }
         }
         if isEnough(stored) {

@@ -19,11 +19,11 @@ extension StorageClient {
         guard !ids.isEmpty else { return [] }
         while true {
             guard let view else { throw Self.noPlacement }
-            let count = CopyCount(ids, by: view, nearest: own)
+            let count = ReplicaTally(ids, by: view, nearest: own)
             await withCheckedContinuation { continuation in
                 count.whenDone = { continuation.resume() }
                 ask(count.first, count, view.epoch, deadline)
-                ring(at: now + Self.patience) { [self, weak count] in
+                ring(at: now + Self.hedgeDelay) { [self, weak count] in
                     if let count { askRest(count, view.epoch, deadline) }
                 }
             }
@@ -35,7 +35,7 @@ extension StorageClient {
     }
 
     private func ask(
-        _ questions: [CopyCount.Question], _ count: CopyCount, _ epoch: UInt64, _ deadline: Instant
+        _ questions: [ReplicaTally.Question], _ count: ReplicaTally, _ epoch: UInt64, _ deadline: Instant
     ) {
         for (node, places) in questions {
             Task(executorPreference: lane) {
@@ -45,7 +45,7 @@ extension StorageClient {
     }
 
     private func ask(
-        _ places: [Int], at node: UInt64, _ count: CopyCount, _ epoch: UInt64,
+        _ places: [Int], at node: UInt64, _ count: ReplicaTally, _ epoch: UInt64,
         _ deadline: Instant
     ) async {
         do throws(StorageError) {
@@ -55,7 +55,7 @@ extension StorageClient {
         if count.needsRest { askRest(count, epoch, deadline) }
     }
 
-    private func askRest(_ count: CopyCount, _ epoch: UInt64, _ deadline: Instant) {
+    private func askRest(_ count: ReplicaTally, _ epoch: UInt64, _ deadline: Instant) {
         ask(count.takeRest(), count, epoch, deadline)
     }
 
@@ -94,7 +94,7 @@ extension ChunkLengths {
 /// Tracks which owners have confirmed each chunk. Uses bit sets instead of an array per chunk.
 ///
 /// `@unchecked Sendable`: used in the client's isolation only.
-private final class CopyCount: @unchecked Sendable {
+private final class ReplicaTally: @unchecked Sendable {
     /// A node, and the indices in `ids` of the chunks that it is asked about.
     typealias Question = (node: UInt64, places: [Int])
 
@@ -125,7 +125,7 @@ private final class CopyCount: @unchecked Sendable {
 
     init(_ ids: [Digest], by view: PlacementView, nearest: UInt64) {
         self.ids = ids
-        let counts = view.owners(of: 0).map(PlacementView.copyCountNeeded) + [0]
+        let counts = view.owners(of: 0).map(PlacementView.writeQuorum) + [0]
         needed = (counts[0], counts[1])
         var chunks = [Chunk](repeating: Chunk(), count: ids.count)
         for (number, table) in [view.current, view.next].compactMap(\.self).enumerated() {

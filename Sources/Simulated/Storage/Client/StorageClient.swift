@@ -15,7 +15,7 @@ package actor StorageClient {
     let lane: any Lane
     package nonisolated let pool: BufferPool
     /// Whether this client's requests are background work, which yields to user requests.
-    let isForUpkeep: Bool
+    let isForMaintenance: Bool
     private let network: any MessageNetwork
     private let peerName: @Sendable (UInt64) -> PeerName?
     package private(set) var view: PlacementView?
@@ -36,15 +36,15 @@ package actor StorageClient {
     private static let pause = Duration.milliseconds(500)
 
     private final class Peer {
-        var link: (any MessageLink)?
+        var link: (any MessageConnection)?
         var isOpen = false
         var isPaused = false
         var failedAt: Instant?
         /// Calls that wait for the connection to open, or for space in its send buffer.
-        var sending: [Sending] = []
+        var sending: [QueuedCall] = []
     }
 
-    private struct Sending {
+    private struct QueuedCall {
         let ticket: UInt64
         let call: StorageCallCall
         /// The chunk of a store call, which is sent in pieces.
@@ -80,7 +80,7 @@ package actor StorageClient {
     /// certificates.
     package init(
         _ own: UInt64, local: StorageNode?, on lane: any Lane, over network: any MessageNetwork,
-        byteCountMax: Int, isForUpkeep: Bool = false,
+        byteCountMax: Int, isForMaintenance: Bool = false,
         peerName: @escaping @Sendable (UInt64) -> PeerName?
     ) {
         self.own = own
@@ -88,7 +88,7 @@ package actor StorageClient {
         self.lane = lane
         self.network = network
         self.peerName = peerName
-        self.isForUpkeep = isForUpkeep
+        self.isForMaintenance = isForMaintenance
         pool = BufferPool(byteCountMax: byteCountMax)
     }
 
@@ -148,7 +148,7 @@ package actor StorageClient {
             armTimer()
             let peer = peers[node] ?? Peer()
             peers[node] = peer
-            peer.sending.append(Sending(ticket: ticket, call: call, chunk: chunk))
+            peer.sending.append(QueuedCall(ticket: ticket, call: call, chunk: chunk))
             if peer.link == nil { connect(to: node, peer) } else { send(to: peer) }
         }
         return try result.get()
@@ -169,18 +169,18 @@ package actor StorageClient {
 
     private func connect(to node: UInt64, _ peer: Peer) {
         if let failedAt = peer.failedAt, now - failedAt < Self.pause {
-            return linkEnded(node, "a recent connection attempt failed")
+            return connectionEnded(node, "a recent connection attempt failed")
         }
         guard let address = view?.addresses[node] else {
-            return linkEnded(node, "its address is unknown")
+            return connectionEnded(node, "its address is unknown")
         }
-        let entrance = LinkEntrance(self, node)
+        let entrance = OutboundConnectionHandler(self, node)
         peer.link = network.connect(
             to: address, expecting: peerName(node), settings: StorageFrame.linkSettings, on: lane,
             handler: entrance)
     }
 
-    private func linkEnded(_ node: UInt64, _ reason: String) {
+    private func connectionEnded(_ node: UInt64, _ reason: String) {
         peers[node]?.sending = []
         for (ticket, request) in requests.sorted(by: { $0.key < $1.key })
         where request.node == node {
@@ -212,13 +212,13 @@ package actor StorageClient {
         }
     }
 
-    private func received(_ message: RawSpan, from node: UInt64, on link: any MessageLink) {
+    private func received(_ message: RawSpan, from node: UInt64, on link: any MessageConnection) {
         guard let (reply, start) = frame.split(message, StorageReply.self) else {
             return link.abort()
         }
         let bytes = message.extracting(start...)
         guard let request = requests[reply.ticket], request.node == node else { return }
-        if reply.isBusy == true { peersBusyUntil = now + Demand.busyTime }
+        if reply.isBusy == true { peersBusyUntil = now + ForegroundLoad.busyTime }
         switch reply.reply {
         case .failed(let failure): end(reply.ticket, .failure(StorageError(failure)))
         case .piece(let piece):
@@ -233,7 +233,7 @@ package actor StorageClient {
     }
 
     /// Forwards a connection's events to the client actor.
-    private final class LinkEntrance: LinkHandler {
+    private final class OutboundConnectionHandler: ConnectionHandler {
         private let client: StorageClient
         private let node: UInt64
 
@@ -242,7 +242,7 @@ package actor StorageClient {
             self.node = node
         }
 
-        func linkOpened(_ link: any MessageLink) {
+        func connectionOpened(_ link: any MessageConnection) {
             client.assumeIsolated { client in
                 guard let peer = client.peers[node], peer.link === link else { return }
                 peer.isOpen = true
@@ -251,11 +251,11 @@ package actor StorageClient {
             }
         }
 
-        func link(_ link: any MessageLink, received message: RawSpan) {
+        func link(_ link: any MessageConnection, received message: RawSpan) {
             client.assumeIsolated { $0.received(message, from: node, on: link) }
         }
 
-        func linkDrained(_ link: any MessageLink) {
+        func connectionDrained(_ link: any MessageConnection) {
             client.assumeIsolated { client in
                 guard let peer = client.peers[node], peer.link === link else { return }
                 peer.isPaused = false
@@ -263,14 +263,14 @@ package actor StorageClient {
             }
         }
 
-        func linkClosed(_ link: any MessageLink, reason: NetworkError) {
+        func connectionClosed(_ link: any MessageConnection, reason: NetworkError) {
             client.assumeIsolated { client in
                 guard let peer = client.peers[node], peer.link === link else { return }
                 if !peer.isOpen { peer.failedAt = client.now }
                 peer.link = nil
                 peer.isOpen = false
                 peer.isPaused = false
-                client.linkEnded(node, "\(reason)")
+                client.connectionEnded(node, "\(reason)")
             }
         }
     }

@@ -3,11 +3,11 @@ internal import Crypto
 internal import KeyValue
 internal import World
 
-/// Writes the chunks of a node's disk, on a blocking lane. Other lanes read (`ChunkReading`).
+/// Writes the chunks of a node's disk, on a blocking lane. Other lanes read (`AsyncChunkReader`).
 actor ChunkDisk {
     private let lane: any Lane
     private var store: ChunkStore?
-    private var owed: OwedCopies?
+    private var owed: OwedReplicas?
 
     nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe lane.asUnownedSerialExecutor()
@@ -20,13 +20,13 @@ actor ChunkDisk {
     /// Opens the store, which runs crash recovery. Returns a reader for each lane.
     func open(
         _ disk: StorageNode.Disk, _ settings: ChunkStore.Settings, readers lanes: [any Lane]
-    ) throws(ChunkError) -> ([ChunkReading], ChunkInventory) {
+    ) throws(ChunkError) -> ([AsyncChunkReader], ChunkInventory) {
         let index: any Store
         do throws(StoreError) { index = try disk.openIndex() } catch { throw .index(error) }
         let store = try ChunkStore(files: disk.files, index: index, settings)
         self.store = store
-        owed = OwedCopies(index)
-        return (lanes.map { ChunkReading(store.reader(), on: $0) }, store.inventory)
+        owed = OwedReplicas(index)
+        return (lanes.map { AsyncChunkReader(store.reader(), on: $0) }, store.inventory)
     }
 
     /// All of the chunks are durable when this returns.
@@ -38,7 +38,7 @@ actor ChunkDisk {
         guard try store?.beginSlices(of: chunk) == true else { return false }
         while let outcome = try store?.writeSlice() {
             guard outcome == .unfinished else { return outcome == .stored }
-            await lane.sleep(Demand.slicePause)
+            await lane.sleep(ForegroundLoad.slicePause)
         }
         return false
     }
@@ -90,13 +90,13 @@ actor ChunkDisk {
 
     // MARK: Scrubbing
 
-    func verification() throws(ChunkError) -> VerificationProgress {
-        try store?.verification() ?? VerificationProgress(last: nil, began: time)
+    func verification() throws(ChunkError) -> ChunkScrubProgress {
+        try store?.verification() ?? ChunkScrubProgress(last: nil, began: time)
     }
 
     /// Saves the scrub's progress. If `last` is nil, a new scrub begins.
     func verified(through last: Digest?, since began: UInt64) throws(ChunkError) {
-        try store?.put(VerificationProgress(last: last, began: last == nil ? time : began))
+        try store?.put(ChunkScrubProgress(last: last, began: last == nil ? time : began))
     }
 
     // MARK: Owed replicas
@@ -109,13 +109,13 @@ actor ChunkDisk {
         try owed?.remove(chunk, for: node)
     }
 
-    func owedCopies(countMax: Int) throws(ChunkError) -> [(node: UInt64, chunk: Digest)] {
+    func owedReplicas(countMax: Int) throws(ChunkError) -> [(node: UInt64, chunk: Digest)] {
         try owed?.list(countMax: countMax) ?? []
     }
 }
 
 /// Reads chunks on a blocking lane of its own.
-actor ChunkReading {
+actor AsyncChunkReader {
     private let lane: any Lane
     private let reader: ChunkReader
 
@@ -135,7 +135,7 @@ actor ChunkReading {
             pool.buffer(capacity: $0) ?? AlignedBuffer(capacity: $0)
         }
         guard let reading else { return nil }
-        while inSlices, reader.readSlice(of: reading) { await lane.sleep(Demand.slicePause) }
+        while inSlices, reader.readSlice(of: reading) { await lane.sleep(ForegroundLoad.slicePause) }
         return try reader.finish(reading)
     }
 
@@ -154,7 +154,7 @@ actor ChunkReading {
 ///     03 node (8 bytes, big-endian) chunk (32 bytes)   → nothing
 ///
 /// If this is lost with the index, the comparison of partitions finds the missing replicas.
-struct OwedCopies {
+struct OwedReplicas {
     private let store: any Store
 
     init(_ store: any Store) {

@@ -7,44 +7,44 @@ package import World
 /// An incoming connection from a gateway or another storage node.
 ///
 /// `@unchecked Sendable`: used in the node's isolation only.
-final class StorageCaller: @unchecked Sendable {
-    let link: any MessageLink
+final class InboundStorageConnection: @unchecked Sendable {
+    let link: any MessageConnection
     /// The chunks that are being received, by ticket.
     var arriving: [UInt64: ChunkBuffer] = [:]
     /// The chunks that are being sent, interleaved piece by piece.
-    var leaving: [Leaving] = []
+    var leaving: [OutgoingChunk] = []
     var isPaused = false
     /// The timer that sends the next piece of a throttled chunk.
     var timer: (any LaneTimer)?
 
-    struct Leaving {
+    struct OutgoingChunk {
         let ticket: UInt64
         let chunk: ChunkBuffer
         let range: Range<Int>
         /// Whether the chunk is sent in small pieces with pauses, because user requests share the
         /// lane.
-        let givesWay: Bool
+        let isThrottled: Bool
         var offset = 0
     }
 
-    init(_ link: any MessageLink) {
+    init(_ link: any MessageConnection) {
         self.link = link
     }
 }
 
 /// Forwards a connection's events to the node actor.
-private final class CallerEntrance: LinkHandler {
+private final class InboundConnectionHandler: ConnectionHandler {
     private let node: StorageNode
 
     init(_ node: StorageNode) { self.node = node }
 
-    func linkOpened(_ link: any MessageLink) {}
+    func connectionOpened(_ link: any MessageConnection) {}
 
-    func link(_ link: any MessageLink, received message: RawSpan) {
+    func link(_ link: any MessageConnection, received message: RawSpan) {
         node.assumeIsolated { $0.received(message, on: link) }
     }
 
-    func linkDrained(_ link: any MessageLink) {
+    func connectionDrained(_ link: any MessageConnection) {
         node.assumeIsolated { node in
             guard let caller = node.callers[ObjectIdentifier(link)] else { return }
             caller.isPaused = false
@@ -52,7 +52,7 @@ private final class CallerEntrance: LinkHandler {
         }
     }
 
-    func linkClosed(_ link: any MessageLink, reason: NetworkError) {
+    func connectionClosed(_ link: any MessageConnection, reason: NetworkError) {
         node.assumeIsolated { $0.callers[ObjectIdentifier(link)] = nil }
     }
 }
@@ -61,15 +61,15 @@ extension StorageNode {
     /// Starts accepting connections. `isMember` checks that the peer still belongs to the cluster.
     package func listen(
         at endpoint: Endpoint, over network: any MessageNetwork,
-        isMember: @escaping @Sendable (any MessageLink) -> Bool,
+        isMember: @escaping @Sendable (any MessageConnection) -> Bool,
         refused: @escaping @Sendable (Endpoint, NetworkError) -> Void
     ) throws(NetworkError) -> Endpoint {
         let listener = try network.listen(
             at: endpoint, settings: StorageFrame.linkSettings, on: lane,
             accept: { [weak self] link in
                 guard let self, isMember(link) else { return nil }
-                assumeIsolated { $0.callers[ObjectIdentifier(link)] = StorageCaller(link) }
-                return CallerEntrance(self)
+                assumeIsolated { $0.callers[ObjectIdentifier(link)] = InboundStorageConnection(link) }
+                return InboundConnectionHandler(self)
             }, refused: refused)
         self.listener = listener
         return listener.endpoint
@@ -81,7 +81,7 @@ extension StorageNode {
         for caller in callers.values { caller.link.close() }
     }
 
-    fileprivate func received(_ message: RawSpan, on link: any MessageLink) {
+    fileprivate func received(_ message: RawSpan, on link: any MessageConnection) {
         guard let caller = callers[ObjectIdentifier(link)] else { return }
         guard let (call, start) = frame.split(message, StorageCall.self) else {
             return link.abort()
@@ -89,7 +89,7 @@ extension StorageNode {
         carryOut(call, message.extracting(start...), caller)
     }
 
-    private func carryOut(_ call: StorageCall, _ bytes: RawSpan, _ caller: StorageCaller) {
+    private func carryOut(_ call: StorageCall, _ bytes: RawSpan, _ caller: InboundStorageConnection) {
         let ticket = call.ticket
         switch call.call {
         case .store(let piece): take(piece, bytes, ticket, caller)
@@ -97,9 +97,9 @@ extension StorageNode {
             answer(ticket, caller) { (node) throws(StorageError) in
                 let chunk = try await node.read(Digest(read.chunk), for: read.purpose)
                 guard read.range.upperBound <= chunk.byteCount else { throw .malformed }
-                let givesWay = node.demand.slowsDown(read.purpose)
+                let isThrottled = node.demand.throttles(read.purpose)
                 caller.leaving.append(
-                    .init(ticket: ticket, chunk: chunk, range: read.range, givesWay: givesWay))
+                    .init(ticket: ticket, chunk: chunk, range: read.range, isThrottled: isThrottled))
                 node.sendPieces(to: caller)
                 return nil
             }
@@ -124,7 +124,7 @@ extension StorageNode {
             answer(ticket, caller) { (node) throws(StorageError) in
                 // Older writers are refused from this epoch on, so the digests have all that they stored.
                 let epoch = node.epoch
-                let digests = try await node.vouchedDigests()
+                let digests = try await node.confirmedDigests()
                 return .digests(ChunkDigests(digests: digests.encoded, epoch: epoch))
             }
         case .condemn(let condemn):
@@ -162,7 +162,7 @@ extension StorageNode {
     /// Replies with the result or error of `body`. If `body` returns nil, it sends the reply
     /// itself.
     private func answer(
-        _ ticket: UInt64, _ caller: StorageCaller,
+        _ ticket: UInt64, _ caller: InboundStorageConnection,
         _ body:
             @escaping @Sendable (isolated StorageNode) async throws(StorageError) ->
             StorageReplyReply?
@@ -171,7 +171,7 @@ extension StorageNode {
     }
 
     private func reply(
-        to ticket: UInt64, _ caller: StorageCaller,
+        to ticket: UInt64, _ caller: InboundStorageConnection,
         _ body: @Sendable (isolated StorageNode) async throws(StorageError) -> StorageReplyReply?
     ) async {
         do throws(StorageError) {
@@ -181,7 +181,7 @@ extension StorageNode {
         }
     }
 
-    private func send(_ reply: StorageReplyReply, _ ticket: UInt64, _ caller: StorageCaller) {
+    private func send(_ reply: StorageReplyReply, _ ticket: UInt64, _ caller: InboundStorageConnection) {
         // The send is refused only if the connection is closed, or the caller never reads.
         let outcome = frame.send(
             StorageReply(ticket: ticket, isBusy: demand.isBusy, reply: reply), on: caller.link)
@@ -191,7 +191,7 @@ extension StorageNode {
     // MARK: Chunks in pieces
 
     private func take(
-        _ piece: StoreChunk, _ bytes: RawSpan, _ ticket: UInt64, _ caller: StorageCaller
+        _ piece: StoreChunk, _ bytes: RawSpan, _ ticket: UInt64, _ caller: InboundStorageConnection
     ) {
         if piece.offset == 0 {
             if piece.forUpkeep != true { demand.countRequest() }
@@ -218,18 +218,18 @@ extension StorageNode {
             return send(.failed(StorageError.malformed.failure), ticket, caller)
         }
         answer(ticket, caller) { (node) throws(StorageError) in
-            let givesWay = piece.forUpkeep == true && node.demand.isBusy
-            try await node.store(chunk, piece.epoch, givesWay: givesWay)
+            let isThrottled = piece.forUpkeep == true && node.demand.isBusy
+            try await node.store(chunk, piece.epoch, isThrottled: isThrottled)
             return .done(ChunkDone())
         }
     }
 
     /// Sends one piece of each chunk in turn, so that a large chunk doesn't delay small ones.
-    func sendPieces(to caller: StorageCaller) {
+    func sendPieces(to caller: InboundStorageConnection) {
         while !caller.isPaused, !caller.leaving.isEmpty {
             var leaving = caller.leaving.removeFirst()
             let start = leaving.range.lowerBound + leaving.offset
-            let byteCount = StorageFrame.pieceByteCount / (leaving.givesWay ? 16 : 1)
+            let byteCount = StorageFrame.pieceByteCount / (leaving.isThrottled ? 16 : 1)
             let end = min(start + byteCount, leaving.range.upperBound)
             let isWhole = leaving.range == 0..<leaving.chunk.byteCount
             let piece = ChunkPiece(
@@ -243,11 +243,11 @@ extension StorageNode {
             caller.isPaused = outcome == .acceptedPause
             leaving.offset += end - start
             if end < leaving.range.upperBound { caller.leaving.append(leaving) }
-            if leaving.givesWay { return sendPiecesSoon(to: caller) }
+            if leaving.isThrottled { return sendPiecesSoon(to: caller) }
         }
     }
 
-    private func sendPiecesSoon(to caller: StorageCaller) {
+    private func sendPiecesSoon(to caller: InboundStorageConnection) {
         if caller.timer == nil {
             caller.timer = lane.makeTimer { [weak self, weak caller] in
                 if let caller { self?.assumeIsolated { $0.sendPieces(to: caller) } }

@@ -42,12 +42,12 @@ package actor StorageNode {
     let node: UInt64
     let lane: any Lane
     let pool: BufferPool
-    package nonisolated let demand: Demand
+    package nonisolated let demand: ForegroundLoad
     private let disk: ChunkDisk
     package nonisolated let inventory: ChunkInventory
-    private let readers: [ChunkReading]
+    private let readers: [AsyncChunkReader]
     private var readerNext = 0
-    private let upkeepReader: ChunkReading
+    private let maintenanceReader: AsyncChunkReader
     private(set) var epoch: UInt64 = 0
     /// When this node's lease expires, after which other nodes may consider it lost. Nil means no
     /// expiry.
@@ -62,7 +62,7 @@ package actor StorageNode {
     private(set) var lostChunks: Set<Digest> = []
     /// The error that took the disk out of service (rule 4).
     package private(set) var diskFailure: String?
-    var callers: [ObjectIdentifier: StorageCaller] = [:]
+    var callers: [ObjectIdentifier: InboundStorageConnection] = [:]
     var listener: (any Listener)?
     var frame = StorageFrame()
     private(set) var problems: @Sendable () async -> NodeProblems = { NodeProblems() }
@@ -78,15 +78,15 @@ package actor StorageNode {
 
     private init(
         _ node: UInt64, _ lane: any Lane, _ disk: ChunkDisk, _ inventory: ChunkInventory,
-        _ readers: [ChunkReading], upkeepReader: ChunkReading, _ settings: Settings
+        _ readers: [AsyncChunkReader], maintenanceReader: AsyncChunkReader, _ settings: Settings
     ) {
         self.node = node
         self.lane = lane
         self.disk = disk
         self.inventory = inventory
         self.readers = readers
-        self.upkeepReader = upkeepReader
-        demand = Demand(by: lane.clock)
+        self.maintenanceReader = maintenanceReader
+        demand = ForegroundLoad(by: lane.clock)
         pool = BufferPool(byteCountMax: settings.byteCountMax)
     }
 
@@ -97,12 +97,12 @@ package actor StorageNode {
     ) async throws -> StorageNode {
         let writer = ChunkDisk(on: try makeLane("chunks", true))
         let lanes = try (0..<settings.readerCount).map { try makeLane("chunk-reader-\($0)", true) }
-        let upkeepLane = try makeLane("chunk-repair", true)
+        let maintenanceLane = try makeLane("chunk-repair", true)
         let (readers, inventory) = try await writer.open(
-            disk, settings.chunks, readers: lanes + [upkeepLane])
+            disk, settings.chunks, readers: lanes + [maintenanceLane])
         return StorageNode(
             node, lane, writer, inventory, Array(readers.dropLast()),
-            upkeepReader: readers[lanes.count],
+            maintenanceReader: readers[lanes.count],
             settings)
     }
 
@@ -110,12 +110,12 @@ package actor StorageNode {
     package func follow(_ epoch: UInt64) { self.epoch = max(self.epoch, epoch) }
 
     /// Closes the connections of nodes that the cluster has removed.
-    package func closeStrangers(_ isMember: (any MessageLink) -> Bool) {
+    package func closeRemovedPeers(_ isMember: (any MessageConnection) -> Bool) {
         for caller in callers.values where !isMember(caller.link) { caller.link.close() }
     }
 
     /// Sets the source of this process's problems, which gateways fetch for administrators.
-    package func tellProblems(_ problems: @escaping @Sendable () async -> NodeProblems) {
+    package func setProblemSource(_ problems: @escaping @Sendable () async -> NodeProblems) {
         self.problems = problems
     }
 
@@ -151,12 +151,12 @@ package actor StorageNode {
 
     /// Returns when the chunk is durable (rule 1).
     func store(
-        _ chunk: ChunkBuffer, _ epoch: UInt64, givesWay: Bool = false
+        _ chunk: ChunkBuffer, _ epoch: UInt64, isThrottled: Bool = false
     ) async throws(StorageError) {
         try check(epoch)
         var isStored = false
         do throws(ChunkError) {
-            if givesWay { isStored = try await disk.writeInSlices(chunk) }
+            if isThrottled { isStored = try await disk.writeInSlices(chunk) }
         } catch { throw StorageError(error) }
         if isStored {
             byteCountUnsaved += chunk.byteCount
@@ -192,7 +192,7 @@ package actor StorageNode {
 
     // MARK: Reading
 
-    private var reader: ChunkReading {
+    private var reader: AsyncChunkReader {
         readerNext = (readerNext + 1) % readers.count
         return readers[readerNext]
     }
@@ -203,8 +203,8 @@ package actor StorageNode {
         _ id: Digest, revives: Bool = true, for purpose: ReadPurpose
     ) async throws(StorageError) -> ChunkBuffer {
         if purpose == .request { demand.countRequest() }
-        let reader = purpose == .request ? reader : upkeepReader
-        let inSlices = demand.slowsDown(purpose)
+        let reader = purpose == .request ? reader : maintenanceReader
+        let inSlices = demand.throttles(purpose)
         do throws(ChunkError) {
             if let chunk = try await reader.read(id, pool, inSlices: inSlices) { return chunk }
             if revives, let chunk = try await reader.read(id, pool, evenIfDeleted: true) {
@@ -250,7 +250,7 @@ package actor StorageNode {
         let countMax = 1_000
         let found: [(Digest, Int)]
         do throws(ChunkError) {
-            found = try await upkeepReader.list(
+            found = try await maintenanceReader.list(
                 after: id ?? Digest.last(before: partition),
                 through: Digest.last(before: partition + 1), countMax: countMax)
         } catch { throw StorageError(error) }
@@ -260,7 +260,7 @@ package actor StorageNode {
     /// Lists a page of all chunks, in hash order.
     func list(after id: Digest?, countMax: Int) async throws(StorageError) -> [(Digest, Int)] {
         do throws(ChunkError) {
-            return try await upkeepReader.list(after: id, through: nil, countMax: countMax)
+            return try await maintenanceReader.list(after: id, through: nil, countMax: countMax)
         } catch { throw StorageError(error) }
     }
 
@@ -280,7 +280,7 @@ package actor StorageNode {
     }
 
     /// Returns the digests as proof of replicas, or throws if the disk has failed (rule 4).
-    func vouchedDigests() async throws(StorageError) -> PartitionDigests {
+    func confirmedDigests() async throws(StorageError) -> PartitionDigests {
         try checkDisk()
         return await disk.digests
     }
@@ -310,7 +310,7 @@ package actor StorageNode {
         do throws(ChunkError) { try await disk.remove(chunks) } catch { throw StorageError(error) }
     }
 
-    func verification() async throws(StorageError) -> VerificationProgress {
+    func verification() async throws(StorageError) -> ChunkScrubProgress {
         do throws(ChunkError) { return try await disk.verification() } catch {
             throw StorageError(error)
         }
@@ -368,8 +368,8 @@ package actor StorageNode {
         }
     }
 
-    func owedCopies(countMax: Int) async throws(StorageError) -> [(node: UInt64, chunk: Digest)] {
-        do throws(ChunkError) { return try await disk.owedCopies(countMax: countMax) } catch {
+    func owedReplicas(countMax: Int) async throws(StorageError) -> [(node: UInt64, chunk: Digest)] {
+        do throws(ChunkError) { return try await disk.owedReplicas(countMax: countMax) } catch {
             throw StorageError(error)
         }
     }

@@ -57,7 +57,7 @@ package import World
     }
 
     init(
-        method: String, target: Target, framing: Framing, connection: Connection
+        method: String, target: Target, framing: BodyFraming, connection: Connection
     ) {
         self.method = method
         self.target = target
@@ -193,11 +193,11 @@ package import World
         if let problem = response.problem {
             connection.report(self, problem)
             answer = HTTPError.internalError.response
-            connection.answerIsReady()
+            connection.responseIsReady()
             return nil
         }
         answer = response
-        defer { connection.answerIsReady() }
+        defer { connection.responseIsReady() }
         guard case .stream(let byteCount, _) = response.body else { return nil }
         return method == "HEAD" ? nil : stream(byteCount: byteCount)
     }
@@ -217,7 +217,7 @@ package import World
     func fail(_ error: any Error) {
         guard let connection else { return }
         answer = connection.response(to: error, self)
-        connection.answerIsReady()
+        connection.responseIsReady()
     }
 
     func taskEnded() {

@@ -71,7 +71,7 @@ package import World
         guard byteCount > 0 else { return }
         byteCountWritten += byteCount
         if let promised = self.byteCount, byteCountWritten > promised {
-            throw Mismatch(promised: promised, written: byteCountWritten)
+            throw LengthMismatch(promised: promised, written: byteCountWritten)
         }
         try await withCheckedThrowingContinuation { continuation in
             pending = Pending(source: source, byteCount: byteCount, continuation: continuation)
@@ -79,14 +79,14 @@ package import World
         }
     }
 
-    private struct Mismatch: Error {
+    private struct LengthMismatch: Error {
         let promised: Int
         let written: Int
     }
 
     func finish() {
         if let byteCount, byteCount != byteCountWritten {
-            return fail(Mismatch(promised: byteCount, written: byteCountWritten))
+            return fail(LengthMismatch(promised: byteCount, written: byteCountWritten))
         }
         end = .finished
         request?.connection?.bodyToSendIsReady()
@@ -140,7 +140,7 @@ package import World
             }
         }
         pending.byteCountTaken += count
-        connection.clientMustTake(byteCount: count)
+        connection.extendDownloadDeadline(byteCount: count)
         if pending.byteCountTaken == pending.byteCount {
             pending.continuation?.resume()
         } else {

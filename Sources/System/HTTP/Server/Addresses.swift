@@ -3,7 +3,7 @@ internal import World
 
 /// Identifies a client for the connection limit: an IPv4 address, or an IPv6 /64 network, which is
 /// what a provider gives a customer.
-@safe struct AddressKey: Hashable {
+@safe struct ClientAddressKey: Hashable {
     private let high: UInt64
     private let low: UInt64
 

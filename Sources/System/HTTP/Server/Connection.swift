@@ -19,7 +19,7 @@ internal import World
 /// `@unchecked Sendable`: used on the server's loop only.
 @safe final class Connection: @unchecked Sendable {
     unowned let server: Server
-    let address: AddressKey
+    let address: ClientAddressKey
     /// The connection's index in the server's list.
     var position = 0
     /// The time by which the client must make progress, on the same clock as the server's `now`.
@@ -46,7 +46,7 @@ internal import World
         unsafe self.handle = handle
         self.server = server
         descriptor = unsafe connection_descriptor(handle)
-        address = unsafe AddressKey(connection_address(handle))
+        address = unsafe ClientAddressKey(connection_address(handle))
         deadline = server.now + server.limits.header
     }
 
@@ -119,7 +119,7 @@ internal import World
                     "bad_target", "the request line has bytes that must be percent-encoded")
             }
             let request = unsafe try Request(
-                method: method, target: target, framing: Framing(handle, isHTTP11: isHTTP11),
+                method: method, target: target, framing: BodyFraming(handle, isHTTP11: isHTTP11),
                 connection: self)
             self.request = request
             let byteCountHeader = unsafe connection_header_size(handle)
@@ -134,7 +134,7 @@ internal import World
             // Without a body the request is complete, and libmicrohttpd calls again at once. A
             // response sent now would close the connection.
             request.phase = request.hasBody ? .head : .complete
-            server.ask(request)
+            server.dispatch(request)
             return request.hasBody ? proceed(request) : true
         } catch let error as HTTPError {
             refusal = error
@@ -143,7 +143,7 @@ internal import World
         }
         server.report(.requestRefused(code: refusal.code))
         // After a rejected header, the following bytes can't be trusted to be a request.
-        if request == nil { return answerOutOfTurn(refusal.response) }
+        if request == nil { return respondDirectly(refusal.response) }
         request?.answer = refusal.response
         return proceed(request!)
     }
@@ -155,7 +155,7 @@ internal import World
             if let answer = request.answer {
                 if request.isWorthDraining {
                     request.phase = .draining
-                    clientMustSend()
+                    startUploadDeadline()
                     return true
                 }
                 isAnsweredEarly = true
@@ -163,7 +163,7 @@ internal import World
             }
             if request.isWaitingForBody {
                 request.phase = .body
-                clientMustSend()
+                startUploadDeadline()
                 return true
             }
         case .body, .draining: return true
@@ -181,13 +181,13 @@ internal import World
         if let answer = request.answer, request.phase == .body {
             guard request.isWorthDraining else {
                 isAnsweredEarly = true
-                return answerOutOfTurn(answer)
+                return respondDirectly(answer)
             }
             request.phase = .draining
-            clientMustSend()
+            startUploadDeadline()
         }
         taken = unsafe request.receive(RawSpan(_unsafeBytes: bytes))
-        if taken > 0 { clientHasSent(byteCount: taken) }
+        if taken > 0 { extendUploadDeadline(byteCount: taken) }
         if request.phase == .body, !request.isWaitingForBody {
             deadline = .max
             if taken < bytes.count { suspend() }
@@ -197,12 +197,12 @@ internal import World
 
     // MARK: Handler events
 
-    func answerIsReady() {
+    func responseIsReady() {
         resume()
     }
 
     func bodyIsWanted() {
-        if request?.phase == .body { clientMustSend() }
+        if request?.phase == .body { startUploadDeadline() }
         resume()
     }
 
@@ -246,7 +246,7 @@ internal import World
         if server.isStopping {
             unsafe MHD_add_response_header(native, "Connection", "close")
         }
-        if answer.isSmall { clientMustTake(byteCount: 0) }
+        if answer.isSmall { extendDownloadDeadline(byteCount: 0) }
         return unsafe MHD_queue_response(handle, UInt32(answer.status), native) == .YES
     }
 
@@ -298,7 +298,7 @@ internal import World
     /// Responds at a point where libmicrohttpd accepts no response: before the header is complete,
     /// or in the middle of a body. Nothing was sent for this request yet, so the bytes can bypass
     /// libmicrohttpd. The connection then closes. Returns false, for callbacks to pass on.
-    @discardableResult private func answerOutOfTurn(_ answer: Response) -> Bool {
+    @discardableResult private func respondDirectly(_ answer: Response) -> Bool {
         isEnding = true
         var body: [UInt8] = []
         var answer = answer
@@ -348,37 +348,37 @@ internal import World
     private func resume() {
         guard isSuspended else { return }
         isSuspended = false
-        if request?.phase == .body, request?.isWaitingForBody == true { clientMustSend() }
+        if request?.phase == .body, request?.isWaitingForBody == true { startUploadDeadline() }
         unsafe MHD_resume_connection(handle)
         server.runSoon()
     }
 
-    private func clientMustSend() {
+    private func startUploadDeadline() {
         deadline = server.now + server.limits.grace
     }
 
-    private func clientHasSent(byteCount: Int) {
+    private func extendUploadDeadline(byteCount: Int) {
         guard deadline != .max else { return }
         let limit = server.now + server.limits.grace
         deadline = min(limit, deadline + server.limits.time(for: byteCount))
     }
 
-    func clientMustTake(byteCount: Int) {
+    func extendDownloadDeadline(byteCount: Int) {
         deadline = server.now + server.limits.grace + server.limits.time(for: byteCount)
     }
 
     /// Disconnects a client that has missed its deadline.
-    func clientIsTooSlow() {
-        let slowness: ServerEvent.Slowness
+    func disconnectSlowClient() {
+        let slowness: ServerEvent.TimeoutPhase
         switch request?.phase {
         case nil where isFresh || hasLine:
             slowness = .header
-            answerOutOfTurn(HTTPError.headerTimeout.response)
+            respondDirectly(HTTPError.headerTimeout.response)
         case nil: slowness = .idle
         case .answered: slowness = .download
         case .head, .body, .draining, .complete:
             slowness = .upload
-            answerOutOfTurn(HTTPError.uploadTooSlow.response)
+            respondDirectly(HTTPError.uploadTooSlow.response)
         }
         server.report(.clientTooSlow(slowness))
         end(.tooSlow)
@@ -386,7 +386,7 @@ internal import World
 
     /// Refuses a connection that was only just accepted.
     func refuse(_ error: HTTPError) {
-        answerOutOfTurn(error.response)
+        respondDirectly(error.response)
         end(.closed)
     }
 
@@ -397,14 +397,14 @@ internal import World
         deadline = .max
         Glibc.shutdown(descriptor, Int32(SHUT_RDWR))
         resume()
-        makeSureOfCleanup()
+        ensureCleanup()
     }
 
     /// In some cases, above all when a body's source fails, libmicrohttpd closes a connection and
     /// forgets it: it is in none of the lists that are checked, and no event follows. Suspending
     /// and resuming the connection puts it back into one. This happens in the next turn, never from
     /// within libmicrohttpd.
-    private func makeSureOfCleanup() {
+    private func ensureCleanup() {
         server.loop.run { [self] in
             guard !isGone, !isUpgraded else { return }
             if !isSuspended { unsafe MHD_suspend_connection(handle) }
@@ -439,7 +439,7 @@ internal import World
         let isHeld = !isKnownUniquelyReferenced(&request)
         request.ended(isAnswered && !isEnding ? nil : reason, isHeld: isHeld)
         if isAnsweredEarly { server.linger(descriptor) }
-        if !isAnswered { makeSureOfCleanup() } else if server.isStopping { end(.stopping) }
+        if !isAnswered { ensureCleanup() } else if server.isStopping { end(.stopping) }
     }
 }
 

@@ -39,16 +39,16 @@ package import World
     private var sweepTimer: (any LaneTimer)?
     private var connections: [Connection] = []
     private var webSockets: [WebSocket] = []
-    private var lingering: [Lingering] = []
+    private var lingering: [LingeringSocket] = []
     /// Open connections and WebSockets. An upgraded connection counts once, although with TLS it is
     /// both.
     private var openCount = 0
-    private var openCountOfAddress: [AddressKey: Int] = [:]
+    private var openCountOfAddress: [ClientAddressKey: Int] = [:]
     private var requestCount = 0
     private var certificate: Certificate?
     /// Replaced certificates that a handshake may still use, each with the time when it can be
     /// freed.
-    private var certificatesBefore: [(Certificate, until: UInt64)] = []
+    private var previousCertificates: [(Certificate, until: UInt64)] = []
     private var stopped: [CheckedContinuation<Void, Never>] = []
     /// A read buffer that all sockets share.
     let scratch: UnsafeMutableRawBufferPointer
@@ -134,7 +134,7 @@ package import World
             // We decode targets ourselves, one segment at a time.
             unsafe arguments.unescape = { _, _, text in unsafe strlen(text!) }
             unsafe arguments.log = log
-            if settings.certificate != nil { unsafe arguments.certificate = Self.showCertificate }
+            if settings.certificate != nil { unsafe arguments.certificate = Self.provideCertificate }
             unsafe arguments.priorities = unsafe priorities
             unsafe arguments.socket = listener
             unsafe arguments.connection_count_max = countMax
@@ -224,12 +224,12 @@ package import World
         let connection = unsafe Unmanaged<Connection>.fromOpaque(context).takeUnretainedValue()
         let count = unsafe byteCount!.pointee
         var taken = 0
-        let goesOn = unsafe connection.step(
+        let shouldContinue = unsafe connection.step(
             method: method!, isHTTP11: strcmp(version!, "HTTP/1.1") == 0,
             bytes: UnsafeRawBufferPointer(start: bytes, count: count),
             taken: &taken)
         unsafe byteCount!.pointee = count - taken
-        return goesOn ? .YES : .NO
+        return shouldContinue ? .YES : .NO
     }
 
     private static let completed: MHD_RequestCompletedCallback = { _, _, slot, code in
@@ -247,7 +247,7 @@ package import World
         connection.upgraded(transport, extra: extra)
     }
 
-    private static let showCertificate:
+    private static let provideCertificate:
         @convention(c) (
             gnutls_session_t?, UnsafePointer<gnutls_datum_t>?, Int32,
             UnsafePointer<gnutls_pk_algorithm_t>?, Int32,
@@ -305,7 +305,7 @@ package import World
         finishStopping()
     }
 
-    private func release(_ address: AddressKey) {
+    private func release(_ address: ClientAddressKey) {
         openCount -= 1
         guard let count = openCountOfAddress[address] else { return }
         openCountOfAddress[address] = count > 1 ? count - 1 : nil
@@ -313,7 +313,7 @@ package import World
 
     // MARK: Requests
 
-    func ask(_ request: Request) {
+    func dispatch(_ request: Request) {
         handler.assumeIsolated { handler in
             do {
                 if let answer = try handler.answer(request) {
@@ -342,7 +342,7 @@ package import World
     // MARK: WebSockets
 
     func open(
-        _ upgrade: WebSocketUpgrade, _ transport: WebSocketTransport, address: AddressKey,
+        _ upgrade: WebSocketUpgrade, _ transport: WebSocketTransport, address: ClientAddressKey,
         extra: [UInt8]
     ) -> WebSocket {
         let socket = WebSocket(
@@ -373,14 +373,14 @@ package import World
         // Iterate backwards: ending a connection may remove it and move the last one into its
         // place.
         for index in connections.indices.reversed() where index < connections.count {
-            if connections[index].deadline < now { connections[index].clientIsTooSlow() }
+            if connections[index].deadline < now { connections[index].disconnectSlowClient() }
         }
         for index in webSockets.indices.reversed() where index < webSockets.count {
             webSockets[index].sweep()
         }
         lingering.removeAll { $0.isOver(now) }
-        certificatesBefore.removeAll { $0.until < now }
-        noticeThoseGone()
+        previousCertificates.removeAll { $0.until < now }
+        detectDisconnects()
         // Let libmicrohttpd do the work that no event signals.
         runSoon()
         sweepTimer?.arm(after: settings.sweepInterval)
@@ -389,7 +389,7 @@ package import World
     /// Finds clients that have hung up, with one system call. libmicrohttpd doesn't watch a
     /// suspended connection's socket, and doesn't report a hang-up on a WebSocket over TLS. A
     /// client that only shuts down its sending side looks the same, and counts as gone.
-    private func noticeThoseGone() {
+    private func detectDisconnects() {
         let unseen = connections.filter { $0.isSuspended || $0.isUpgraded }
         guard !unseen.isEmpty else { return }
         var descriptors = unseen.map(\.pollDescriptor)
@@ -405,7 +405,7 @@ package import World
         guard lingering.count < 256, !isStopping else { return }
         let copy = fcntl(descriptor, F_DUPFD_CLOEXEC, 0)
         guard copy >= 0 else { return }
-        lingering.append(Lingering(copy, server: self, until: now + limits.grace))
+        lingering.append(LingeringSocket(copy, server: self, until: now + limits.grace))
     }
 
     // MARK: Certificate
@@ -417,7 +417,7 @@ package import World
             loop.run { [self] in
                 now = loop.clock.now().nanoseconds
                 if let before = self.certificate {
-                    certificatesBefore.append((before, until: now + 2 * limits.header))
+                    previousCertificates.append((before, until: now + 2 * limits.header))
                 }
                 self.certificate = certificate
                 continuation.resume()
@@ -446,16 +446,16 @@ package import World
         for connection in connections where connection.request == nil { connection.end(.stopping) }
         for socket in webSockets { socket.close(.goingAway, reason: "the server is stopping") }
         lingering.removeAll()
-        stopTimer = loop.makeTimer { [unowned self] in breakOff() }
+        stopTimer = loop.makeTimer { [unowned self] in abortAll() }
         stopTimer?.arm(after: time)
         finishStopping()
     }
 
     private var stopTimer: (any LaneTimer)?
-    private var isBreakingOff = false
+    private var isAborting = false
 
-    private func breakOff() {
-        isBreakingOff = true
+    private func abortAll() {
+        isAborting = true
         for connection in connections { connection.end(.stopping) }
         for socket in webSockets.reversed() { socket.abort() }
         finishStopping()
@@ -465,7 +465,7 @@ package import World
     /// suspended connections, or from within its own callback.
     private func finishStopping() {
         guard isStopping, connections.isEmpty, webSockets.isEmpty, unsafe daemon != nil,
-            requestCount == 0 || isBreakingOff
+            requestCount == 0 || isAborting
         else { return }
         loop.run { [self] in
             guard connections.isEmpty, webSockets.isEmpty, let daemon = unsafe daemon else {

@@ -54,7 +54,7 @@ package enum ServerEvent: Sendable, Equatable {
     /// The server itself rejected the request.
     case requestRefused(code: String)
     /// The client was disconnected for being too slow in this phase.
-    case clientTooSlow(Slowness)
+    case clientTooSlow(TimeoutPhase)
     /// The handler threw an error other than `HTTPError`, or returned an invalid response.
     case handlerFailed(method: String, path: String, reason: String)
     case webSocketOpened
@@ -62,7 +62,7 @@ package enum ServerEvent: Sendable, Equatable {
     /// A log message from libmicrohttpd, such as for a bad request or a failed handshake.
     case note(String)
 
-    package enum Slowness: Sendable, Equatable {
+    package enum TimeoutPhase: Sendable, Equatable {
         case header, idle, upload, download, webSocketPong, webSocketReading
     }
 }

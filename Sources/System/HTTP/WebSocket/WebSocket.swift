@@ -8,7 +8,7 @@ package import World
 @safe package final class WebSocket: @unchecked Sendable, WebSocketSessionDelegate {
     /// The socket's index in the server's list.
     var position = 0
-    let address: AddressKey
+    let address: ClientAddressKey
     private unowned let server: Server
     private let loop: EventLoop
     package var eventLoop: EventLoop { loop }
@@ -18,7 +18,7 @@ package import World
     /// The socket's handler. Nil once the socket has closed.
     private var handler: (any WebSocketHandler)?
     /// The server's time when the peer last sent a byte, and when it last accepted one.
-    private var heard: UInt64
+    private var lastReceiveTime: UInt64
     private var taken: UInt64
     private var closeUntil: UInt64 = .max
     private var isPinged = false
@@ -29,7 +29,7 @@ package import World
 
     init(
         server: Server, transport: WebSocketTransport, handler: any WebSocketHandler,
-        address: AddressKey
+        address: ClientAddressKey
     ) {
         self.server = server
         self.transport = transport
@@ -38,7 +38,7 @@ package import World
         loop = server.loop
         session = WebSocketSession(
             byteCountMessageMax: server.settings.webSocket.byteCountMessageMax)
-        heard = server.now
+        lastReceiveTime = server.now
         taken = server.now
     }
 
@@ -65,16 +65,16 @@ package import World
 
     package func send(_ bytes: RawSpan) -> WriteOutcome {
         let byteCount = bytes.byteCount
-        guard roomFor(byteCount), session.send(bytes) else { return .refused }
+        guard canQueue(byteCount), session.send(bytes) else { return .refused }
         return accepted()
     }
 
     private func send(byteCount: Int, _ send: (WebSocketSession) -> Bool) -> WriteOutcome {
-        guard roomFor(byteCount), send(session) else { return .refused }
+        guard canQueue(byteCount), send(session) else { return .refused }
         return accepted()
     }
 
-    private func roomFor(_ byteCount: Int) -> Bool {
+    private func canQueue(_ byteCount: Int) -> Bool {
         loop.checkIsolated()
         let unsent = session.byteCountUnsent
         if unsent == 0 { taken = server.now }
@@ -84,7 +84,7 @@ package import World
 
     private func accepted() -> WriteOutcome {
         flush()
-        guard session.byteCountUnsent >= server.settings.webSocket.byteCountHighMark else {
+        guard session.byteCountUnsent >= server.settings.webSocket.highWatermark else {
             return .accepted
         }
         wantsDrained = true
@@ -137,7 +137,7 @@ package import World
     }
 
     private func take(_ bytes: RawSpan) {
-        heard = server.now
+        lastReceiveTime = server.now
         isPinged = false
         isReceiving = true
         session.receive(bytes, self)
@@ -155,7 +155,7 @@ package import World
     /// Whether reading is paused. A peer that sends but doesn't read would otherwise make us queue
     /// an unbounded number of replies.
     private var isPaused: Bool {
-        session.byteCountUnsent >= server.settings.webSocket.byteCountHighMark
+        session.byteCountUnsent >= server.settings.webSocket.highWatermark
     }
 
     private func flush() {
@@ -175,12 +175,12 @@ package import World
             session.drop(count)
             taken = server.now
         }
-        if session.isOver || closeUntil != .max { return goodbye() }
+        if session.isOver || closeUntil != .max { return continueClosing() }
         if session.closeSent != nil {
             closeUntil = server.now + nanoseconds(server.settings.webSocket.closeTimeout)
         }
         watchForMore()
-        if wantsDrained, session.byteCountUnsent <= server.settings.webSocket.byteCountHighMark / 4
+        if wantsDrained, session.byteCountUnsent <= server.settings.webSocket.highWatermark / 4
         {
             wantsDrained = false
             handler?.webSocketDrained(self)
@@ -198,7 +198,7 @@ package import World
     /// has arrived, the connection is finished. A peer that broke the protocol may still be
     /// sending; closing at once would discard our close frame. So its bytes are read and dropped
     /// until it hangs up.
-    private func goodbye() {
+    private func continueClosing() {
         if let received = session.closeReceived, session.isOver {
             return ended(received.code, received.reason)
         }
@@ -220,11 +220,11 @@ package import World
         } else if session.byteCountUnsent > 0, taken + nanoseconds(settings.sendTimeout) < now {
             server.report(.clientTooSlow(.webSocketReading))
             ended(.abnormal, "the peer is not reading")
-        } else if isPinged, heard + nanoseconds(settings.pingInterval + settings.pongTimeout) < now
+        } else if isPinged, lastReceiveTime + nanoseconds(settings.pingInterval + settings.pongTimeout) < now
         {
             server.report(.clientTooSlow(.webSocketPong))
             ended(.abnormal, "the peer did not answer the ping")
-        } else if !isPinged, heard + nanoseconds(settings.pingInterval) < now, session.isOpen {
+        } else if !isPinged, lastReceiveTime + nanoseconds(settings.pingInterval) < now, session.isOpen {
             isPinged = session.ping()
             flush()
         }

@@ -64,7 +64,7 @@ package protocol WebSocketSessionDelegate: AnyObject {
 
     /// Whether wslay's context is freed, so that the idle session uses no memory beyond this
     /// object.
-    package var isAtRest: Bool { unsafe context == nil }
+    package var isIdle: Bool { unsafe context == nil }
 
     package var isOpen: Bool { !isClosing && closeReceived == nil }
 
@@ -99,7 +99,7 @@ package protocol WebSocketSessionDelegate: AnyObject {
         self.delegate = nil
         isReceiving = false
         if isTooBig { close(.messageTooBig, reason: "more than \(byteCountMessageMax) bytes") }
-        rest()
+        freeContextIfIdle()
     }
 
     private func frameBegan(byteCount: Int, isFinal: Bool, opcode: UInt8) {
@@ -114,7 +114,7 @@ package protocol WebSocketSessionDelegate: AnyObject {
         }
     }
 
-    private func frameBrought(_ bytes: UnsafeRawBufferPointer) {
+    private func frameReceived(_ bytes: UnsafeRawBufferPointer) {
         guard isFrameOfMessage, !isTooBig else { return }
         guard message.count + bytes.count <= byteCountMessageMax else {
             isTooBig = true
@@ -202,7 +202,7 @@ package protocol WebSocketSessionDelegate: AnyObject {
                 output.replaceSubrange((output.count - 2)..., with: [0x88, 2, 0x03, 0xEA])
             }
         }
-        rest()
+        freeContextIfIdle()
     }
 
     /// Removes `count` bytes that were sent from the start of `output`.
@@ -223,7 +223,7 @@ package protocol WebSocketSessionDelegate: AnyObject {
     // MARK: wslay
 
     /// Frees wslay's context if the session is idle (invariant 1).
-    private func rest() {
+    private func freeContextIfIdle() {
         guard let context = unsafe context, !isReceiving, byteCountFed == byteCountFramed,
             !isInMessage, isOpen, closeSent == nil,
             unsafe wslay_event_want_write(context) == 0, unsafe wslay_event_want_read(context) != 0
@@ -285,7 +285,7 @@ package protocol WebSocketSessionDelegate: AnyObject {
         },
         on_frame_recv_chunk_callback: { _, chunk, context in
             let chunk = unsafe chunk!.pointee
-            unsafe session(context).frameBrought(
+            unsafe session(context).frameReceived(
                 UnsafeRawBufferPointer(start: chunk.data, count: chunk.data_length))
         },
         on_frame_recv_end_callback: { _, context in

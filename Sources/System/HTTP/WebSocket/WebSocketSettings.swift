@@ -3,7 +3,7 @@ package struct WebSocketSettings: Sendable {
     package var byteCountMessageMax = 1 << 20
     /// The high watermark: with this many bytes unsent, `send` asks the caller to pause.
     /// `webSocketDrained` ends the pause at a quarter of this.
-    package var byteCountHighMark = 256 << 10
+    package var highWatermark = 256 << 10
     /// With this many bytes unsent, `send` rejects further messages.
     package var byteCountUnsentMax = 2 << 20
     /// A peer that is silent for this long gets a ping.

@@ -32,7 +32,7 @@ extension FileError.Kind {
 }
 
 /// Retries a call that a signal interrupted. Returns the error code if the call fails.
-func uninterrupted<Result: FixedWidthInteger & SignedInteger>(
+func retryingOnEINTR<Result: FixedWidthInteger & SignedInteger>(
     _ call: () -> Result
 ) -> (result: Result, code: Int32) {
     while true {

@@ -23,13 +23,13 @@ package enum SmallFile {
     }
 
     /// Atomically replaces the content of a file. Only its owner can read the file, unless
-    /// `isForAll`. This call blocks until the file is durable.
+    /// `isWorldReadable`. This call blocks until the file is durable.
     package static func write(
-        _ text: String, to path: String, isForAll: Bool = false
+        _ text: String, to path: String, isWorldReadable: Bool = false
     ) throws(FileError) {
         checkMayBlock()
         let draft = path + ".new"
-        let mode: mode_t = isForAll ? 0o644 : 0o600
+        let mode: mode_t = isWorldReadable ? 0o644 : 0o600
         let file = unsafe open(draft, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, mode)
         guard file >= 0 else { throw FileError("write", draft, code: errno) }
         defer { close(file) }
@@ -72,10 +72,10 @@ package enum SmallFile {
         try SystemFiles(root: folder).list(".")
     }
 
-    /// Creates a folder if it doesn't exist. Only its owner can enter it, unless `isForAll`. This
+    /// Creates a folder if it doesn't exist. Only its owner can enter it, unless `isWorldReadable`. This
     /// call blocks.
-    package static func makeFolder(_ path: String, isForAll: Bool = false) throws(FileError) {
-        guard unsafe mkdir(path, isForAll ? 0o755 : 0o700) == 0 || errno == EEXIST else {
+    package static func makeFolder(_ path: String, isWorldReadable: Bool = false) throws(FileError) {
+        guard unsafe mkdir(path, isWorldReadable ? 0o755 : 0o700) == 0 || errno == EEXIST else {
             throw FileError("create the folder", path, code: errno)
         }
     }

@@ -34,7 +34,7 @@ final class SystemFile: File {
         // Keep existing holes: their data was deleted.
         let start = try min(self.byteCount(), byteCount)
         guard start < byteCount else { return }
-        let (result, code) = uninterrupted {
+        let (result, code) = retryingOnEINTR {
             fallocate(descriptor, 0, start, byteCount - start)
         }
         if result == 0 { return }
@@ -72,7 +72,7 @@ final class SystemFile: File {
                 of: iovec.self, capacity: min(buffers.count, Self.bufferCountMax)
             ) { parts in
                 let count = unsafe cursor.fill(parts)
-                return uninterrupted {
+                return retryingOnEINTR {
                     unsafe pwritev(descriptor, parts.baseAddress, Int32(count), offset)
                 }
             }
@@ -90,7 +90,7 @@ final class SystemFile: File {
         while buffer.byteCountFree > 0 && !isAtEnd {
             try buffer.fill { (spare) throws(FileError) in
                 let (count, code) = unsafe spare.withUnsafeMutableBytes { bytes in
-                    uninterrupted {
+                    retryingOnEINTR {
                         unsafe pread(descriptor, bytes.baseAddress, bytes.count, offset)
                     }
                 }
@@ -106,7 +106,7 @@ final class SystemFile: File {
 
     func syncData() throws(FileError) {
         checkMayBlock()
-        let (result, code) = uninterrupted { fdatasync(descriptor) }
+        let (result, code) = retryingOnEINTR { fdatasync(descriptor) }
         guard result == 0 else { throw FileError("sync", path, code: code) }
     }
 
@@ -117,14 +117,14 @@ final class SystemFile: File {
 
     func truncate(byteCount: Int) throws(FileError) {
         checkMayBlock()
-        let (result, code) = uninterrupted { ftruncate(descriptor, byteCount) }
+        let (result, code) = retryingOnEINTR { ftruncate(descriptor, byteCount) }
         guard result == 0 else { throw FileError("truncate", path, code: code) }
     }
 
     func punchHole(_ range: Range<Int>) throws(FileError) {
         checkMayBlock()
         guard !range.isEmpty else { return }
-        let (result, code) = uninterrupted {
+        let (result, code) = retryingOnEINTR {
             fallocate(
                 descriptor, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, range.lowerBound,
                 range.count)
@@ -136,7 +136,7 @@ final class SystemFile: File {
 
     private func status(_ operation: String) throws(FileError) -> stat {
         var status = stat()
-        let (result, code) = uninterrupted { unsafe fstat(descriptor, &status) }
+        let (result, code) = retryingOnEINTR { unsafe fstat(descriptor, &status) }
         guard result == 0 else { throw FileError(operation, path, code: code) }
         return status
     }

@@ -13,7 +13,7 @@ package final class SystemFiles: FileSystem {
     /// Opens an existing folder.
     package init(root: String) throws(FileError) {
         _ = fileSizeSignalsAreIgnored
-        let (descriptor, code) = uninterrupted {
+        let (descriptor, code) = retryingOnEINTR {
             unsafe Glibc.open(root, O_DIRECTORY | O_CLOEXEC | O_RDONLY)
         }
         guard descriptor >= 0 else { throw FileError("open", root, code: code) }
@@ -46,7 +46,7 @@ package final class SystemFiles: FileSystem {
     }
 
     private func openOnce(_ path: String, _ flags: Int32) -> (Int32, Int32) {
-        uninterrupted { unsafe open_at(descriptor, path, flags, 0o600) }
+        retryingOnEINTR { unsafe open_at(descriptor, path, flags, 0o600) }
     }
 
     package func makeFolder(_ path: String) throws(FileError) {
@@ -88,7 +88,7 @@ package final class SystemFiles: FileSystem {
 
     package func remove(_ path: String) throws(FileError) {
         try check(path, "remove")
-        let (result, code) = uninterrupted { unsafe unlinkat(descriptor, path, 0) }
+        let (result, code) = retryingOnEINTR { unsafe unlinkat(descriptor, path, 0) }
         if result == 0 { return }
         guard code == EISDIR else { throw FileError("remove", fullPath(path), code: code) }
         try done("remove", path) { unsafe unlinkat(descriptor, path, AT_REMOVEDIR) }
@@ -98,14 +98,14 @@ package final class SystemFiles: FileSystem {
         try check(path, "sync the folder")
         let opened = try openFolder(path, "sync the folder")
         defer { Glibc.close(opened) }
-        let (result, code) = uninterrupted { fsync(opened) }
+        let (result, code) = retryingOnEINTR { fsync(opened) }
         guard result == 0 else { throw FileError("sync the folder", fullPath(path), code: code) }
     }
 
     package func byteCountFree() throws(FileError) -> Int {
         checkMayBlock()
         var numbers = statvfs()
-        let (result, code) = uninterrupted { unsafe fstatvfs(descriptor, &numbers) }
+        let (result, code) = retryingOnEINTR { unsafe fstatvfs(descriptor, &numbers) }
         guard result == 0 else { throw FileError("get the free space of", root, code: code) }
         // Use `f_bavail`, because `f_bfree` includes the blocks reserved for root.
         return Int(numbers.f_bavail) * Int(numbers.f_frsize)
@@ -139,7 +139,7 @@ package final class SystemFiles: FileSystem {
     private func done(
         _ operation: String, _ path: String, _ call: () -> Int32
     ) throws(FileError) {
-        let (result, code) = uninterrupted(call)
+        let (result, code) = retryingOnEINTR(call)
         guard result == 0 else { throw FileError(operation, fullPath(path), code: code) }
     }
 }

@@ -54,7 +54,7 @@ package struct FrameDecoder: Sendable {
     ) throws(FrameError) {
         if let failure { throw failure }
         do throws(FrameError) {
-            try decodeSound(input, show)
+            try decodeFrames(input, show)
         } catch {
             failure = error
             pending = []
@@ -62,7 +62,7 @@ package struct FrameDecoder: Sendable {
         }
     }
 
-    private mutating func decodeSound(
+    private mutating func decodeFrames(
         _ input: RawSpan, _ show: (RawSpan) -> Bool
     ) throws(FrameError) {
         var rest = input
@@ -84,10 +84,10 @@ package struct FrameDecoder: Sendable {
             if try unsafe byteCountOfUnit(pending.span.bytes) == pending.count {
                 var unit: [UInt8] = []
                 swap(&unit, &pending)
-                let goesOn = unsafe take(unit.span.bytes, show)
+                let shouldContinue = unsafe take(unit.span.bytes, show)
                 unit.removeAll(keepingCapacity: true)
                 swap(&unit, &pending)
-                guard goesOn else { return }
+                guard shouldContinue else { return }
             }
         }
     }

@@ -56,7 +56,7 @@ package import World
     private var thread: pthread_t?
     private var wakeEvent: OpaquePointer?
     /// Connections and listeners, which only the loop keeps alive.
-    private var residents: [ObjectIdentifier: any LoopResident] = [:]
+    private var retainedObjects: [ObjectIdentifier: any LoopRetained] = [:]
     /// The jobs of the current round. The array is kept for its capacity.
     private var jobs: [Job] = []
     /// Streams that wait to send or read, and streams that are being served now.
@@ -207,8 +207,8 @@ package import World
             if mustWait { inbox.withLock { $0.wantsWake = false } }
         }
         while !runJobs() || !jobs.isEmpty { jobs.removeAll() }
-        for resident in residents.values { resident.loopStops() }
-        residents = [:]
+        for resident in retainedObjects.values { resident.loopWillStop() }
+        retainedObjects = [:]
         waiting = []
     }
 
@@ -259,12 +259,12 @@ package import World
     // MARK: Retained objects
 
     /// Retains `resident` until it is dismissed or the loop stops.
-    func adopt(_ resident: any LoopResident) {
-        residents[ObjectIdentifier(resident)] = resident
+    func adopt(_ resident: any LoopRetained) {
+        retainedObjects[ObjectIdentifier(resident)] = resident
     }
 
-    func dismiss(_ resident: any LoopResident) {
-        residents[ObjectIdentifier(resident)] = nil
+    func dismiss(_ resident: any LoopRetained) {
+        retainedObjects[ObjectIdentifier(resident)] = nil
     }
 
     // MARK: Timers
@@ -309,7 +309,7 @@ package import World
 }
 
 /// An object that a loop keeps alive for its events.
-protocol LoopResident: AnyObject {
+protocol LoopRetained: AnyObject {
     /// Called when the loop stops; no event follows. The object must release its events and timers.
-    func loopStops()
+    func loopWillStop()
 }

@@ -8,7 +8,7 @@ internal import World
 ///
 /// The loop retains the listener until it is closed. `@unchecked Sendable` because everything
 /// except `close` happens on the loop.
-@safe final class SocketListener: Listener, LoopResident, @unchecked Sendable {
+@safe final class SocketListener: Listener, LoopRetained, @unchecked Sendable {
     /// The largest number of connections accepted per round.
     private static let turnCountMax = 64
     /// How long to pause when descriptors have run out. Without a pause, the socket's event would
@@ -66,13 +66,13 @@ internal import World
     private func stop() {
         guard !isClosed else { return }
         isClosed = true
-        loopStops()
+        loopWillStop()
         // Clients that are connecting learn at once that the listener is closed.
         shutdown(descriptor, Int32(SHUT_RDWR))
         loop.dismiss(self)
     }
 
-    func loopStops() {
+    func loopWillStop() {
         event = nil
         timer = nil
     }

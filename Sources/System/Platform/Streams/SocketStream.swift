@@ -20,7 +20,7 @@ internal import World
 /// handshakes and truncated streams.
 ///
 /// `@unchecked Sendable` because of invariant 1.
-@safe final class SocketStream: ByteStream, LoopResident, @unchecked Sendable {
+@safe final class SocketStream: ByteStream, LoopRetained, @unchecked Sendable {
     private enum State {
         /// `connector` is establishing the connection.
         case connecting
@@ -52,7 +52,7 @@ internal import World
     /// The reason why the stream closes. It is valid from the `flushing` state on.
     private var reason = NetworkError.closed
     private var connector: SocketConnector?
-    private var transfer: Transfer?
+    private var transfer: SocketTransport?
     private var readable: LoopEvent?
     /// Fires when the socket is writable, or when deferred work is due (invariant 2).
     private var turn: LoopEvent?
@@ -69,7 +69,7 @@ internal import World
     /// Writing has to wait for the socket. An event fires when it can continue.
     private var isBlocked = false
     /// A write failed. The peer may have sent the reason before it hung up.
-    private var diedWriting = false
+    private var hasWriteFailed = false
     /// The stream is scheduled for the end of the round. It is served once, however often that was
     /// requested.
     var isWaiting = false
@@ -130,7 +130,7 @@ internal import World
     var byteCountUnsent: Int { output.byteCount }
     var roundTrip: Duration? { transfer?.roundTrip }
 
-    func hasRoom(for byteCount: Int) -> Bool {
+    func hasSpace(for byteCount: Int) -> Bool {
         loop.checkIsolated()
         guard case .open = state else { return false }
         if byteCount <= settings.byteCountUnsentMax - output.byteCount { return true }
@@ -139,7 +139,7 @@ internal import World
     }
 
     func write(_ bytes: RawSpan) -> WriteOutcome {
-        guard hasRoom(for: bytes.byteCount) else { return .refused }
+        guard hasSpace(for: bytes.byteCount) else { return .refused }
         let wasEmpty = output.isEmpty
         var rest = bytes
         if bytes.byteCount >= Self.byteCountDirectMin && !isBlocked {
@@ -148,7 +148,7 @@ internal import World
         }
         output.append(rest)
         if wasEmpty && !output.isEmpty { loop.serveSoon(self) }
-        guard output.byteCount >= settings.byteCountHighMark else { return .accepted }
+        guard output.byteCount >= settings.highWatermark else { return .accepted }
         wantsDrained = true
         return .acceptedPause
     }
@@ -195,13 +195,13 @@ internal import World
         turn = unsafe LoopEvent(.writing, in: descriptor, on: loop, context: context) {
             _, _, context in
             let stream = unsafe Unmanaged<SocketStream>.fromOpaque(context!).takeUnretainedValue()
-            stream.turnCame()
+            stream.handleTurn()
         }
     }
 
     private func becameReadable() {
         switch state {
-        case .shaking: shake()
+        case .shaking: continueHandshake()
         case .open:
             if isPaused {  // TLS needed to read before it could write
                 readable?.remove()
@@ -215,9 +215,9 @@ internal import World
         }
     }
 
-    private func turnCame() {
+    private func handleTurn() {
         switch state {
-        case .shaking: shake()
+        case .shaking: continueHandshake()
         case .open: serve()
         case .flushing: flush()
         case .ended: finish()
@@ -230,18 +230,18 @@ internal import World
         guard case .open = state else { return }
         if wantsToRead {
             wantsToRead = false
-            showUnread()
+            deliverUnread()
             receive()
         }
         if case .open = state { flush() }
     }
 
     private func arm(_ delay: Duration) {
-        if timer == nil { timer = loop.makeTimer { [unowned self] in timeCame() } }
+        if timer == nil { timer = loop.makeTimer { [unowned self] in handleTimeout() } }
         timer?.arm(after: delay)
     }
 
-    private func timeCame() {
+    private func handleTimeout() {
         switch state {
         case .connecting, .shaking: end(.timedOut(after: settings.connectTimeout))
         case .open:
@@ -261,16 +261,16 @@ internal import World
     private func begin(_ descriptor: Int32, tls: TLSSession?) {
         if let time = settings.unacknowledgedMax { setUnacknowledgedMax(descriptor, time) }
         if settings.keepsBuffers { tls?.keepBuffers() }
-        transfer = Transfer(descriptor: descriptor, tls: tls)
+        transfer = SocketTransport(descriptor: descriptor, tls: tls)
         if listener == nil { listen(on: descriptor) }
         guard tls != nil else { return open() }
         state = .shaking
         if listener != nil { arm(settings.connectTimeout) }
         readable?.add()
-        shake()
+        continueHandshake()
     }
 
-    private func shake() {
+    private func continueHandshake() {
         switch transfer?.handshake() {
         case .moved: open()
         case .wantsRead, nil: break
@@ -319,7 +319,7 @@ internal import World
         switch unsafe transfer?.read(into: UnsafeMutableRawBufferPointer(rebasing: space)) {
         case .moved(let count):
             lastActivity = loop.clock.now()
-            unsafe show(UnsafeRawBufferPointer(rebasing: space.prefix(count)))
+            unsafe deliver(UnsafeRawBufferPointer(rebasing: space.prefix(count)))
         case .wantsRead, nil: break
         case .wantsWrite:
             wantsToRead = true
@@ -333,21 +333,21 @@ internal import World
         if case .open = state, !isPaused, transfer?.hasMoreToRead ?? false { readSoon() }
     }
 
-    private func show(_ bytes: UnsafeRawBufferPointer) {
+    private func deliver(_ bytes: UnsafeRawBufferPointer) {
         if unread.isEmpty {
             let used = unsafe handler?.stream(self, received: bytes.bytes) ?? bytes.count
             precondition(0 <= used && used <= bytes.count, "a handler consumed more than it got")
             unsafe unread.append(contentsOf: bytes[used...])
         } else {
             unsafe unread.append(contentsOf: bytes)
-            showUnread()
+            deliverUnread()
         }
         // Invariant 5: a handler that needs more bytes than the limit before it consumes any will
         // stall. It has to raise the limit or buffer the bytes itself.
         if !canTakeMore { readable?.remove() }
     }
 
-    private func showUnread() {
+    private func deliverUnread() {
         guard case .open = state, !isPaused, !unread.isEmpty else { return }
         // Move the array out during the callback, so that removing bytes needs no copy.
         var bytes = unread
@@ -387,7 +387,7 @@ internal import World
 
     /// Returns the number of bytes that a write transferred. If there were none, handles the wait
     /// or error and returns nil.
-    private func moved(_ step: TransferStep?) -> Int? {
+    private func moved(_ step: IOResult?) -> Int? {
         switch step {
         case .moved(let count):
             lastActivity = loop.clock.now()
@@ -400,7 +400,7 @@ internal import World
             readable?.add()
         case .ended, nil: end(.reset)
         case .failed(let error):
-            diedWriting = true
+            hasWriteFailed = true
             end(error)
         }
         return nil
@@ -411,7 +411,7 @@ internal import World
         sendQueue()
         switch state {
         case .open:
-            guard wantsDrained && output.byteCount <= settings.byteCountLowMark else { return }
+            guard wantsDrained && output.byteCount <= settings.lowWatermark else { return }
             wantsDrained = false
             handler?.streamDrained(self)
         case .flushing:
@@ -469,8 +469,8 @@ internal import World
     }
 
     private func finish() {
-        if diedWriting {
-            reason = unsafe transfer?.lastWords(into: loop.buffers.input) ?? reason
+        if hasWriteFailed {
+            reason = unsafe transfer?.pendingAlert(into: loop.buffers.input) ?? reason
         }
         let (handler, listener) = (handler, listener)
         release()
@@ -479,7 +479,7 @@ internal import World
         loop.dismiss(self)  // invariant 3: the events are released first
     }
 
-    func loopStops() { release() }
+    func loopWillStop() { release() }
 
     private func release() {
         state = .gone

@@ -16,13 +16,13 @@ package final class TLS: Sendable {
     private let context: Mutex<TLSContext>
 
     package init(_ credentials: TLSCredentials, least: TLSVersion = .v13) throws(TLSError) {
-        context = Mutex(try TLSContext(credentials, least: least, asksPeers: true))
+        context = Mutex(try TLSContext(credentials, least: least, verifiesPeers: true))
     }
 
     /// Configures a listener that doesn't request client certificates. The chain should end with
     /// the authority, so that clients with only its fingerprint can check it.
     package init(forClients credentials: TLSCredentials) throws(TLSError) {
-        context = Mutex(try TLSContext(credentials, least: .v13, asksPeers: false))
+        context = Mutex(try TLSContext(credentials, least: .v13, verifiesPeers: false))
     }
 
     /// Configures a client without a certificate. It trusts the authority in the server's chain
@@ -36,7 +36,7 @@ package final class TLS: Sendable {
     package func reload(_ credentials: TLSCredentials) throws(TLSError) {
         let before = current
         let renewed = try TLSContext(
-            credentials, least: before.least, asksPeers: before.asksPeers)
+            credentials, least: before.least, verifiesPeers: before.verifiesPeers)
         context.withLock { $0 = renewed }
     }
 
@@ -99,14 +99,14 @@ package enum TLSError: Error, Equatable, Sendable, CustomStringConvertible {
         case .keyOfAnotherCertificate:
             "the key does not belong to the certificate; provide a matching pair"
         case .notAcceptable(let failure):
-            "no peer would accept our own certificate: \(failure.ofOurs); renew it"
+            "no peer would accept our own certificate: \(failure.ownCertificateDescription); renew it"
         case .other(let reason): "TLS cannot be set up: \(reason)"
         }
     }
 }
 
 extension TrustFailure {
-    fileprivate var ofOurs: String {
+    fileprivate var ownCertificateDescription: String {
         switch self {
         case .noCertificate: "there is none"
         case .expired: "it has expired"

@@ -7,13 +7,13 @@ internal import World
 /// locks what it caches.
 @safe final class TLSContext: @unchecked Sendable {
     let least: TLSVersion
-    let asksPeers: Bool
+    let verifiesPeers: Bool
     private let context: OpaquePointer
     private let pin: [UInt8]?
 
-    private init(least: TLSVersion, asksPeers: Bool, pin: [UInt8]?) throws(TLSError) {
+    private init(least: TLSVersion, verifiesPeers: Bool, pin: [UInt8]?) throws(TLSError) {
         self.least = least
-        self.asksPeers = asksPeers
+        self.verifiesPeers = verifiesPeers
         self.pin = pin
         ERR_clear_error()
         guard let context = unsafe SSL_CTX_new(TLS_method()) else {
@@ -24,13 +24,13 @@ internal import World
     }
 
     convenience init(pinning fingerprint: [UInt8]) throws(TLSError) {
-        try self.init(least: .v13, asksPeers: true, pin: fingerprint)
+        try self.init(least: .v13, verifiesPeers: true, pin: fingerprint)
     }
 
     convenience init(
-        _ credentials: TLSCredentials, least: TLSVersion, asksPeers: Bool
+        _ credentials: TLSCredentials, least: TLSVersion, verifiesPeers: Bool
     ) throws(TLSError) {
-        try self.init(least: least, asksPeers: asksPeers, pin: nil)
+        try self.init(least: least, verifiesPeers: verifiesPeers, pin: nil)
         try trust(credentials.authority)
         try use(chain: credentials.chain)
         try use(key: credentials.key)
@@ -63,10 +63,10 @@ internal import World
         // Without read-ahead each record costs two reads, one of them for its five-byte header.
         control(SSL_CTRL_SET_READ_AHEAD, 1)
         unsafe SSL_CTX_set_default_read_buffer_len(context, 64 << 10)
-        guard asksPeers else { return unsafe SSL_CTX_set_verify(context, SSL_VERIFY_NONE, nil) }
+        guard verifiesPeers else { return unsafe SSL_CTX_set_verify(context, SSL_VERIFY_NONE, nil) }
         unsafe SSL_CTX_set_verify(
             context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT
-        ) { isSound, store in unsafe TLSSession.peerVerified(isSound, store) }
+        ) { isValid, store in unsafe TLSSession.peerVerified(isValid, store) }
     }
 
     private func control(_ command: Int32, _ value: Int) {

@@ -28,7 +28,7 @@ internal import World
     private var trustFailure: TrustFailure?
     private var isEstablished = false
     /// How reading ended. It is reported after the earlier bytes have been delivered.
-    private var last: TransferStep?
+    private var last: IOResult?
     /// Whether the socket has to become readable before there is anything more to read.
     private var isDrained = false
 
@@ -75,7 +75,7 @@ internal import World
         unsafe SSL_ctrl(session, SSL_CTRL_CLEAR_MODE, Int(SSL_MODE_RELEASE_BUFFERS), nil)
     }
 
-    func handshake() -> TransferStep {
+    func handshake() -> IOResult {
         ERR_clear_error()
         let result = unsafe SSL_do_handshake(session)
         guard result != 1 else {
@@ -85,7 +85,7 @@ internal import World
         return refusal(result)
     }
 
-    func read(into buffer: UnsafeMutableRawBufferPointer) -> TransferStep {
+    func read(into buffer: UnsafeMutableRawBufferPointer) -> IOResult {
         if let last { return last }
         var filled = 0
         isDrained = false
@@ -115,7 +115,7 @@ internal import World
     }
 
     /// After `wantsWrite` the next call has to begin with the same bytes.
-    func write(_ bytes: UnsafeRawBufferPointer) -> TransferStep {
+    func write(_ bytes: UnsafeRawBufferPointer) -> IOResult {
         var count = 0
         ERR_clear_error()
         let result = unsafe SSL_write_ex(session, bytes.baseAddress, bytes.count, &count)
@@ -123,7 +123,7 @@ internal import World
     }
 
     /// Sends close_notify, so that the peer knows that the stream wasn't truncated.
-    func end() -> TransferStep {
+    func end() -> IOResult {
         guard isEstablished else { return .moved(0) }
         ERR_clear_error()
         let result = unsafe SSL_shutdown(session)
@@ -133,7 +133,7 @@ internal import World
 
     // MARK: Errors
 
-    private func refusal(_ result: Int32) -> TransferStep {
+    private func refusal(_ result: Int32) -> IOResult {
         let systemCode = errno
         let kind = unsafe SSL_get_error(session, result)
         // An error left in the queue would be blamed on the next call.
@@ -171,20 +171,20 @@ internal import World
     }
 
     /// OpenSSL's callback for each certificate in the peer's chain, ending with the peer's own.
-    static func peerVerified(_ isSound: Int32, _ store: OpaquePointer?) -> Int32 {
+    static func peerVerified(_ isValid: Int32, _ store: OpaquePointer?) -> Int32 {
         let index = SSL_get_ex_data_X509_STORE_CTX_idx()
         guard let native = unsafe X509_STORE_CTX_get_ex_data(store, index),
             let pointer = unsafe SSL_get_ex_data(OpaquePointer(native), 0)
         else { return 0 }
         let session = unsafe Unmanaged<TLSSession>.fromOpaque(pointer).takeUnretainedValue()
-        guard unsafe isSound == 1 || session.isPinned(store) else {
+        guard unsafe isValid == 1 || session.isPinned(store) else {
             session.trustFailure = unsafe TrustFailure(
                 code: X509_STORE_CTX_get_error(store),
                 of: X509_STORE_CTX_get_current_cert(store))
             return 0
         }
         guard unsafe X509_STORE_CTX_get_error_depth(store) == 0 else { return 1 }
-        guard let failure = unsafe session.meet(X509_STORE_CTX_get_current_cert(store)) else {
+        guard let failure = unsafe session.verifyPeer(X509_STORE_CTX_get_current_cert(store)) else {
             return 1
         }
         session.trustFailure = failure
@@ -209,7 +209,7 @@ internal import World
     }
 
     /// Checks that a valid certificate belongs to the expected peer.
-    private func meet(_ certificate: OpaquePointer?) -> TrustFailure? {
+    private func verifyPeer(_ certificate: OpaquePointer?) -> TrustFailure? {
         guard let name = unsafe peerName(of: certificate) else {
             return .invalid(reason: "it contains no name")
         }

@@ -41,7 +41,7 @@ package final class Log: Sendable {
         var lineCount = 0
         /// The lines dropped since the log last reported drops.
         var droppedCount = 0
-        var repeats: Repeats
+        var repeats: RepeatSuppressor
         /// Whether the writer has been woken for `lines`.
         var isWriterAwake = false
     }
@@ -49,7 +49,7 @@ package final class Log: Sendable {
     private struct Components {
         var level: Level
         var levels: [String: Level]
-        var byName: [String: Component] = [:]
+        var byName: [String: LogComponent] = [:]
     }
 
     private let node: UInt64?
@@ -64,7 +64,7 @@ package final class Log: Sendable {
     private let writtenTotal: Counter
     private let suppressedTotal: Counter
     private let droppedTotal: Counter
-    private let own: Component
+    private let own: LogComponent
 
     package init(
         _ options: Options = Options(), clock: any Clock, metrics: Registry, to sink: any LogSink,
@@ -77,7 +77,7 @@ package final class Log: Sendable {
         writer = delivery == .queued ? DispatchQueue(label: "log") : nil
         queue = Mutex(
             Queue(
-                repeats: Repeats(
+                repeats: RepeatSuppressor(
                     admittedMax: options.repeatsMax, window: options.repeatsWindow)))
         components = Mutex(Components(level: options.level, levels: options.levels))
         writtenTotal = metrics.counter("cairn_log_lines_total", "Log lines queued for writing.")
@@ -86,7 +86,7 @@ package final class Log: Sendable {
         droppedTotal = metrics.counter(
             "cairn_log_lines_dropped_total",
             "Log lines lost because the sink was slow or failed.")
-        own = Component(name: "log", level: .debug)
+        own = LogComponent(name: "log", level: .debug)
     }
 
     // MARK: - Levels
@@ -96,7 +96,7 @@ package final class Log: Sendable {
             if let known = components.byName[name] { return known }
             precondition(components.byName.count < 256, "components are named in the code")
             let level = components.levels[name] ?? components.level
-            let component = Component(name: name, level: level)
+            let component = LogComponent(name: name, level: level)
             components.byName[name] = component
             return component
         }
@@ -114,7 +114,7 @@ package final class Log: Sendable {
     }
 
     /// Sets one component's level. Nil restores the default level.
-    package func setLevel(_ level: Level?, for name: String) throws(UnknownComponent) {
+    package func setLevel(_ level: Level?, for name: String) throws(UnknownLogComponent) {
         let known: [String]? = components.withLock { components in
             guard let component = components.byName[name] else {
                 return components.byName.keys.sorted()
@@ -123,7 +123,7 @@ package final class Log: Sendable {
             component.setLevel(level ?? components.level)
             return nil
         }
-        if let known { throw UnknownComponent(name: name, known: known) }
+        if let known { throw UnknownLogComponent(name: name, known: known) }
     }
 
     // MARK: - Writing
@@ -151,7 +151,7 @@ package final class Log: Sendable {
         return done.wait(timeout: .now() + .nanoseconds(nanoseconds)) == .success
     }
 
-    func write(_ line: Line) {
+    func write(_ line: LogLine) {
         deliver { queue in
             let now = clock.now()
             finishRepeats(&queue) { $0.nextFinished(at: now) }
@@ -161,11 +161,11 @@ package final class Log: Sendable {
         }
     }
 
-    private func finishRepeats(_ queue: inout Queue, _ next: (inout Repeats) -> Line?) {
+    private func finishRepeats(_ queue: inout Queue, _ next: (inout RepeatSuppressor) -> LogLine?) {
         while let summary = next(&queue.repeats) { append(summary, to: &queue) }
     }
 
-    private func append(_ line: Line, to queue: inout Queue) {
+    private func append(_ line: LogLine, to queue: inout Queue) {
         let before = queue.lines.count
         line.write(to: &queue.lines, at: clock.wallTime(), node: node)
         if queue.lines.count > queueByteCountMax {
@@ -206,7 +206,7 @@ package final class Log: Sendable {
             swap(&queue.lines, &buffer)
             if queue.droppedCount > 0 {
                 let count = LogValue.number(queue.droppedCount)
-                let line = Line(
+                let line = LogLine(
                     component: own, level: .warning,
                     message: "lines dropped: the log sink is too slow",
                     fields: ["lines": count])
@@ -220,7 +220,7 @@ package final class Log: Sendable {
     }
 }
 
-package struct UnknownComponent: Error, Equatable, CustomStringConvertible {
+package struct UnknownLogComponent: Error, Equatable, CustomStringConvertible {
     package let name: String
     package let known: [String]
 

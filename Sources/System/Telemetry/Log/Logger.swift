@@ -20,11 +20,11 @@ package struct TraceID: Hashable, Sendable {
 /// A component's handle to the log. Cheap to copy, also with a group or a trace bound to it.
 package struct Logger: Sendable {
     private let log: Log
-    private let component: Component
+    private let component: LogComponent
     private var group: UInt64?
     private var trace: TraceID?
 
-    init(log: Log, component: Component) {
+    init(log: Log, component: LogComponent) {
         self.log = log
         self.component = component
     }
@@ -61,14 +61,14 @@ package struct Logger: Sendable {
 
     private func write(_ level: Level, _ message: StaticString, _ fields: LogFields) {
         log.write(
-            Line(
+            LogLine(
                 component: component, level: level, group: group, trace: trace, message: message,
                 fields: fields))
     }
 }
 
 /// A part of the program that has a log level.
-final class Component: Sendable {
+final class LogComponent: Sendable {
     let name: String
     private let lowest: Atomic<UInt8>
 

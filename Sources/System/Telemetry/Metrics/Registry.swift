@@ -12,7 +12,7 @@ internal import Synchronization
 ///    up again.
 package final class Registry: Sendable {
     private let childCountMax: Int
-    private let families = Mutex<[String: any AnyFamily]>([:])
+    private let families = Mutex<[String: any AnyMetricFamily]>([:])
 
     package init(childCountMax: Int = 64) {
         self.childCountMax = childCountMax
@@ -123,7 +123,7 @@ private func isName(_ name: String, mayHaveColons: Bool) -> Bool {
 }
 
 /// One metric with all its label values.
-package final class Family<M: Metric>: AnyFamily {
+package final class Family<M: Metric>: AnyMetricFamily {
     private struct Children {
         var byValues: [[String]: M] = [:]
         var overflowCount: UInt64 = 0
@@ -196,7 +196,7 @@ package final class Family<M: Metric>: AnyFamily {
     }
 }
 
-private protocol AnyFamily: Sendable {
+private protocol AnyMetricFamily: Sendable {
     var name: String { get }
     var overflowCount: UInt64 { get }
     func write(to output: inout [UInt8])

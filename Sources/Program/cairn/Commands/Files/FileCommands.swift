@@ -208,7 +208,7 @@ enum FileCommands {
     // MARK: Logging in
 
     static func login(_ settings: Settings) throws -> Login {
-        let folder = PersonalFolder()
+        let folder = UserConfigFolder()
         guard let token = settings[token] else {
             var login = try Login.read(from: folder)
             if let url = settings[url] { login.gateway = trimmed(url) }
@@ -216,7 +216,7 @@ enum FileCommands {
             return login
         }
         guard let url = settings[url] else {
-            throw WrongUsage(
+            throw UsageError(
                 description: "--token is set without --url; give the server's address too")
         }
         let trusted = try settings[authority] ?? KnownServers().entry(for: trimmed(url))?.authority
@@ -250,8 +250,8 @@ enum FileCommands {
 
     static func logOut(_ settings: Settings) throws {
         let login = try login(settings)
-        try CloudClient(login).ask("POST", "logout")
-        if login.name != nil { PersonalFolder().removeLogin() }
+        try APIClient(login).ask("POST", "logout")
+        if login.name != nil { UserConfigFolder().removeLogin() }
         settings.say("Logged out.", object([("done", .boolean(true))]))
     }
 }

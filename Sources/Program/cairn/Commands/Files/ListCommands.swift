@@ -8,14 +8,14 @@ struct ListCommands {
     private typealias Keys = FileCommands
 
     private let settings: Settings
-    private let client: CloudClient
+    private let client: APIClient
     private let paths: [String]
 
     init(_ settings: Settings, paths: [String]) throws {
         self.settings = settings
         self.paths = paths
-        client = try CloudClient(FileCommands.login(settings, for: paths))
-        client.learnGateways()
+        client = try APIClient(FileCommands.login(settings, for: paths))
+        client.refreshGateways()
     }
 
     // MARK: ls
@@ -95,7 +95,7 @@ struct ListCommands {
     private func listTrash() throws {
         let folders = paths.map { RemotePath($0) }
         guard folders.allSatisfy({ $0.root == .drive }) else {
-            throw WrongUsage(description: "--trash works only for paths in your own drive")
+            throw UsageError(description: "--trash works only for paths in your own drive")
         }
         let found = try client.trashedItems().filter { trashed in
             folders.contains { (trashed.origin?.names ?? []).starts(with: $0.names) }

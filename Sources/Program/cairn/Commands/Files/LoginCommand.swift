@@ -58,7 +58,7 @@ struct LoginCommand {
     init(_ settings: Settings) throws {
         let named = settings[Self.server]
         guard let address = named.isEmpty ? settings[FileCommands.url] : named else {
-            throw WrongUsage(description: "the server is missing: `cairn login https://HOST`")
+            throw UsageError(description: "the server is missing: `cairn login https://HOST`")
         }
         let parts = address.split(separator: "/welcome#", omittingEmptySubsequences: false)
         self.settings = settings
@@ -68,7 +68,7 @@ struct LoginCommand {
 
     func run() throws {
         var login = Login(gateway: url, token: "", name: nil, authority: try authority())
-        let client = try CloudClient(login)
+        let client = try APIClient(login)
         let (user, password) = try credentials(client)
         var fields = [
             "name": user, "password": password, "client_name": "cairn on \(Self.hostName)",
@@ -78,8 +78,8 @@ struct LoginCommand {
         guard let token = try send(fields, with: client)["token"]?.string else { throw notCairn }
         login.name = user
         login.token = token
-        try login.write(to: PersonalFolder())
-        try CloudClient(login).learnGateways()
+        try login.write(to: UserConfigFolder())
+        try APIClient(login).refreshGateways()
         settings.say(
             "Logged in as \(user).", object([("name", .string(user)), ("url", .string(url))]))
     }
@@ -89,17 +89,17 @@ struct LoginCommand {
             return try ServerTrust(of: url).authority(expecting: settings[Self.fingerprint])
         }
         guard settings[Self.fingerprint] == nil else {
-            throw WrongUsage(description: "use either --fingerprint or --ca (CAIRN_CA), not both")
+            throw UsageError(description: "use either --fingerprint or --ca (CAIRN_CA), not both")
         }
         // Later commands may run in another working directory.
         guard let full = unsafe realpath(path, nil) else {
-            throw WrongUsage(description: "--ca \(path): no such file")
+            throw UsageError(description: "--ca \(path): no such file")
         }
         defer { unsafe free(full) }
         return unsafe String(cString: full)
     }
 
-    private func credentials(_ client: CloudClient) throws -> (user: String, password: String) {
+    private func credentials(_ client: APIClient) throws -> (user: String, password: String) {
         guard let linkCode else {
             let advice = "set --user and --password, or CAIRN_USER and CAIRN_PASSWORD"
             return (
@@ -108,7 +108,7 @@ struct LoginCommand {
             )
         }
         guard let link = LoginLink(code: linkCode) else {
-            throw WrongUsage(description: "the login link is incomplete; copy it again")
+            throw UsageError(description: "the login link is incomplete; copy it again")
         }
         let account = try client.ask("POST", "login/link", object([("code", .string(linkCode))]))
         guard let user = account["name"]?.string else { throw notCairn }
@@ -116,18 +116,18 @@ struct LoginCommand {
     }
 
     /// Sends the login request, and prompts for each further field that the server demands.
-    private func send(_ given: [String: String], with client: CloudClient) throws -> JSONValue {
+    private func send(_ given: [String: String], with client: APIClient) throws -> JSONValue {
         var fields = given
         while true {
             do {
                 return try client.ask("POST", "login", object(fields.map { ($0, .string($1)) }))
-            } catch let error as CloudClient.Refused
+            } catch let error as APIClient.Refused
                 where error.code == "code_required" && fields["code"] == nil
             {
                 fields["code"] = try Prompt.line(
                     "Two-factor authentication code: ",
                     orElse: "this account uses two-factor authentication; pass a code with --code")
-            } catch let error as CloudClient.Refused
+            } catch let error as APIClient.Refused
                 where error.code == "password_expired" && fields["new_password"] == nil
             {
                 fields["new_password"] = try promptForNewPassword()
@@ -140,12 +140,12 @@ struct LoginCommand {
         let advice = "\(reason); choose your own with --new-password or CAIRN_NEW_PASSWORD"
         let new = try Prompt.secret("Choose a new password: ", orElse: advice)
         guard try Prompt.secret("Confirm password: ", orElse: advice) == new else {
-            throw WrongUsage(description: "the passwords don't match; try again")
+            throw UsageError(description: "the passwords don't match; try again")
         }
         return new
     }
 
-    private var notCairn: WrongUsage { WrongUsage(description: "\(url) is not a Cairn server") }
+    private var notCairn: UsageError { UsageError(description: "\(url) is not a Cairn server") }
 
     private static var hostName: String {
         var bytes = [CChar](repeating: 0, count: 256)

@@ -25,7 +25,7 @@ struct Operands {
     mutating func attempt(_ action: String, _ body: () throws -> Void) throws {
         do { try body() } catch {
             // The other paths would fail in the same way, after the same wait.
-            guard !CloudClient.affectsAllRequests(error) else { throw FileCommandError("\(error)") }
+            guard !APIClient.affectsAllRequests(error) else { throw FileCommandError("\(error)") }
             hasFailed = true
             Terminal.say(Terminal.escaped("\(command): cannot \(action): \(error)") + "\n")
         }

@@ -6,10 +6,10 @@ enum Prompt {
     static var isAvailable: Bool { isatty(STDIN_FILENO) == 1 }
 
     static func line(_ question: String, orElse advice: String) throws -> String {
-        guard isAvailable else { throw WrongUsage(description: advice) }
+        guard isAvailable else { throw UsageError(description: advice) }
         Terminal.say(question)
         guard let line = readLine(), !line.isEmpty else {
-            throw WrongUsage(description: "nothing was entered")
+            throw UsageError(description: "nothing was entered")
         }
         return line
     }

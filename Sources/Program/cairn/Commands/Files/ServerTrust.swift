@@ -19,7 +19,7 @@ struct ServerTrust {
     func authority(expecting fingerprint: String?) throws -> String? {
         guard server.lowercased().hasPrefix("https://") else {
             guard fingerprint == nil else {
-                throw WrongUsage(description: "--fingerprint needs a URL that starts with https://")
+                throw UsageError(description: "--fingerprint needs a URL that starts with https://")
             }
             return nil
         }
@@ -46,7 +46,7 @@ struct ServerTrust {
 
     private func authority(with text: String) throws -> String {
         guard let fingerprint = ServerCertificate.fingerprint(parsing: text) else {
-            throw WrongUsage(
+            throw UsageError(
                 description: "--fingerprint must be a SHA-256 fingerprint: 64 hexadecimal digits")
         }
         let chain = try ServerCertificate.chain(of: server)
@@ -91,7 +91,7 @@ struct ServerTrust {
             Compare it with the fingerprint from the server's first start, or from your administrator.
             """
         guard Prompt.isAvailable else {
-            throw WrongUsage(
+            throw UsageError(
                 description: facts
                     + "\nIf they match, run the command again with --fingerprint FINGERPRINT.")
         }

@@ -79,12 +79,12 @@ struct SharingCommands {
     ]
 
     private let settings: Settings
-    private let client: CloudClient
+    private let client: APIClient
 
     init(_ settings: Settings) throws {
         self.settings = settings
-        client = try CloudClient(FileCommands.login(settings))
-        client.learnGateways()
+        client = try APIClient(FileCommands.login(settings))
+        client.refreshGateways()
     }
 
     func run(_ job: Job) throws {

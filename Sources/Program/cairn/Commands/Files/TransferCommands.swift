@@ -50,9 +50,9 @@ struct TransferCommands {
         guard !destination.hasPrefix("/"), RemotePath(destination).root == .drive,
             !sources.contains(destination),
             unsafe stat(destination, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
-            try await pool.run({ try $0.itemIfThere(at: destination) })?.isFolder != true
+            try await pool.run({ try $0.itemIfExists(at: destination) })?.isFolder != true
         else { return }
-        throw WrongUsage(
+        throw UsageError(
             description:
                 "the destination \(destination) is a local file; to upload it too, add a folder "
                 + "such as / at the end; to mean the path in the cluster, write /\(destination)")
@@ -61,14 +61,14 @@ struct TransferCommands {
     func get() async throws {
         // `put -` reads standard input, so a pipeline would expect the bytes here, and get none.
         guard settings[Keys.localDestination] != "-" else {
-            throw WrongUsage(
+            throw UsageError(
                 description: "`cairn cat` writes to standard output; for a file named -, write ./-")
         }
         var options = options
         options.replacesLocalFiles = settings[Keys.replaces]
-        var past: Past?
+        var past: PointInTime?
         if let time = settings[Keys.at]?.past(from: SystemClock.shared.wallTime()) {
-            past = try await pool.run { try Past(time, $0) }
+            past = try await pool.run { try PointInTime(time, $0) }
         }
         let report = TransferReport(.download, settings)
         let transfers = Transfers(pool, options: options) { report.add($0) }

@@ -7,12 +7,12 @@ struct TreeCommands {
     private typealias Keys = FileCommands
 
     private let settings: Settings
-    private let client: CloudClient
+    private let client: APIClient
 
     init(_ settings: Settings) throws {
         self.settings = settings
-        client = try CloudClient(FileCommands.login(settings))
-        client.learnGateways()
+        client = try APIClient(FileCommands.login(settings))
+        client.refreshGateways()
     }
 
     func run(_ job: Job) throws {
@@ -81,14 +81,14 @@ struct TreeCommands {
         guard mayRename, let name = path.names.last, !destination.hasSuffix("/"),
             !Self.endsInDots(destination)
         else { return (try client.makeFolders(at: destination), nil) }
-        if let known = try client.itemIfThere(at: destination) {
+        if let known = try client.itemIfExists(at: destination) {
             guard known.isFolder else {
                 throw FileCommandError(
                     "the destination exists; choose another name, or remove it first")
             }
             return (known, nil)
         }
-        guard let folder = try client.itemIfThere(at: path.parent.text), folder.isFolder else {
+        guard let folder = try client.itemIfExists(at: path.parent.text), folder.isFolder else {
             throw FileCommandError(
                 "there is no folder \(path.parent.text); `cairn mkdir` creates it")
         }
@@ -108,7 +108,7 @@ struct TreeCommands {
                 guard !Self.endsInDots(path) else {
                     throw FileCommandError("the path ends in . or ..; write the folder's name")
                 }
-                if settings[Keys.ignoresMissing], try client.itemIfThere(at: path) == nil { return }
+                if settings[Keys.ignoresMissing], try client.itemIfExists(at: path) == nil { return }
                 try client.ask("DELETE", "files/\(client.item(at: path).id)\(query)")
             }
         }

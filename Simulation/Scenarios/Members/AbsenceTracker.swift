@@ -1,0 +1,23 @@
+internal import World
+
+/// Tracks which nodes were present all the time, or absent only briefly.
+struct AbsenceTracker {
+    private var awaySince: [UInt64: Instant] = [:]
+    private var steadySince: [UInt64: Instant] = [:]
+
+    /// A short absence ends before a node counts as lost, and before a silent connection times out.
+    private static let shortDuration: Duration = .seconds(2)
+    /// An absence is remembered for longer than any change takes that it may have started.
+    private static let memory: Duration = .seconds(10)
+
+    mutating func note(_ node: UInt64, isHere: Bool, isFit: Bool, at now: Instant) {
+        let since = isHere ? nil : awaySince[node] ?? now
+        awaySince[node] = since
+        let isSteady = isFit && since.map { now - $0 < Self.shortDuration } ?? true
+        steadySince[node] = isSteady ? steadySince[node] ?? now : nil
+    }
+
+    func isSteady(_ node: UInt64, at now: Instant) -> Bool {
+        steadySince[node].map { now - $0 >= Self.memory } ?? false
+    }
+}

@@ -1,0 +1,39 @@
+package import Crypto
+
+/// A deletion mark on a chunk. Until the mark expires, the chunk is reported as missing but can
+/// still be read.
+package struct DeletionMark: Equatable, Sendable {
+    /// A unique number that the deletion must present.
+    package var number: UInt64
+    /// The expiry, in nanoseconds since 1970. An expired mark has no effect.
+    package var end: UInt64
+
+    package init(number: UInt64, end: UInt64) {
+        self.number = number
+        self.end = end
+    }
+
+    package func isActive(at time: UInt64) -> Bool { time < end }
+}
+
+/// The state of a chunk on one disk.
+package struct StoredChunk: Equatable, Sendable {
+    /// Nil if the chunk isn't stored.
+    package var byteCount: Int?
+    package var condemnation: DeletionMark?
+    /// When the chunk was deleted. Its bytes are retained for some days.
+    package var deleted: UInt64?
+    package var byteCountDeleted: Int?
+}
+
+/// The progress of the current scrub.
+package struct ChunkScrubProgress: Equatable, Sendable {
+    /// The last chunk that was read.
+    package var last: Digest?
+    package var began: UInt64
+
+    package init(last: Digest?, began: UInt64) {
+        self.last = last
+        self.began = began
+    }
+}

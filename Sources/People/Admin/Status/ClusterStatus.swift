@@ -1,0 +1,430 @@
+internal import Cluster
+internal import CommandLine
+internal import Control
+internal import JSON
+internal import NativeClient
+internal import Schema
+internal import World
+
+/// A snapshot of the cluster: the control group's view, and each node's own report.
+struct ClusterStatus: Sendable {
+    struct Node: Sendable {
+        let node: ClusterNodeInfo
+        /// Nil if the node is unreachable.
+        let report: NodeReport?
+        let reason: String
+
+        var number: UInt64 { node.node }
+        var status: NodeStatus? { report?.status }
+        var problems: [HealthProblem] { report?.problems ?? [] }
+
+        var health: String {
+            guard let report else { return "unreachable" }
+            if isDrained { return "drained" }
+            if !report.status.isReady { return "not ready" }
+            return isWell ? "ready" : "degraded"
+        }
+
+        /// Warnings are displayed, but don't make a node unhealthy.
+        var isWell: Bool {
+            status?.isReady == true
+                && problems.allSatisfy { $0.severity == .info || $0.severity == .warning }
+        }
+
+        /// A drained node has no work and may be off. That is no reason for alarm.
+        var isDrained: Bool { node.row.state == .drained }
+
+        /// Whether the node is reachable and still joining.
+        var isJoiningAndReachable: Bool { node.row.state == .joining && report != nil }
+
+        var leaderCount: Int { status?.groups.count { $0.role == .leader } ?? 0 }
+    }
+
+    /// A group's state, combined from its members' reports.
+    struct Group: Sendable {
+        let number: UInt64
+        var leader: UInt64?
+        var term: UInt64 = 0
+        var voters: [UInt64] = []
+        var learners: [UInt64] = []
+        var commit: UInt64 = 0
+        /// The lag of the slowest reachable voter, in log entries.
+        var lag: UInt64 = 0
+        var isSettled = true
+        /// Whether the group is a new shard that has not served yet.
+        var isStarting = false
+        /// The reachable voters.
+        var answering: [UInt64] = []
+        /// The members that are halted, by the entry that crashes them.
+        var halted: [UInt64: [UInt64]] = [:]
+
+        var isHalted: Bool { !halted.isEmpty }
+        var quorum: Int { voters.count / 2 + 1 }
+        /// How many more voters may fail.
+        var spareCount: Int { max(0, answering.count - quorum) }
+        var isElecting: Bool { leader == nil && answering.count >= quorum }
+
+        var name: String {
+            switch number {
+            case GroupMachines.control: "0 (control)"
+            case GroupMachines.map: "\(number) (map)"
+            default: "\(number) (shard)"
+            }
+        }
+    }
+
+    let nodes: [Node]
+    let groups: [Group]
+    /// The connection that answered, and a sentence about its limits.
+    let source: ClusterConnection
+    let caveat: String?
+
+    static func take(_ cluster: ClusterConnection, withMetrics: Bool = false) async throws -> Self {
+        var triesLeft = 5
+        while true {
+            let look = try await takeOnce(cluster, withMetrics: withMetrics)
+            triesLeft -= 1
+            // A group is briefly without a leader, even during a leadership transfer.
+            guard look.groups.contains(where: \.isElecting), triesLeft > 0 else {
+                return look
+            }
+            try await Task.sleep(for: .milliseconds(300))
+        }
+    }
+
+    /// Nodes need a moment to check their chunks after a start, or after the placement has changed.
+    /// Waits up to ten seconds for that, unless the cluster has other problems.
+    static func takeAfterReplicaCheck(
+        _ cluster: ClusterConnection, withMetrics: Bool = false
+    ) async throws -> Self {
+        let deadline = ContinuousClock.now + .seconds(10)
+        while true {
+            let look = try await take(cluster, withMetrics: withMetrics)
+            guard look.isAwaitingReplicaCheck, ContinuousClock.now < deadline else { return look }
+            try await Task.sleep(for: .milliseconds(250))
+        }
+    }
+
+    private static func takeOnce(
+        _ cluster: ClusterConnection, withMetrics: Bool
+    ) async throws -> Self {
+        let (cluster, limits) = try await cluster.withLocalFallback()
+        var caveat = limits
+        let items = try await cluster.nodes().filter { $0.row.state != .removed }
+        let nodes = await withTaskGroup(of: Node.self) { tasks in
+            for item in items {
+                tasks.addTask { await look(at: item, cluster, withMetrics: withMetrics) }
+            }
+            var nodes: [Node] = []
+            for await node in tasks { nodes.append(node) }
+            return nodes.sorted { $0.number < $1.number }
+        }
+        let shards = try await cluster.shards()
+        let groups = groups(nodes, shards)
+        if caveat != nil,
+            groups.contains(where: { $0.number == GroupMachines.control && $0.isHalted })
+        {
+            caveat = "The control group is halted: users cannot log in, and nothing can be changed."
+        }
+        return ClusterStatus(nodes: nodes, groups: groups, source: cluster, caveat: caveat)
+    }
+
+    static func look(
+        at item: ClusterNodeInfo, _ cluster: ClusterConnection, withMetrics: Bool = false
+    ) async -> Node {
+        guard let address = item.row.addressForClients else {
+            return Node(node: item, report: nil, reason: "it has no known address")
+        }
+        do {
+            let question = ClientRequestBody.report(ClientReport(withMetrics: withMetrics))
+            guard case .report(let report) = try await cluster.look(at: address, question) else {
+                return Node(node: item, report: nil, reason: "it sent no report")
+            }
+            guard report.status.node == item.node else {
+                return Node(
+                    node: item, report: nil,
+                    reason: "\(address) is now node \(report.status.node)")
+            }
+            return Node(node: item, report: report, reason: "")
+        } catch {
+            return Node(node: item, report: nil, reason: "\(error)")
+        }
+    }
+
+    private static func groups(_ nodes: [Node], _ shards: [ShardInfo]) -> [Group] {
+        var groups: [UInt64: Group] = [:]
+        // Include shards that no node reports.
+        for item in shards where item.row.state != .starting {
+            let voters = item.row.members.filter { $0.role == .voter }.map(\.node)
+            groups[item.shard] = Group(number: item.shard, voters: voters)
+        }
+        let all = nodes.compactMap(\.status).flatMap { status in
+            status.groups.map { (status.node, $0) }
+        }
+        // Prefer the latest leader's report, or else the report with the latest term.
+        for (node, status) in all {
+            let leads = status.role == .leader
+            let known = groups[status.group]
+            let knownLeads = known?.leader != nil
+            if let known {
+                guard leads == knownLeads ? status.term > known.term : leads else { continue }
+            }
+            groups[status.group] = Group(
+                number: status.group, leader: leads ? node : nil, term: status.term,
+                voters: status.voters.map(\.id), learners: status.learners.map(\.id),
+                commit: status.commit, isSettled: status.isSettled)
+        }
+        for (node, status) in all {
+            guard var group = groups[status.group], group.voters.contains(node) else { continue }
+            group.answering.append(node)
+            group.lag = max(group.lag, group.commit - min(group.commit, status.applied))
+            groups[status.group] = group
+        }
+        for (node, status) in all {
+            guard let index = status.haltedAt else { continue }
+            groups[status.group]?.halted[index, default: []].append(node)
+        }
+        for item in shards where item.row.state == .starting {
+            guard var group = groups[item.shard] else { continue }
+            group.isStarting = true
+            if group.voters.isEmpty {  // as reported by members that await the first leader
+                group.voters = item.row.members.map(\.node)
+                group.answering = group.voters.filter { voter in
+                    nodes.contains { $0.number == voter && $0.report != nil }
+                }
+            }
+            groups[item.shard] = group
+        }
+        return groups.values.sorted { $0.number < $1.number }
+    }
+
+    // MARK: Health
+
+    var storage: StorageSummary {
+        StorageSummary(
+            nodes.map { .init($0.node, isReached: $0.report != nil, storage: $0.report?.storage) })
+    }
+
+    var isWell: Bool { isServing && storage.state == .healthy }
+
+    private var isAwaitingReplicaCheck: Bool { isServing && storage.state == .unknown }
+
+    private var isServing: Bool {
+        caveat == nil && storage.fullCount == 0
+            && nodes.allSatisfy { $0.isDrained || $0.isJoiningAndReachable || $0.isWell }
+            && groups.allSatisfy { $0.leader != nil && $0.lag < 10_000 && !$0.isHalted }
+    }
+
+    /// What to do next, most important first.
+    var advice: [String] {
+        var advice = groups.flatMap(\.haltAdvice)
+        for group in groups where group.leader == nil {
+            guard !group.isElecting else {
+                advice.append(
+                    "group \(group.name) has no leader, although enough of its nodes "
+                        + "\(group.voters) are reachable; wait a few seconds")
+                continue
+            }
+            let missing = group.voters.filter { !group.answering.contains($0) }
+            guard !group.isStarting else {
+                advice.append(
+                    "shard \(group.number) can't start: start nodes \(missing), or `cairn admin "
+                        + "shard remove \(group.number)` and add another")
+                continue
+            }
+            advice.append(
+                "group \(group.name) has no leader: it needs \(group.quorum) of its nodes "
+                    + "\(group.voters), but \(missing) are unreachable. Start them, with --peers "
+                    + "if most addresses have changed; if they are permanently lost, see `cairn "
+                    + "admin recover-quorum`")
+        }
+        for node in nodes where node.report == nil && !node.isDrained {
+            let isJoining = node.node.row.state == .joining
+            // Without a quorum, no node can be removed.
+            let others =
+                caveat == nil
+                ? ", or `cairn admin node replace \(node.number)`, or `… remove \(node.number) --dead`"
+                : ""
+            advice.append(
+                "node \(node.number) (\(node.node.row.name)) is unreachable (\(node.reason)): "
+                    + (isJoining ? "it is joining, so wait a moment; otherwise " : "")
+                    + "start it\(others)")
+        }
+        for node in nodes where !node.isDrained {
+            for problem in node.problems where problem.severity != .info {
+                advice.append("node \(node.number): \(problem.message)")
+            }
+        }
+        advice += storage.advice
+        let newest = nodes.map(\.node.row.versionMax).max() ?? 0
+        let laggards = UpgradeStatus.laggards(nodes.map(\.node), behind: newest)
+        if !laggards.isEmpty {
+            advice.append(
+                "an upgrade is in progress: restart \(laggards) with the new release; see `cairn "
+                    + "admin upgrade status`")
+        }
+        for node in nodes where node.isDrained {
+            let (number, isOff) = (node.number, node.report == nil)
+            advice.append(
+                "node \(number) is drained\(isOff ? " and unreachable" : ""): `cairn admin node "
+                    + "remove \(number)\(isOff ? " --dead" : "")`, or "
+                    + "\(isOff ? "start it and " : "")`cairn admin node undrain \(number)`")
+        }
+        for group in groups where group.leader != nil && !group.isSettled {
+            advice.append("group \(group.name): a membership change is in progress")
+        }
+        if (groups.map(\.voters.count).min() ?? 0) < 3 {
+            let count = nodes.count { node in
+                let row = node.node.row
+                return row.roles.metadata && (row.state == .joining || row.state == .active)
+            }
+            let role = nodes.count < 3 ? "" : " with the metadata role"
+            advice.append(
+                count < 3
+                    ? "the cluster can't tolerate a failure until it has three nodes\(role): "
+                        + "`cairn admin node add`"
+                    : "the cluster can't tolerate a failure until its groups have three voters; "
+                        + "they are being added automatically")
+        }
+        return advice
+    }
+
+    func group(_ number: UInt64) throws -> Group {
+        guard let group = groups.first(where: { $0.number == number }) else {
+            throw AdminCommands.Refused(
+                description: "there is no group \(number); `cairn admin group list` lists them")
+        }
+        return group
+    }
+
+    var addressesForClients: [Endpoint] { nodes.compactMap(\.node.row.addressForClients) }
+
+    func addressForClients(of node: UInt64) -> Endpoint? {
+        nodes.first { $0.number == node }?.node.row.addressForClients
+    }
+
+    // MARK: Output
+
+    /// The most important reason why the cluster is not healthy.
+    private var degradedReason: String {
+        if let group = groups.first(where: { $0.leader == nil }) {
+            return "group \(group.name) has no leader"
+        }
+        if !storage.lost.isEmpty { return "some chunks have no readable replica" }
+        let downCount = nodes.count { $0.report == nil && !$0.isDrained }
+        if downCount > 0 {
+            let verb = downCount == 1 ? "is" : "are"
+            return "\(downCount) of \(nodes.count) nodes \(verb) unreachable"
+        }
+        if let node = nodes.first(where: { !$0.isDrained && !$0.isJoiningAndReachable && !$0.isWell }) {
+            return "node \(node.number) is \(node.health)"
+        }
+        if storage.fullCount > 0 { return "disk space is low" }
+        return isServing ? "some chunks are not fully replicated" : "a voter is far behind"
+    }
+
+    var text: String {
+        let halt = groups.first(where: \.isHalted).map { "Group \($0.name) is halted." }
+        let trouble =
+            isAwaitingReplicaCheck
+            ? "Unknown: the nodes are still checking replicas" : "Degraded: \(degradedReason)"
+        let lines =
+            [isWell ? "Healthy" : caveat ?? halt ?? trouble, "", nodeTable, "", groupTable]
+            + (advice.isEmpty ? [] : ["", "Next:"] + advice.map { "  " + $0 })
+        return lines.joined(separator: "\n")
+    }
+
+    var json: JSONValue {
+        object([
+            ("healthy", .boolean(isWell)), ("warning", caveat.map { .string($0) } ?? .null),
+            ("nodes", array(nodes.map(\.json))),
+            ("groups", array(groups.map(\.json))), ("storage", storage.json.content),
+            ("next", array(advice.map { JSONValue(.string($0)) })),
+        ])
+    }
+
+    var nodeTable: String {
+        var table = Table([
+            "node", "name", "roles", "state", "health", "leaders", "peer address",
+            "admin address",
+        ])
+        for node in nodes {
+            table.add([
+                "\(node.number)", node.node.row.name, node.node.row.roles.text,
+                "\(node.node.row.state)", node.health, "\(node.leaderCount)",
+                node.node.row.addressForNodes?.description ?? "-",
+                node.node.row.addressForClients?.description ?? "-",
+            ])
+        }
+        return table.text
+    }
+
+    var groupTable: String {
+        var table = Table([
+            "group", "leader", "voters", "learners", "commit", "lag", "failure tolerance",
+        ])
+        for group in groups {
+            table.add([
+                group.name, group.leader.map { "\($0)" } ?? "none",
+                group.voters.map(String.init).joined(separator: " "),
+                group.learners.map(String.init).joined(separator: " "), "\(group.commit)",
+                "\(group.lag)", "\(group.spareCount)",
+            ])
+        }
+        return table.text
+    }
+}
+
+extension ClusterStatus.Node {
+    var json: JSONValue {
+        object([
+            ("node", JSON.number(number)), ("name", .string(node.row.name)),
+            ("roles", array(node.row.roles.list.map { JSONValue(.string($0.rawValue)) })),
+            ("state", .string("\(node.row.state)")), ("health", .string(health)),
+            ("reason", reason.isEmpty ? .null : .string(reason)),
+            ("addresses", array(node.row.addresses.map { JSONValue(.string("\($0.endpoint)")) })),
+            ("software", status.map { .string($0.software) } ?? .null),
+            ("leaders", JSON.number(leaderCount)),
+            (
+                "problems",
+                array(
+                    problems.map { problem in
+                        object([
+                            ("part", .string(problem.part)),
+                            ("severity", .string("\(problem.severity)")),
+                            ("message", .string(problem.message)),
+                        ])
+                    })
+            ),
+        ])
+    }
+}
+
+extension ClusterStatus.Group {
+    fileprivate var haltAdvice: [String] {
+        halted.sorted { $0.key < $1.key }.map { index, nodes in
+            "group \(name) is halted on nodes \(nodes), because entry \(index) of its log crashes "
+                + "them: restart them with a release that fixes the bug, or run `cairn admin group "
+                + "skip-entry \(number) \(index) --dry-run`"
+        }
+    }
+
+    var json: JSONValue {
+        let halts = halted.sorted { $0.key < $1.key }.map { index, nodes in
+            object([
+                ("entry", JSON.number(index)),
+                ("nodes", array(nodes.map { JSONValue(JSON.number($0)) })),
+            ])
+        }
+        return object([
+            ("group", JSON.number(number)), ("leader", leader.map { JSON.number($0) } ?? .null),
+            ("term", JSON.number(term)),
+            ("voters", array(voters.map { JSONValue(JSON.number($0)) })),
+            ("learners", array(learners.map { JSONValue(JSON.number($0)) })),
+            ("commit", JSON.number(commit)), ("lag", JSON.number(lag)),
+            ("reachable", JSON.number(answering.count)),
+            ("failureTolerance", JSON.number(spareCount)),
+            ("isSettled", .boolean(isSettled)), ("halted", array(halts)),
+        ])
+    }
+}

@@ -1,0 +1,213 @@
+internal import Coding
+package import JSON
+internal import World
+
+/// A file or folder in the cluster.
+package struct RemoteItem: Sendable {
+    package let id: String
+    package let name: String
+    package let isFolder: Bool
+    package let byteCount: Int
+    /// The modification time in RFC 3339 format, to the second.
+    package let modified: String
+    package let version: Int
+    /// The POSIX permission bits, if a client has stored them.
+    package let mode: UInt32?
+    package let json: JSONValue
+
+    /// A symbolic link is stored as a file of this media type, whose content is its target.
+    static let symbolicLinkType = "inode/symlink"
+
+    /// A file whose size is impossible for a target counts as a regular file.
+    package var isSymbolicLink: Bool { isSymbolicLink(byteCount: byteCount) }
+
+    var kind: FileStatus.Kind { isFolder ? .folder : isSymbolicLink ? .symbolicLink : .file }
+
+    var modificationTime: WallTime? { json["modified_at"]?.string.flatMap { WallTime(text: $0) } }
+
+    func isSymbolicLink(byteCount: Int) -> Bool {
+        json["mime_type"]?.string == Self.symbolicLinkType && (1..<4_096).contains(byteCount)
+    }
+
+    package init(_ json: JSONValue) throws {
+        guard let id = json["file_id"]?.string, let name = json["name"]?.string,
+            let type = json["type"]?.string
+        else { throw APIClient.Refused.malformed }
+        self.id = id
+        self.name = name
+        isFolder = type == "folder"
+        byteCount = json["size"]?.integer ?? 0
+        modified = secondsText(json["modified_at"]?.string ?? "")
+        version = json["version"]?.integer ?? 0
+        mode = json["mode"]?.string.flatMap { UInt32($0, radix: 8) }.map { $0 & 0o777 }
+        self.json = json
+    }
+}
+
+/// Removes the fraction of a second from an API timestamp.
+package func secondsText(_ time: String) -> String {
+    guard let dot = time.firstIndex(of: ".") else { return time }
+    return time[..<dot] + "Z"
+}
+
+extension APIClient {
+    /// `path` has one of the forms of `RemotePath`. The caller adds the path to an error's text.
+    package func item(at path: String) throws -> RemoteItem {
+        let path = RemotePath(path)
+        if let link, path.root != .link(link.address) {
+            throw Refused(
+                status: 400, code: "other_link",
+                description: "a link cannot be combined with other paths; run a command for each")
+        }
+        var route = "files"
+        switch path.root {
+        case .drive: break
+        case .id(let id): route += "/" + percentEncoded(id)
+        case .shared(let user, let name):
+            route += "/" + percentEncoded(try sharedItem(named: name, by: user).id)
+        case .link:
+            guard let link else {
+                throw Refused(
+                    status: 400, code: "link_not_supported",
+                    description: "links work only with ls, get, put, cat, info and du")
+            }
+            if link.isUploadOnly {
+                guard path.names.isEmpty else { throw Self.uploadOnly }
+                return link.item
+            }
+            route += "/" + percentEncoded(link.item.id)
+        }
+        if path.root == .drive || !path.names.isEmpty {
+            route += "?path=" + percentEncoded("/" + path.names.joined(separator: "/"))
+        }
+        do { return try RemoteItem(ask("GET", route)) } catch let error as Refused
+            where error.code == Self.notFound.code
+        {
+            throw Self.notFound
+        }
+    }
+
+    private static let notFound = Refused(
+        status: 404, code: "no_item", description: "no such file or folder")
+    static let uploadOnly = Refused(
+        status: 403, code: "upload_only",
+        description: "this link only accepts files, without subfolders; use `cairn put FILE LINK`")
+
+    /// The items that others share with the user.
+    package func sharedItems() throws -> [RemoteItem] {
+        let found = try knownSharedItems ?? items(of: "shared-with-me")
+        knownSharedItems = found
+        return found
+    }
+
+    private func sharedItem(named name: String, by user: String) throws -> RemoteItem {
+        let found = try sharedItems().filter {
+            $0.name == name && $0.json["shared_by"]?.string == user
+        }
+        guard let item = found.first else {
+            throw Refused(
+                status: 404, code: "no_share",
+                description:
+                    "\(user) shares nothing named \"\(name)\" with you; see `cairn shared`, "
+                    + "or begin the path with a slash if it is in your own drive")
+        }
+        guard found.count == 1 else {
+            throw Refused(
+                status: 409, code: "ambiguous",
+                description: "\(user) shares several items named \"\(name)\"; use one of "
+                    + found.map { "id:\($0.id)" }.joined(separator: ", "))
+        }
+        return item
+    }
+
+    /// Returns one page of the items whose names have these words.
+    package func search(
+        for words: String, limit: Int = 50, cursor: String? = nil
+    ) throws -> JSONValue {
+        let page = cursor.map { "&cursor=\(percentEncoded($0))" } ?? ""
+        return try ask("GET", "search?q=\(percentEncoded(words))&limit=\(limit)\(page)")
+    }
+
+    /// Returns nil if the item doesn't exist.
+    package func itemIfExists(at path: String) throws -> RemoteItem? {
+        do { return try item(at: path) } catch let error as Refused where error.status == 404 {
+            return nil
+        }
+    }
+
+    /// Reads all pages of a list, such as `folders/ID/contents` or `trash`.
+    package func items(of list: String) throws -> [RemoteItem] {
+        var items: [RemoteItem] = []
+        var cursor: String?
+        var cursors: Set<String> = []
+        repeat {
+            let page = try ask(
+                "GET", "\(list)?limit=1000" + (cursor.map { "&cursor=\($0)" } ?? ""))
+            guard case .array(let found)? = page["items"]?.content else { throw Refused.malformed }
+            items += try found.map { try RemoteItem($0) }
+            cursor = page["cursor"]?.string.map(percentEncoded)
+            if let cursor, !cursors.insert(cursor).inserted { throw Refused.malformed }
+        } while cursor != nil
+        return items
+    }
+
+    package func items(in folder: RemoteItem) throws -> [RemoteItem] {
+        try items(inFolder: folder.id)
+    }
+
+    func items(inFolder id: String) throws -> [RemoteItem] {
+        guard link?.isUploadOnly != true else { throw Self.uploadOnly }
+        return try items(of: "folders/\(percentEncoded(id))/contents")
+    }
+
+    /// Creates the folder and any missing folders above it.
+    package func makeFolders(at text: String) throws -> RemoteItem {
+        let path = RemotePath(text)
+        guard let name = path.names.last, try itemIfExists(at: text) == nil else {
+            let known = try item(at: text)
+            guard known.isFolder else {
+                throw Refused(
+                    status: 409, code: "name_taken",
+                    description: "\(path.text) is a file; choose another name")
+            }
+            return known
+        }
+        return try makeFolder(name, inFolder: makeFolders(at: path.parent.text).id)
+    }
+
+    func makeFolder(
+        _ name: String, inFolder id: String, like status: FileStatus? = nil
+    ) throws -> RemoteItem {
+        guard link == nil else {
+            throw Refused(
+                status: 403, code: "forbidden",
+                description: "folders cannot be created through a link; upload files or an archive")
+        }
+        let fields: [(String, JSONValue.Content)] = [
+            ("name", .string(name)), ("parent_folder_id", .string(id)),
+        ]
+        return try RemoteItem(ask("POST", "folders", object(fields + (status?.attributes ?? []))))
+    }
+}
+
+extension APIClient.Refused {
+    static let malformed = Self(
+        status: 200, code: "malformed",
+        description: "unexpected answer; check that the address is that of a Cairn server")
+
+    /// Reads the `error` member of an answer. Advice for callers of the API is replaced by advice
+    /// for users of the command line.
+    init(_ error: JSONValue?, status: Int) {
+        let code = error?["code"]?.string ?? "http_\(status)"
+        let description =
+            switch code {
+            case "unauthorized":
+                "your login or token is invalid or has expired; run `cairn login`"
+            case "no_leader":
+                "the cluster has no quorum: a majority of its nodes must be running and connected; "
+                    + "an administrator can check with `cairn admin status`"
+            default: error?["message"]?.string ?? "the server answered with status \(status)"
+            }
+        self.init(status: status, code: code, description: description)
+    }
+}

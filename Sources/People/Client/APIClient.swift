@@ -1,0 +1,153 @@
+internal import Glibc
+package import JSON
+
+/// A blocking client for a cluster's REST API.
+///
+/// If a gateway can't be reached, the client fails over to the next one. Requests that change
+/// something carry an idempotency key, so the client can retry them after a broken connection.
+///
+/// `@unchecked Sendable`: each client has one user at a time.
+package final class APIClient: @unchecked Sendable {
+    private let connection: HTTPConnection
+    private let login: Login
+    private var gateways: [String]
+    private let folder = UserConfigFolder()
+    private var isLearning = false
+    /// The answer of `sharedItems`, which is requested once.
+    var knownSharedItems: [RemoteItem]?
+
+    var link: LinkAccess? { login.link }
+
+    /// The maximum number of attempts for a request when gateways fail.
+    private static let attemptCountMax = 8
+
+    package init(
+        _ login: Login, progress: HTTPConnection.Progress = .init()
+    ) throws {
+        self.login = login
+        gateways = [login.gateway]
+        gateways += folder.gateways(knownTo: login.gateway).list.filter { $0 != login.gateway }
+        connection = try HTTPConnection(authority: login.authority, progress: progress)
+    }
+
+    /// Fetches the current addresses of the other gateways, for failover.
+    package func refreshGateways() {
+        if !folder.gateways(knownTo: login.gateway).isFresh { fetchGateways() }
+    }
+
+    private func fetchGateways() {
+        guard link == nil else { return }
+        isLearning = true
+        defer { isLearning = false }
+        guard let answer = try? ask("GET", "gateways") else { return }
+        let known = (answer["gateways"]?.items ?? []).compactMap(\.string)
+        folder.remember(known, knownTo: login.gateway)
+        gateways = gateways.filter { $0 == login.gateway || known.contains($0) }
+        gateways += known.filter { !gateways.contains($0) }
+    }
+
+    /// An error response from the server.
+    package struct Refused: Error, CustomStringConvertible {
+        package let status: Int
+        package let code: String
+        package let description: String
+    }
+
+    /// Whether every further request would get this error too.
+    package static func affectsAllRequests(_ error: any Error) -> Bool {
+        let kind = (error as? HTTPConnection.Failure)?.kind
+        let refusal = error as? Refused
+        return kind == .notConnected || kind == .untrusted || refusal?.status == 401
+            || refusal?.code == "no_leader"
+    }
+
+    // MARK: Requests
+
+    @discardableResult
+    package func ask(
+        _ method: String, _ path: String, _ body: JSONValue? = nil
+    ) throws -> JSONValue {
+        let bytes = body.map { HTTPConnection.Body.bytes(Array($0.text.utf8)) } ?? .none
+        return try Self.value(
+            of: send(method, path, bytes, body == nil ? [] : ["Content-Type: application/json"]))
+    }
+
+    package static func value(of response: HTTPConnection.Response) throws -> JSONValue {
+        guard !response.body.isEmpty else { return JSONValue(.null) }
+        return try JSONValue(
+            parsing: response.body, limits: JSONLimits(byteCountMax: 64 << 20, depthMax: 32))
+    }
+
+    /// `path` is relative to `/api/v1/`. Throws `Refused` for any status but 2xx. With a `sink`,
+    /// the caller handles a broken connection, since it knows how much has arrived.
+    ///
+    /// Each call has an `Idempotency-Key` of its own, which its retries keep. A caller that repeats
+    /// a request itself passes the same `key` each time.
+    package func send(
+        _ method: String, _ path: String, _ body: HTTPConnection.Body = .none,
+        _ headers: [String] = [], key: String? = nil, to sink: (([UInt8]) -> Bool)? = nil
+    ) throws -> HTTPConnection.Response {
+        var request = HTTPConnection.Request(method, "")
+        request.headers = headers + (link?.headers ?? [])
+        if !login.token.isEmpty { request.headers.append("Authorization: Bearer \(login.token)") }
+        if method != "GET" {
+            request.headers.append("Idempotency-Key: \(key ?? Self.newIdempotencyKey())")
+        }
+        request.body = body
+        // A gateway that answers knows more about an outage than one that is down.
+        var unavailable: HTTPConnection.Response?
+        for attempt in 1... {
+            request.url = "\(gateways[0])/api/v1/\(path)"
+            let isLast = attempt == Self.attemptCountMax
+            let result = Result { () throws(HTTPConnection.Failure) in
+                try sendWithinLimit(request, to: sink)
+            }
+            switch result {
+            // The gateway has no leader, or is about to stop.
+            case .success(let response) where response.status != 503 || isLast:
+                // A gateway is down, perhaps permanently, and new gateways may have been added.
+                if attempt > 1, !isLearning { fetchGateways() }
+                return try Self.checked(response)
+            case .success(let response): unavailable = response
+            case .failure(let error):
+                let mayTryAgain =
+                    error.kind == .notConnected || error.kind == .broken && sink == nil
+                if isLast, error.kind == .notConnected, let unavailable {
+                    return try Self.checked(unavailable)
+                }
+                guard mayTryAgain, !isLast else { throw error }
+            }
+            nextGateway()
+            if attempt % gateways.count == 0 { usleep(500_000) }
+        }
+        preconditionFailure("the last attempt ends the loop")
+    }
+
+    /// Waits while the account is over its rate limit. Any limit allows one request a minute.
+    private func sendWithinLimit(
+        _ request: HTTPConnection.Request, to sink: (([UInt8]) -> Bool)?
+    ) throws(HTTPConnection.Failure) -> HTTPConnection.Response {
+        var response = try connection.send(request, to: sink)
+        for _ in 0..<120 {
+            guard response.status == 429,
+                (try? Self.value(of: response))?["error"]?["code"]?.string == "too_many_requests"
+            else { break }
+            usleep(1_000_000)
+            response = try connection.send(request, to: sink)
+        }
+        return response
+    }
+
+    static func newIdempotencyKey() -> String {
+        String(UInt128.random(in: 0 ... .max), radix: 16)
+    }
+
+    func nextGateway() { gateways.append(gateways.removeFirst()) }
+
+    private static func checked(
+        _ response: HTTPConnection.Response
+    ) throws -> HTTPConnection.Response {
+        guard !(200..<300).contains(response.status) else { return response }
+        throw Refused((try? value(of: response))?["error"], status: response.status)
+    }
+}

@@ -1,0 +1,104 @@
+internal import Accounts
+internal import Cluster
+internal import Control
+internal import Journal
+package import NativeClient
+internal import Platform
+internal import Raft
+package import Replication
+internal import Schema
+package import World
+
+/// Creates a single-node cluster in an empty folder.
+///
+/// Afterwards the cluster is complete and stopped, and `cairn server` can run it. After an
+/// interruption, the next attempt starts over.
+package struct ClusterBootstrap {
+    /// The name of the first account.
+    package static let administrator = "admin"
+
+    package var nodeName: String
+    /// The addresses for other nodes and for clients.
+    package var addresses: [Endpoint]
+    /// Whether the node offers a `SetupLink` when it starts.
+    package var wantsSetupLink = false
+    package var versions = FormatVersions.program
+
+    package init(nodeName: String, addresses: [Endpoint]) {
+        self.nodeName = nodeName
+        self.addresses = addresses
+    }
+
+    package struct Result: Sendable {
+        package let cluster: ClusterID
+        package let token: AccessToken
+    }
+
+    package func found(in folder: DataFolder) async throws -> Result {
+        try folder.beginInitialization()
+        let cluster = ClusterID(high: try Secrets.word(), low: try Secrets.word())
+        let (authority, authorityKey) = try ClusterAuthority.make(for: cluster, at: now)
+        let (request, key) = try SigningRequest.make()
+        let node = NodeID(1)
+        let issued = try authority.issue(for: request, to: node, at: now)
+        let certificates = DataFolder.Certificates(
+            certificate: issued.pem, key: key, authority: try authority.certificate,
+            authorityKey: authorityKey)
+        try folder.write(certificates)
+        var record = NodeRecord(
+            cluster: cluster, node: node, incarnation: Incarnation(try Secrets.word() | 1),
+            store: StoreID(high: try Secrets.word(), low: try Secrets.word()), isFounder: true)
+        record.clusterVersion = versions.max
+        let secret = try Secrets.draw(byteCount: AccessToken.secretByteCount)
+        let identity = Schema.NodeIdentity(
+            name: nodeName, roles: .all, addresses: addresses.map(NodeAddress.init), weight: 100,
+            incarnation: record.incarnation.rawValue, versionMin: versions.min,
+            versionMax: versions.max, key: fixed(try request.keyHash),
+            certificate: NodeCertificate(
+                fingerprint: fixed(issued.fingerprint), expires: issued.expires))
+        let account = try await begin(
+            folder, record, identity, tls: TLS(certificates.credentials), secret)
+        record.hasStarted = true
+        let token = AccessToken(
+            .admin, authority: authority.fingerprint, account: account, secret: secret)
+        try LocalAdminAccess(in: folder.path).write(token)
+        if wantsSetupLink { try SetupLink.markPending(in: folder) }
+        try folder.finishInitialization(with: record)
+        return Result(cluster: cluster, token: token)
+    }
+
+    /// Runs the node, unreachable from outside, until the first commands are done.
+    private func begin(
+        _ folder: DataFolder, _ record: NodeRecord, _ identity: Schema.NodeIdentity, tls: TLS,
+        _ secret: [UInt8]
+    ) async throws -> UInt64 {
+        let replicas = try await Replicas.start(
+            folder, record, speaking: versions, at: Endpoint(host: "127.0.0.1", port: 0), tls: tls,
+            whenFailed: { _ in }, whenNoticed: { _ in })
+        try await replicas.waitForLeaders(of: Replicas.firstGroups)
+        let control = ControlGroup(replicas)
+        try await control.command(
+            .initCluster(InitCluster(cluster: record.cluster.bytes16, node: identity)))
+        let all = OpenSlots(first: 0, slotCount: ControlLimits.slotCount)
+        _ = try await replicas.client.command(
+            group: GroupMachines.firstShard, encoded(DriveCommand(body: .openSlots(all))),
+            until: SystemClock.shared.now() + .seconds(60))
+        let account = try await control.command(
+            .createAccount(
+                CreateAccount(
+                    name: Self.administrator, displayName: "Administrator", isAdministrator: true)))
+        guard let number = account.number else {
+            preconditionFailure("a created account has an ID")
+        }
+        try await control.command(.administratorToken(secret, of: number, "cairn init"))
+        try await replicas.stop()
+        return number
+    }
+
+    private var now: WallTime { SystemClock.shared.wallTime() }
+}
+
+func fixed(_ bytes: [UInt8]) -> FixedBytes<32> {
+    precondition(bytes.count == 32)
+    return FixedBytes { bytes[$0] }
+}

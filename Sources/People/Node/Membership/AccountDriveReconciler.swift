@@ -1,0 +1,116 @@
+internal import Cluster
+internal import Control
+internal import Platform
+internal import Raft
+internal import Replication
+internal import Schema
+internal import World
+
+/// Applies accounts' quotas to their drives, and deletes the drives of deleted accounts. Runs on
+/// the leader of the control group.
+///
+/// 1. Each account change adds a row to the audit log, which is read every two seconds.
+/// 2. A new leader checks all accounts, and again every hour. So a change that was missed in the
+///    audit log is only delayed.
+actor AccountDriveReconciler {
+    private static let interval = Duration.seconds(2)
+    private static let intervalOfAll = Duration.seconds(3_600)
+
+    private let replicas: Replicas
+    private let control: ControlGroup
+    /// The last audit row that was processed. Nil if all accounts have to be checked.
+    private var seen: UInt64?
+    private var lastFullCheck = SystemClock.shared.now()
+
+    init(_ replicas: Replicas) {
+        self.replicas = replicas
+        control = ControlGroup(replicas)
+    }
+
+    func run() async {
+        while !Task.isCancelled {
+            try? await Task.sleep(for: Self.interval)
+            if await isLeading {
+                // If a shard has no leader, the next pass retries.
+                try? await look()
+            } else {
+                seen = nil
+            }
+        }
+    }
+
+    private var isLeading: Bool {
+        get async {
+            await replicas.look { $0.status(of: GroupMachines.control)?.role == .leader }
+        }
+    }
+
+    private var now: Instant { SystemClock.shared.now() }
+
+    private func look() async throws {
+        guard let seen, now - lastFullCheck < Self.intervalOfAll else {
+            let latest = try await audit(before: nil).first?.sequence ?? 0
+            try await settleAll()
+            (seen, lastFullCheck) = (latest, now)
+            return
+        }
+        var changes: [AuditRowInfo] = []
+        var page = try await audit(before: nil)
+        while let last = page.last {
+            changes += page.prefix { $0.sequence > seen }
+            guard last.sequence > seen else { break }
+            page = try await audit(before: last.sequence)
+        }
+        guard let latest = changes.first else { return }
+        // The default quota may have changed.
+        if changes.contains(where: { [.settingSet, .settingReset].contains($0.row.kind) }) {
+            try await settleAll()
+        }
+        let accounts = changes.filter { [.accountUpdated, .accountStatus].contains($0.row.kind) }
+        for account in Set(accounts.compactMap(\.row.subject)).sorted() {
+            guard
+                case .account(let found) = try await control.ask(
+                    .account(AccountQuery(account: account)))
+            else { continue }
+            try await settle(found.account, found.byteCountMax)
+        }
+        self.seen = latest.sequence
+    }
+
+    private func audit(before: UInt64?) async throws -> [AuditRowInfo] {
+        let query = AuditQuery(before: before, countMax: 100)
+        guard case .audit(let answer) = try await control.ask(.audit(query)) else { return [] }
+        return answer.changes
+    }
+
+    private func settleAll() async throws {
+        let quota = try await control.number(of: .quota)
+        var last: UInt64 = 0
+        while true {
+            let query = AccountsQuery(after: last, countMax: 100)
+            guard case .accounts(let page) = try await control.ask(.accounts(query)) else { return }
+            for item in page.accounts { try await settle(item, item.row.byteCountMax ?? quota) }
+            last = page.accounts.last?.account ?? last
+            guard page.hasMore else { return }
+        }
+    }
+
+    private func settle(_ account: AccountInfo, _ byteCountMax: UInt64) async throws {
+        let drive = PrincipalDrives.drive(ofAccount: account.account)
+        let deadline = now + .seconds(10)
+        let answer = try await replicas.client.query(
+            drive: drive, by: Actor(user: account.account), .driveStat(DriveStatQuery()),
+            until: deadline)
+        // The query is refused if the drive doesn't exist yet, or was deleted.
+        guard case .driveStat(let found) = answer else { return }
+        let command: DriveCommandBody
+        if account.row.status == .deleted {
+            command = .deleteDrive(DeleteDrive(drive: drive))
+        } else if found.drive.byteCountMax != byteCountMax {
+            command = .setQuota(SetQuota(drive: drive, byteCountMax: byteCountMax))
+        } else {
+            return
+        }
+        _ = try await replicas.client.command(drive: drive, command, until: deadline)
+    }
+}

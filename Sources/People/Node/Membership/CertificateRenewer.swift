@@ -1,0 +1,64 @@
+internal import Cluster
+internal import Platform
+internal import Raft
+internal import World
+
+/// Keeps a node's certificate valid, with the same key. `CertificateRenewal` says when to renew it.
+///
+/// 1. A node with the CA's key signs its own certificate, even if no other node can be reached.
+///    After a year without power, no two nodes could connect otherwise. These nodes have the
+///    control group, which can then admit the other nodes.
+/// 2. A new certificate is tested before it replaces the old one. Open connections keep the old
+///    one.
+/// 3. A node with an expired certificate starts and renews it first. It needs no valid certificate
+///    for the request (`PeerCalls`): it is signed with the node's key.
+actor CertificateRenewer {
+    private let folder: DataFolder
+    private let node: NodeID
+    private let admission: NodeAdmission
+    private let peerCalls: PeerCalls
+    private let reload: @Sendable () throws -> Void
+    private var plan: CertificateRenewal
+    /// A certificate that this node signed and hasn't yet registered with the cluster.
+    private var unknown: NodeRegistry.Signed?
+
+    init(
+        _ folder: DataFolder, _ record: NodeRecord, _ certificates: DataFolder.Certificates,
+        _ admission: NodeAdmission, _ peerCalls: PeerCalls,
+        reload: @escaping @Sendable () throws -> Void
+    ) throws {
+        self.folder = folder
+        node = record.node
+        self.admission = admission
+        self.peerCalls = peerCalls
+        self.reload = reload
+        plan = CertificateRenewal(try CertificateAge(certificate: certificates.certificate))
+    }
+
+    /// Call this periodically. Returns whether there is a new certificate.
+    func look(asking addresses: [Endpoint]) async throws -> Bool {
+        if let issued = unknown {
+            try await admission.registry.record(issued.record, of: node.rawValue)
+            unknown = nil
+        }
+        let clock = SystemClock.shared
+        guard plan.begins(at: clock.now(), clock.wallTime()) else { return false }
+        var certificates = try folder.readCertificates()
+        plan.age = try CertificateAge(certificate: certificates.certificate)
+        // An operator may have replaced the certificate already.
+        guard plan.age.isDue(at: clock.wallTime()) else { return false }
+        let request = try SigningRequest(key: certificates.key)
+        let issued = try admission.sign(request, for: node)  // Invariant 1: sign locally.
+        if let issued {
+            certificates.certificate = issued.text
+        } else {
+            certificates.certificate = try await peerCalls.renew(request, at: addresses)
+        }
+        _ = try TLS(certificates.credentials)  // Invariant 2: test before replacing.
+        try folder.write(certificate: certificates.certificate)
+        try reload()
+        plan.age = try CertificateAge(certificate: certificates.certificate)
+        unknown = issued
+        return true
+    }
+}

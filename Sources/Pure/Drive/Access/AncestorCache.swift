@@ -1,0 +1,222 @@
+internal import KeyValue
+internal import Schema
+
+/// A cache of a shard's items. Most requests pass the same folders on the way up to the root.
+/// Reading twenty of them from the store takes ten times as long as a permission check may take.
+/// The cache belongs to one state and must be dropped with it.
+///
+/// 1. Cached items are in the state, as they are after the last command. Each command passes on its
+///    changes once they are in the state, and doesn't use the cache for items that it has changed.
+/// 2. No result depends on what is cached.
+/// 3. Cached paths are valid until a folder of their drive is moved, renamed or deleted.
+package final class AncestorCache {
+    private struct Place: Hashable {
+        let drive: UInt64
+        let item: UInt64
+    }
+
+    private struct Path: Hashable {
+        let drive: UInt64
+        /// Changes on the events in invariant 3 and when the drive is evicted, so that older cached
+        /// paths no longer match.
+        let era: UInt64
+        let path: String
+    }
+
+    /// The item rows of folders. `folders` and `names` also hold only folders.
+    private var items: GenerationalCache<Place, ItemRow>
+    private var folders: GenerationalCache<Place, EntryRow>
+    /// Encoded rows of files and folders by key, including keys that have no row.
+    private var rows: RowCache
+    /// Hashes of the names in each folder that was empty when it was first seen. A set may have
+    /// extra hashes, but a name whose hash is missing is free. Hashes are valid only in this
+    /// process.
+    private var names: GenerationalCache<Place, Set<Int>>
+    private var paths: GenerationalCache<Path, UInt64>
+    private var drives: GenerationalCache<UInt64, (row: DriveRow, era: UInt64)>
+    private var slots: [UInt32: SlotRow] = [:]
+    private var eraNext: UInt64 = 0
+    /// The drive that the last command has changed.
+    private var changedDrive: UInt64?
+    /// A workspace for the next transaction to reuse. Only one transaction runs at a time.
+    private var spare: TransactionWorkspace?
+
+    /// The limit on cached names per folder.
+    private static let nameCountMax = 1_000
+
+    /// The size of one generation, so up to twice as many rows of each kind are cached.
+    private var countMax: Int
+    private let budget: AncestorCacheBudget
+
+    package init(_ budget: AncestorCacheBudget) {
+        budget.enter()
+        self.budget = budget
+        countMax = budget.countMaxOfShard
+        items = GenerationalCache(countMax: countMax)
+        folders = GenerationalCache(countMax: countMax)
+        rows = RowCache(byteCountMax: budget.byteCountMaxOfShard)
+        names = GenerationalCache(countMax: Self.folderCount(countMax))
+        paths = GenerationalCache(countMax: countMax)
+        drives = GenerationalCache(countMax: countMax)
+    }
+
+    package convenience init(byteCountMax: Int = 64 << 20) {
+        self.init(AncestorCacheBudget(byteCountMax: byteCountMax))
+    }
+
+    deinit { budget.leave() }
+
+    /// The number of folders whose names are cached.
+    private static func folderCount(_ countMax: Int) -> Int { max(1, countMax / 100) }
+
+    /// Adapts to the budget, which changes when shards are added or removed.
+    private func adaptToBudget() {
+        guard budget.countMaxOfShard != countMax else { return }
+        countMax = budget.countMaxOfShard
+        rows.byteCountMax = budget.byteCountMaxOfShard
+        items.countMax = countMax
+        folders.countMax = countMax
+        names.countMax = Self.folderCount(countMax)
+        paths.countMax = countMax
+        drives.countMax = countMax
+    }
+
+    // MARK: Rows
+
+    func item(_ item: UInt64, in drive: UInt64) -> ItemRow? {
+        items.value(Place(drive: drive, item: item))
+    }
+
+    func put(_ row: ItemRow, _ item: UInt64, in drive: UInt64) {
+        items.put(row, Place(drive: drive, item: item))
+    }
+
+    func folder(_ folder: UInt64, in drive: UInt64) -> EntryRow? {
+        folders.value(Place(drive: drive, item: folder))
+    }
+
+    func put(_ entry: EntryRow, in drive: UInt64) {
+        guard entry.folder != nil else { return }
+        folders.put(entry, Place(drive: drive, item: entry.item))
+    }
+
+    /// Whether the key belongs to a table whose rows may be cached by key.
+    static func isCacheable(_ key: [UInt8]) -> Bool {
+        guard key[0] == DriveKeys.space else { return false }
+        let table = key[DriveKeys.prefixByteCount - 1]
+        return table == DriveKeys.Table.item.rawValue || table == DriveKeys.Table.entry.rawValue
+            || table == DriveKeys.Table.grant.rawValue
+    }
+
+    /// Calls `body` with the row, or with nil if the row doesn't exist. Returns nil on a cache
+    /// miss.
+    func withRow<Result>(at key: [UInt8], _ body: (RawSpan?) -> Result) -> Result? {
+        unsafe rows.withValue(of: key.span.bytes, body)
+    }
+
+    func put(_ row: [UInt8]?, at key: [UInt8]) {
+        precondition(Self.isCacheable(key), "nobody would tell of its changes")
+        unsafe rows.put(key.span.bytes, row?.span.bytes)
+    }
+
+    func isFree(_ name: NameKey, in folder: UInt64, of drive: UInt64) -> Bool {
+        let place = Place(drive: drive, item: folder)
+        guard let known = names.value(place) else {
+            guard folders.value(place)?.folder?.childCount == 0 else { return false }
+            names.put([], place)
+            return true
+        }
+        return !known.contains(name.hashValue)
+    }
+
+    func drive(_ drive: UInt64) -> DriveRow? { drives.value(drive)?.row }
+
+    func put(_ row: DriveRow, _ drive: UInt64) {
+        eraNext += 1
+        drives.put((row, eraNext), drive)
+    }
+
+    // MARK: Paths
+
+    func folder(at path: String, in drive: UInt64) -> UInt64? {
+        guard let era = drives.value(drive)?.era else { return nil }
+        return paths.value(Path(drive: drive, era: era, path: path))
+    }
+
+    func put(_ folder: UInt64, at path: String, in drive: UInt64) {
+        guard let era = drives.value(drive)?.era else { return }
+        paths.put(folder, Path(drive: drive, era: era, path: path))
+    }
+
+    // MARK: Commands
+
+    func takeWorkspace() -> TransactionWorkspace {
+        adaptToBudget()
+        guard let workspace = spare.take() else { return TransactionWorkspace() }
+        workspace.clear()
+        return workspace
+    }
+
+    func giveBack(_ workspace: TransactionWorkspace) { spare = workspace }
+
+    /// The drive that the last command has changed.
+    package func takeChangedDrive() -> UInt64? { changedDrive.take() }
+
+    /// Updates the cache with a command's changes, which must already be in the state.
+    func take(_ changed: TransactionWorkspace, of drive: UInt64) {
+        changedDrive = drive
+        // `items` holds no files.
+        for (number, item) in changed.items where changed.entries[number]??.kind != .file {
+            let place = Place(drive: drive, item: number)
+            if let item {
+                if !items.replace(item, place), changed.entries[number]??.kind == .folder {
+                    items.put(item, place)
+                }
+            } else {
+                items.remove(place)
+            }
+        }
+        // Recently written rows are likely to be read next.
+        for key in changed.cachedKeys {
+            guard let row = changed.rows.known(key) else { continue }
+            if row == nil { unsafe rows.replace(key.span.bytes, nil) } else { put(row, at: key) }
+        }
+        for (folder, name) in changed.names {
+            let place = Place(drive: drive, item: folder)
+            names.change(place) { _ = $0.insert(name.hashValue) }
+            if names.value(place)?.count ?? 0 > Self.nameCountMax { names.remove(place) }
+        }
+        for (number, entry) in changed.entries {
+            if let entry {
+                put(entry, in: drive)
+            } else {
+                folders.remove(Place(drive: drive, item: number))
+            }
+        }
+        guard let row = changed.drive else { return }
+        if let known = drives.value(drive), !changed.isPathChanged {
+            drives.put((row, known.era), drive)
+        } else {
+            put(row, drive)
+        }
+    }
+
+    // MARK: Slots
+
+    func slot(_ slot: UInt32) -> SlotRow? { slots[slot] }
+
+    func put(_ row: SlotRow, _ slot: UInt32) { slots[slot] = row }
+
+    func remove(slot: UInt32) { slots.removeValue(forKey: slot) }
+
+    /// Empties the cache, because the state is unknown or drives move to or from this shard.
+    func removeAll() {
+        items.removeAll()
+        folders.removeAll()
+        rows.removeAll()
+        names.removeAll()
+        paths.removeAll()
+        drives.removeAll()
+        slots.removeAll()
+    }
+}

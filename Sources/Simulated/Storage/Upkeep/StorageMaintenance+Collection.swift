@@ -1,0 +1,200 @@
+internal import Chunks
+internal import Crypto
+internal import Placement
+internal import Schema
+internal import World
+
+// Garbage collection: deleting chunks that no file refers to. Deleting a needed chunk would lose
+// data, and each of these rules prevents one way in which that could happen.
+//
+// 1. One owner of a partition collects its garbage (`PlacementView.collector`).
+// 2. All owners condemn a chunk, except under rules 6 and 7, and each returns a number. They then
+//    report the chunk as missing, so a new file that contains it uploads the bytes again.
+// 3. The collector waits, by the clocks of all shards, until no save relies on an older check.
+// 4. Then it asks all shards whether a file refers to the chunk. It deletes nothing unless every
+//    shard answers.
+// 5. The deletion presents the numbers. An owner that has received the chunk again keeps it.
+// 6. Collection continues while the placement changes, because full disks can't finish the change
+//    otherwise. It doesn't wait for an unreachable node that leaves the placement. That node's
+//    replica is not deleted.
+// 7. A new owner may fetch a chunk after it was condemned. So it also collects its own replicas.
+extension StorageMaintenance {
+    struct GarbageCollectorState {
+        /// A batch of condemned chunks, with each owner's condemnation numbers.
+        struct CondemnedBatch {
+            let chunks: [Digest]
+            let numbers: [UInt64: [UInt64]]
+            let epoch: UInt64
+            /// The time that all shards' clocks must reach before the deletion (rule 3).
+            let due: UInt64
+        }
+
+        var condemned: [CondemnedBatch] = []
+        /// All chunks in `condemned`. Searches skip them, because a new condemnation would void the
+        /// old one.
+        var waiting: Set<Digest> = []
+        /// The chunks that the previous search found unreferenced. An upload in progress adds its
+        /// references later, so a chunk is condemned only if two searches in a row find it.
+        var suspected: Set<Digest> = []
+        /// The chunks that the current search has found unreferenced.
+        var found: Set<Digest> = []
+        /// Chunks that only one other owner has, because it missed their deletion.
+        var strays: Set<Digest> = []
+        /// Nodes that leave the placement, and didn't answer when this search began.
+        var silent: Set<UInt64> = []
+    }
+
+    /// The number of chunks in one reference query. Each query takes a shard a few milliseconds.
+    private static let askedCount = 64
+    /// The limit on tracked chunks, which take 50 MB of memory.
+    private static let suspectedCountMax = 1_000_000
+
+    func runGarbageCollection() async {
+        while !isStopped {
+            await waitForNextCollection()
+            guard !isStopped, let view = await client.view else { continue }
+            let leaving = view.leavingNodes
+            garbage.silent = await leaving.subtracting(client.digests(of: leaving).keys)  // Rule 6
+            garbage.found = []
+            await condemnGarbage(view)
+            garbage.suspected = garbage.found
+        }
+    }
+
+    /// Runs beside the search, so that new garbage doesn't wait for the deletion of older garbage.
+    func runDeletion() async {
+        while !isStopped {
+            await pause(min(max(settings.condemnedTime / 4, .milliseconds(100)), .seconds(60)))
+            if !garbage.condemned.isEmpty { await deleteGarbage() }
+        }
+    }
+
+    /// Waits for the next search. Returns early if the disk becomes nearly full.
+    private func waitForNextCollection() async {
+        let step = min(settings.garbageCollectionInterval, .seconds(10))
+        var rested = Duration.zero
+        repeat {
+            await pause(step)
+            rested += step
+            if await report().isNearlyFull { return }
+        } while !isStopped && rested < settings.garbageCollectionInterval
+    }
+
+    /// Finds unreferenced chunks and condemns them (rules 1 and 2).
+    private func condemnGarbage(_ view: PlacementView) async {
+        var last: Digest?
+        while !isStopped, await client.view?.epoch == view.epoch,
+            let page = try? await node.list(after: last, countMax: 1_000), let end = page.last?.0
+        {
+            await condemnGarbage(among: page.map(\.0), view)
+            last = end
+        }
+        let strays = garbage.strays.sorted()
+        await condemnGarbage(among: strays, view)
+        garbage.strays.subtract(strays)
+    }
+
+    private func condemnGarbage(among chunks: [Digest], _ view: PlacementView) async {
+        guard garbage.waiting.count < Self.suspectedCountMax else { return }
+        func isCollector(_ chunk: Digest) -> Bool {
+            view.collector(of: chunk.partition) == client.own
+        }
+        func owners(of chunk: Digest) -> [UInt64] {
+            guard isCollector(chunk) else { return [client.own] }  // Rule 7: local replica only.
+            return Set(view.owners(of: chunk)).subtracting(garbage.silent).sorted()
+        }
+        let own = chunks.filter {
+            !garbage.waiting.contains($0)
+                && (isCollector($0) || view.isGaining(client.own, $0.partition))
+        }
+        for start in stride(from: 0, to: own.count, by: Self.askedCount) {
+            let part = Array(own[start..<min(start + Self.askedCount, own.count)])
+            guard let areReferenced = await groups.areReferenced(part) else { continue }
+            let unreferenced = zip(part, areReferenced).filter { !$0.1 }.map(\.0)
+            if garbage.found.count < Self.suspectedCountMax {
+                garbage.found.formUnion(unreferenced)
+            }
+            let found = unreferenced.filter(garbage.suspected.contains)
+            let byOwners = Dictionary(grouping: found, by: owners)
+            for (owners, chunks) in byOwners.sorted(by: { $0.value[0] < $1.value[0] }) {
+                await condemn(chunks, at: owners, view)
+            }
+        }
+    }
+
+    private func condemn(_ chunks: [Digest], at owners: [UInt64], _ view: PlacementView) async {
+        var numbers: [UInt64: [UInt64]] = [:]
+        for owner in owners {
+            guard let condemned = try? await client.condemn(chunks, at: owner, view.epoch) else {
+                return
+            }
+            numbers[owner] = condemned
+        }
+        guard let times = await groups.times() else { return }
+        let due = times.upperBound + UInt64(settings.condemnedTime.nanoseconds)
+        garbage.condemned.append(
+            GarbageCollectorState.CondemnedBatch(chunks: chunks, numbers: numbers, epoch: view.epoch, due: due))
+        garbage.waiting.formUnion(chunks)
+    }
+
+    /// Deletes condemned chunks that are due and still unreferenced (rules 3 to 5).
+    private func deleteGarbage() async {
+        guard let times = await groups.times(), let view = await client.view else { return }
+        let due = garbage.condemned.filter { $0.due <= times.lowerBound }
+        garbage.condemned.removeAll { $0.due <= times.lowerBound }
+        for condemned in due {
+            defer { garbage.waiting.subtract(condemned.chunks) }
+            guard !isStopped, view.epoch == condemned.epoch,
+                let areReferenced = await groups.areReferenced(condemned.chunks)
+            else { continue }
+            for (owner, numbers) in condemned.numbers.sorted(by: { $0.key < $1.key }) {
+                let deleted = condemned.chunks.indices.filter {
+                    !areReferenced[$0] && numbers[$0] != 0
+                }
+                // An owner that doesn't answer keeps them until the next search.
+                try? await client.delete(
+                    deleted.map { (condemned.chunks[$0], numbers[$0]) }, at: owner, view.epoch)
+            }
+        }
+    }
+
+    // MARK: Deleted chunks
+
+    /// Purges old deleted chunks. They are retained for point-in-time restores while there is
+    /// space.
+    func runPurge() async {
+        while !isStopped {
+            await pause(settings.purgeInterval)
+            for age in [settings.deletedTime, .seconds(86_400), .seconds(3_600), .zero] {
+                await purge(olderThan: age)
+                guard await report().isNearlyFull, statistics.deletedCount > 0 else { break }
+            }
+        }
+    }
+
+    /// After a recovery that went back in time, files may refer to deleted chunks again.
+    private func purge(olderThan age: Duration) async {
+        var last: Digest?
+        while !isStopped, let deleted = try? await node.deleted(olderThan: age, after: last) {
+            statistics.deletedCount = UInt64(deleted.count)
+            statistics.deletedByteCount = UInt64(deleted.byteCount)
+            guard !deleted.due.isEmpty else { return }
+            last = deleted.due.last
+            for start in stride(from: 0, to: deleted.due.count, by: Self.askedCount) {
+                let part = Array(deleted.due[start...].prefix(Self.askedCount))
+                guard let areReferenced = await groups.areReferenced(part) else { return }
+                var purged: [Digest] = []
+                for (id, isReferenced) in zip(part, areReferenced) {
+                    if isReferenced {
+                        // Reading stores the chunk again. That may fail, as on a full disk.
+                        guard (try? await node.read(id, for: .upkeep)) != nil,
+                            (try? await node.state(of: id))?.byteCount != nil
+                        else { continue }
+                    }
+                    purged.append(id)
+                }
+                guard (try? await node.purge(purged)) != nil else { return }
+            }
+        }
+    }
+}

@@ -1,0 +1,146 @@
+internal import Chunks
+internal import Crypto
+internal import Placement
+internal import Schema
+internal import World
+
+// Anti-entropy: finding and repairing replicas that owners lack.
+//
+// 1. Owners exchange digests of their partitions. They compare chunk lists only if the digests
+//    differ twice in a row, because uploads in flight cause brief differences.
+// 2. Each owner fetches its own missing chunks, beginning with the chunks that have the fewest
+//    replicas.
+// 3. The first reachable owner of each partition counts its chunks. A chunk is below the target
+//    unless every owner has shown that it has it. If an owner doesn't answer, all chunks of the
+//    partition count as below the target.
+// 4. A chunk that this node has deleted is fetched again only if two other owners have it. A single
+//    holder has missed the deletion.
+// 5. While a cluster grows to more replicas, the owners of the next table set the target.
+extension StorageMaintenance {
+    func runAntiEntropy() async {
+        while !isStopped {
+            guard let view = await client.view, await node.diskFailure == nil else {
+                await pause(Self.pollInterval)
+                continue
+            }
+            let isNew = countedView?.hasSameTables(as: view) != true
+            let isQuiet = await compare(view) && !isNew && view.next == nil
+            // Readers get a moment to learn of a new placement before former owners drop chunks.
+            if !isNew { await handOff(view) }
+            let interval = isQuiet ? settings.comparisonInterval : settings.comparisonIntervalShort
+            await pause(interval) { !$0.hasSameTables(as: view) }
+        }
+    }
+
+    /// Compares and repairs this node's partitions. Returns whether all chunks are fully
+    /// replicated.
+    private func compare(_ view: PlacementView) async -> Bool {
+        let began = client.lane.time
+        let own = client.own
+        let partitions = (0..<PlacementTable.partitionCount).filter {
+            view.current.owners(of: $0).contains(own)
+        }
+        let larger = view.largerTable
+        let owners = Set(partitions.flatMap { view.current.owners(of: $0) } + [own])
+            .union(larger?.members.map(\.node) ?? [])
+        var digests = await client.digests(of: owners)
+        func differ(_ partition: Int) -> Bool {
+            let known = view.current.owners(of: partition).compactMap { digests[$0]?[partition] }
+            return known.contains { $0 != known[0] }
+        }
+        var differing = partitions.filter(differ)
+        if !differing.isEmpty {
+            await pause(.seconds(1))
+            digests = await client.digests(of: owners)  // Rule 1: compare twice.
+            differing = differing.filter(differ)
+        }
+        guard !isStopped, digests[own] != nil, await client.view?.epoch == view.epoch else {
+            return false
+        }
+        var (countedCount, belowTargetCount, uncopiedCount) = (0, 0, 0)
+        for partition in partitions {
+            let owners = view.current.owners(of: partition)
+            guard owners.first(where: { digests[$0] != nil }) == own else { continue }
+            countedCount += 1
+            if owners.contains(where: { digests[$0] == nil }) {
+                belowTargetCount += Int(digests[own]?[partition].count ?? 0)
+            }
+            guard let next = larger?.owners(of: partition) else { continue }
+            let counts = (owners + next).map { Int(digests[$0]?[partition].count ?? 0) }
+            uncopiedCount += (counts.max() ?? 0) - (counts.suffix(next.count).min() ?? 0)  // Rule 5
+        }
+        backlogs.comparison = differing.isEmpty ? nil : await backlog(in: differing, digests)
+        belowTargetCount += await getMissing(
+            in: leastReplicatedFirst(differing, digests), digests.keys, view)
+        // A full node continues reporting the replicas that it can't take.
+        if await node.byteCountFree >= ChunkBuffer.byteCountMax { backlogs.comparison = nil }
+        guard await isCurrent(view) else { return false }
+        statistics.partitionCount = UInt32(countedCount)
+        statistics.belowTargetCount = UInt64(max(belowTargetCount, uncopiedCount))
+        statistics.checked = began
+        countedView = view
+        return belowTargetCount == 0 && differing.isEmpty
+    }
+
+    /// Fetches missing chunks (rule 2). Returns the number of under-replicated chunks in the
+    /// partitions that this node counts.
+    private func getMissing(
+        in partitions: [Int], _ answering: some Collection<UInt64>, _ view: PlacementView
+    ) async -> Int {
+        var belowTargetCount = 0
+        var unreadable: Set<Digest> = []
+        defer { self.unreadable = unreadable }
+        // Work in batches of partitions whose lists fit in memory.
+        for start in stride(from: 0, to: partitions.count, by: 256) {
+            var missing: [MissingChunk] = []
+            for (place, partition) in partitions[start...].prefix(256).enumerated() {
+                // Thousands of lists in a row would delay users. All pauses together take a minute.
+                if place % 4 == 3, await client.isBusy { await pause(.milliseconds(40)) }
+                let owners = view.current.owners(of: partition)
+                var lists: [UInt64: [Digest: Int]] = [:]
+                for owner in owners where answering.contains(owner) {
+                    lists[owner] = try? await client.list(
+                        partition, at: owner, view.epoch, until: client.now + Self.answerTime)
+                }
+                guard !isStopped, let known = lists[client.own] else { return belowTargetCount }
+                let isCounted = owners.first(where: answering.contains) == client.own
+                let all = lists.values.reduce(into: [:]) { $0.merge($1) { one, _ in one } }
+                for (id, byteCount) in all {
+                    let copyCount = lists.values.count { $0[id] != nil }
+                    if copyCount < 2, known[id] == nil, await hasDeleted(id) {  // Rule 4
+                        if view.collector(of: partition) == client.own { garbage.strays.insert(id) }
+                        continue
+                    }
+                    if isCounted, copyCount < owners.count { belowTargetCount += 1 }
+                    guard known[id] == nil else { continue }
+                    missing.append(MissingChunk(id: id, byteCount: byteCount, copyCount: copyCount))
+                }
+            }
+            let left = await fetch(missing, view)
+            guard await isCurrent(view) else { break }
+            unreadable.formUnion(left.filter { $0.value == .lost }.keys)
+        }
+        return belowTargetCount
+    }
+
+    private func hasDeleted(_ id: Digest) async -> Bool {
+        (try? await node.state(of: id))?.deleted != nil
+    }
+
+    // MARK: Damaged replicas
+
+    /// Repairs the replicas that reads have found damaged.
+    func repairDamaged(_ view: PlacementView) async {
+        for id in await node.takeDamaged() + unrepaired.keys.sorted() { await repair(id, view) }
+    }
+
+    private func repair(_ id: Digest, _ view: PlacementView) async {
+        guard let byteCount = (try? await node.state(of: id))?.byteCount else {
+            // The chunk was deleted meanwhile, or has moved to another owner.
+            unrepaired[id] = nil
+            return
+        }
+        let outcome = await fetch(id, byteCount, view, replacing: true)
+        if outcome != .copied { unrepaired[id] = outcome }
+    }
+}

@@ -1,0 +1,90 @@
+internal import Chunks
+internal import Crypto
+internal import Placement
+internal import Schema
+internal import World
+
+// Finding chunks that files refer to and no node has. Owners compare only what they hold. If all of them
+// start with disks that aren't mounted, they agree that nothing is missing.
+//
+// 1. The first owner of a partition searches, once the owners agree.
+// 2. A chunk whose bytes are kept after a deletion isn't lost: `runPurge` brings it back.
+// 3. Uploads in progress refer to chunks that are still to come, so they don't count.
+// 4. A node searches as soon as it can after its start, and again when its partitions change. Until
+//    then it is unknown whether chunks are lost.
+// 5. A chunk that a download couldn't find counts as lost until it can be read, or no file needs it.
+extension StorageMaintenance {
+    private static let intervalWhileMissing = Duration.seconds(60)
+    /// An accident loses either all chunks or a few. In both cases, this many are enough to alert
+    /// the operator.
+    private static let missingCountMax = 1_000
+
+    func runLossDetection() async {
+        let soon = min(Self.intervalWhileMissing, settings.lossInterval)
+        var backoff = Self.pollInterval
+        while !isStopped {
+            guard let view = await client.view, countedView?.hasSameTables(as: view) == true,
+                statistics.belowTargetCount == 0  // Rule 1: the owners agree.
+            else {
+                await pause(Self.pollInterval)
+                continue
+            }
+            isSearchDue = false
+            let began = client.lane.time
+            guard let found = await findMissing(view) else {
+                await pause(backoff)
+                backoff = min(backoff * 2, soon)
+                continue
+            }
+            (missing, searchedTable, backoff) = (found, view.current, Self.pollInterval)
+            statistics.searched = began
+            await pause(found.isEmpty ? settings.lossInterval : soon) { latest in
+                self.isSearchDue || latest.current != view.current  // Rule 4
+            }
+        }
+    }
+
+    /// Clears the lost mark of chunks that are readable again, or no longer needed (rule 5).
+    func recheckLostChunks() async {
+        let chunks = await node.lostChunks.sorted()
+        guard !chunks.isEmpty, let areInFiles = await groups.areInFiles(chunks) else { return }
+        for (id, isInFile) in zip(chunks, areInFiles) where !isStopped {
+            let deadline = await client.now + Self.answerTime
+            if isInFile, (try? await client.read(id, 0..<1, until: deadline)) == nil { continue }
+            await node.unmarkLost(id)
+        }
+    }
+
+    /// Returns the referenced chunks that no node has, or nil if the search could not finish.
+    private func findMissing(_ view: PlacementView) async -> Set<Digest>? {
+        guard view.current.members.contains(where: { $0.node == client.own }) else { return [] }
+        var found: Set<Digest> = []
+        var last: Digest?
+        while !isStopped, found.count < Self.missingCountMax {
+            guard let page = await groups.referencedChunks(last) else { return nil }
+            guard let end = page.last else { break }
+            last = end
+            let own = page.filter { view.current.owners(of: $0.partition).first == client.own }
+            let byteCounts = node.inventory.byteCounts(of: own, at: client.lane.time)
+            var absent: [Digest] = []
+            for (id, byteCount) in zip(own, byteCounts) where byteCount == nil {
+                guard let isAbsent = await isMissingEverywhere(id, view) else { return nil }
+                if isAbsent { absent.append(id) }
+                if found.count + absent.count == Self.missingCountMax { break }
+            }
+            guard !absent.isEmpty else { continue }
+            guard let areInFiles = await groups.areInFiles(absent) else { return nil }
+            found.formUnion(zip(absent, areInFiles).filter(\.1).map(\.0))  // Rule 3
+        }
+        return await client.view?.current == view.current ? found : nil
+    }
+
+    /// Returns whether no node has the chunk, or nil if an owner doesn't answer.
+    private func isMissingEverywhere(_ id: Digest, _ view: PlacementView) async -> Bool? {
+        let states = await client.states(of: id)
+        guard view.current.owners(of: id.partition).allSatisfy({ states[$0] != nil }) else {
+            return nil
+        }
+        return states.values.allSatisfy { $0.byteCount == nil && $0.deleted == nil }  // Rule 2
+    }
+}

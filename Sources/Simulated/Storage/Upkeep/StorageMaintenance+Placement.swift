@@ -1,0 +1,159 @@
+internal import Chunks
+internal import Crypto
+internal import Placement
+internal import Schema
+internal import World
+
+// Rebalancing: moving chunks when the placement changes.
+//
+// 1. A partition of the next placement is confirmed when this node has every acknowledged chunk.
+//    Such a chunk has `writeQuorum` replicas in the current table, so the lists of enough
+//    owners include all of them, even if one owner doesn't answer. The owners refuse writers of
+//    older placements before they answer, and newer writers send their chunks to this node as well.
+// 2. A node that the cluster has removed is not waited for. Nor is a chunk that is damaged at all of its
+//    owners: they keep it, and report it as lost.
+// 3. Chunks that this node doesn't own go to the owners that lack them. They are dropped once the
+//    placement change has finished.
+extension StorageMaintenance {
+    // MARK: New partitions
+
+    func takeOver(_ view: PlacementView) async {
+        guard view.next != nil else { return statistics.awaitedCount = 0 }
+        await node.follow(view.epoch)
+        if epoch != view.epoch { (epoch, confirmed) = (view.epoch, []) }
+        let own = client.own
+        var missing = (0..<PlacementTable.partitionCount).filter { partition in
+            !confirmed.contains(partition) && view.isGaining(own, partition)
+        }
+        statistics.awaitedCount = UInt32(missing.count)
+        let former = Set(missing.flatMap { view.current.owners(of: $0) })
+        let digests = await client.digests(of: former, since: view.epoch)
+        missing = leastReplicatedFirst(missing, digests)
+        backlogs.placement = await backlog(in: missing, digests)
+        defer { backlogs.placement = nil }
+        // Confirm partitions to the control group in batches.
+        for start in stride(from: 0, to: missing.count, by: 64) {
+            var done: [Int] = []
+            for partition in missing[start..<min(start + 64, missing.count)] where !isStopped {
+                if await takeOver(partition, digests, view) { done.append(partition) }
+            }
+            guard !isStopped, await client.view?.epoch == view.epoch else { return }
+            guard !done.isEmpty else { continue }
+            var bits = [UInt8](repeating: 0, count: PlacementTable.partitionCount / 8)
+            for partition in done { bits[partition / 8] |= 1 << UInt8(partition % 8) }
+            guard await groups.confirm(view.epoch, bits) else { return }
+            confirmed.formUnion(done)
+            statistics.awaitedCount -= min(statistics.awaitedCount, UInt32(done.count))
+        }
+    }
+
+    /// Fetches a partition's chunks (rules 1 and 2), and returns whether this node now has all of
+    /// them. `digests` come from the former owners.
+    private func takeOver(
+        _ partition: Int, _ digests: [UInt64: [PartitionDigests.Partition]], _ view: PlacementView
+    ) async -> Bool {
+        let all = view.current.owners(of: partition)
+        let owners = all.filter { view.addresses[$0] != nil }
+        let copyCountMin = max(1, PlacementView.writeQuorum(of: all) - all.count + owners.count)
+        var listCountMissing = max(0, owners.count - copyCountMin + 1)
+        // Most partitions of a small cluster are empty, and need no lists. Equal digests wouldn't
+        // do: a replica that this node has from before may be condemned.
+        let known = owners.compactMap { digests[$0]?[partition] }
+        if known.count >= listCountMissing, known.allSatisfy({ $0.count == 0 }) { return true }
+        // Thousands of lists in a row would delay users.
+        if await client.isBusy { await pace(0, isThrottled: true) }
+        var lists: [[Digest: Int]] = []
+        // All owners are asked, because the disk of one may be new and still incomplete.
+        for owner in owners {
+            guard
+                let list = try? await client.list(
+                    partition, at: owner, view.epoch, until: client.now + Self.answerTime)
+            else { continue }
+            listCountMissing -= 1
+            lists.append(list)
+        }
+        guard listCountMissing <= 0 else { return false }
+        let chunks = lists.reduce(into: [:]) { $0.merge($1) { one, _ in one } }
+        let names = chunks.keys.sorted()
+        guard let known = try? await node.byteCounts(of: names, view.epoch) else { return false }
+        let missing = names.indices.filter { known[$0] == nil }.map { names[$0] }
+        let wanted = missing.map { id in
+            MissingChunk(id: id, byteCount: chunks[id] ?? 0, copyCount: lists.count { $0[id] != nil })
+        }
+        return await fetch(wanted, view).values.allSatisfy { $0 == .lost }
+    }
+
+    // MARK: Owed replicas
+
+    func sendOwedReplicas(_ view: PlacementView) async {
+        guard let owed = try? await node.owedReplicas(countMax: 100) else { return }
+        for (other, chunk) in owed where !isStopped {
+            let isOwner = view.owners(of: chunk.partition).joined().contains(other)
+            do throws(StorageError) {
+                if isOwner {
+                    let copy = try await node.read(chunk, revives: false, for: .upkeep)
+                    let deadline = await client.now + Self.answerTime
+                    try await client.store(copy, at: other, view.epoch, until: deadline)
+                    await pace(copy.byteCount, isThrottled: client.isBusy)
+                }
+            } catch {
+                // The other replicas owed to this node would fail in the same way.
+                if error.kind == .noAnswer || error.kind == .refused(.disk) { return }
+                // A chunk that was deleted meanwhile isn't owed any more.
+                guard error.kind == .refused(.missing) else { continue }
+            }
+            try? await node.paid(chunk, to: other)
+        }
+    }
+
+    // MARK: Handoff
+
+    /// Hands chunks that this node no longer owns to their owners, and drops them (rule 3).
+    func handOff(_ view: PlacementView) async {
+        guard view.next == nil else { return }
+        let own = client.own
+        let partitions = await node.digests.partitions
+        for (partition, digest) in partitions.enumerated()
+        where digest.count > 0 && !view.current.owners(of: partition).contains(own) {
+            var last: Digest?
+            while !isStopped, await client.view?.epoch == view.epoch {
+                guard let page = try? await node.list(partition, after: last, view.epoch) else {
+                    return
+                }
+                var dropped: [Digest] = []
+                for (id, _) in page.chunks where await handOff(id, view) {
+                    dropped.append(id)
+                    // Drop in small batches, while the owners' answers are still recent.
+                    guard dropped.count == 16 else { continue }
+                    try? await node.drop(dropped, view.epoch)
+                    dropped = []
+                }
+                try? await node.drop(dropped, view.epoch)
+                if await client.isBusy {
+                    await pace(page.chunks.count * Self.byteCountChargedMin, isThrottled: true)
+                }
+                last = page.chunks.last?.0
+                guard page.hasMore else { break }
+            }
+        }
+    }
+
+    /// Whether this node may drop its replica: all owners have the chunk, or it is damaged garbage.
+    private func handOff(_ id: Digest, _ view: PlacementView) async -> Bool {
+        for owner in view.current.owners(of: id.partition) {
+            let deadline = await client.now + Self.answerTime
+            do throws(StorageError) {
+                let known = try await client.byteCounts(of: [id], at: owner, view.epoch, deadline)
+                if known != [nil] { continue }
+                try await client.store(
+                    node.read(id, revives: false, for: .upkeep), at: owner, view.epoch,
+                    until: deadline)
+                statistics.repairedCount += 1
+            } catch {
+                guard error.kind == .refused(.damaged) else { return false }
+                return await groups.areReferenced([id]) == [false]
+            }
+        }
+        return true
+    }
+}

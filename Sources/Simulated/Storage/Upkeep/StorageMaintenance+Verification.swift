@@ -1,0 +1,71 @@
+internal import Chunks
+internal import Crypto
+internal import Schema
+internal import World
+
+// Scrubbing: reading every chunk again to detect silent corruption. A scrub is spread over
+// `scrubInterval`, unless an operator has requested one. It resumes after a restart.
+extension StorageMaintenance {
+    enum ScrubPace { case usual, begin, fast }
+
+    /// Starts a scrub at full speed, which is throttled only under user load.
+    package func verify() {
+        scrubPace = .begin
+        isSearchDue = true
+    }
+
+    func runScrub() async {
+        guard var progress = try? await node.verification() else { return }
+        while !isStopped {
+            if scrubPace == .begin {
+                try? await node.verified(through: nil, since: progress.began)
+                progress = (try? await node.verification()) ?? progress
+                scrubPace = .fast
+            }
+            guard let page = try? await node.list(after: progress.last, countMax: 100) else {
+                await pause(.seconds(60))
+                continue
+            }
+            for (id, byteCount) in page where !isStopped && scrubPace != .begin {
+                await verify(id)
+                await pauseWhileUsual(time(for: byteCount))
+                if scrubPace == .fast, await client.isBusy {
+                    await pace(byteCount, isThrottled: true)
+                }
+            }
+            guard !isStopped, scrubPace != .begin else { continue }
+            if page.isEmpty {
+                statistics.verified = progress.began
+                scrubPace = .usual
+                await pauseWhileUsual(.seconds(60))
+            }
+            try? await node.verified(through: page.last?.0, since: progress.began)
+            progress = (try? await node.verification()) ?? progress
+        }
+    }
+
+    private func pauseWhileUsual(_ duration: Duration) async {
+        let end = await client.now + duration
+        while !isStopped, scrubPace == .usual, await client.now < end {
+            await pause(min(end - client.now, .seconds(1)))
+        }
+    }
+
+    private func verify(_ id: Digest) async {
+        statistics.verifiedCount += 1
+        do throws(StorageError) {
+            _ = try await node.read(id, revives: false, for: .upkeep)
+        } catch {
+            guard error.kind == .refused(.damaged), let view = await client.view else { return }
+            statistics.damagedCount += 1
+            await repairDamaged(view)
+        }
+    }
+
+    private func time(for byteCount: Int) async -> Duration {
+        let all = Double(await node.digests.byteCount)
+        let seconds = Double(settings.scrubInterval.components.seconds)
+        let rate = max(all / seconds, Double(settings.scrubRateMin))
+        return .seconds(Double(byteCount) / rate)
+    }
+}

@@ -1,0 +1,371 @@
+internal import Chunks
+package import Crypto
+internal import Placement
+package import Schema
+internal import World
+
+/// The background tasks of a storage node, each in its own extension:
+///
+/// - `+Placement`: fetches the partitions that the next placement assigns to this node, sends owed
+///   replicas, and hands off chunks that it no longer owns.
+/// - `+Comparison`: compares its chunks with the other owners', and fetches missing replicas.
+/// - `+Scrub`: reads every chunk again, and replaces damaged replicas.
+/// - `+GarbageCollection`: deletes chunks that no file refers to.
+/// - `+Losses`: finds chunks that files refer to and no node has.
+package actor StorageMaintenance {
+    package struct Settings: Sendable {
+        /// The interval between comparisons with the other owners. The short one applies after a
+        /// comparison has found a difference.
+        package var comparisonInterval = Duration.seconds(15)
+        package var comparisonIntervalShort = Duration.seconds(5)
+        /// The maximum repair rate, in bytes per second.
+        package var repairRate = 64 << 20
+        /// The maximum repair rate under user load (`ForegroundLoad`).
+        package var repairRateBusy = 4 << 20
+        /// The time in which a scrub reads every chunk once.
+        package var scrubInterval = Duration.seconds(30 * 86_400)
+        /// The minimum scrub rate, in bytes per second.
+        package var scrubRateMin = 1 << 20
+        /// The interval between searches for garbage. Searches run continuously while the disk is
+        /// nearly full.
+        package var garbageCollectionInterval = Duration.seconds(6 * 3_600)
+        /// The delay between condemning and deleting a chunk, by the shards' clocks. It must be
+        /// longer than a save may rely on its check that chunks are stored (`Drive.Limits`).
+        package var condemnedTime = Duration.seconds(3_600)
+        /// The interval between purges of deleted chunks.
+        package var purgeInterval = Duration.seconds(60)
+        /// How long the bytes of deleted chunks are retained.
+        package var deletedTime = Duration.seconds(7 * 86_400)
+        /// The interval between searches for lost chunks.
+        package var lossInterval = Duration.seconds(6 * 3_600)
+
+        package init() {}
+    }
+
+    /// The requests that a storage node sends to the control group and the shards.
+    package struct Groups: Sendable {
+        /// Reports the partitions that this node has taken over, as a bitmap. Returns false on
+        /// failure.
+        let confirm: @Sendable (_ epoch: UInt64, _ partitions: [UInt8]) async -> Bool
+        /// Whether files refer to the chunks. Nil if not every shard has answered.
+        package let areReferenced: @Sendable ([Digest]) async -> [Bool]?
+        /// The earliest and the latest of the shards' clocks, in nanoseconds since 1970. Nil if one isn't
+        /// known.
+        let times: @Sendable () async -> ClosedRange<UInt64>?
+        /// Returns the next page of chunks that files or uploads refer to, in hash order. The page
+        /// is empty at the end, and nil on failure.
+        let referencedChunks: @Sendable (_ after: Digest?) async -> [Digest]?
+        /// Whether finished files refer to the chunks, and not only uploads. Nil if that isn't known.
+        package let areInFiles: @Sendable ([Digest]) async -> [Bool]?
+
+        package init(
+            confirm: @escaping @Sendable (_ epoch: UInt64, _ partitions: [UInt8]) async -> Bool,
+            areReferenced: @escaping @Sendable ([Digest]) async -> [Bool]?,
+            times: @escaping @Sendable () async -> ClosedRange<UInt64>?,
+            referencedChunks: @escaping @Sendable (_ after: Digest?) async -> [Digest]?,
+            areInFiles: @escaping @Sendable ([Digest]) async -> [Bool]?
+        ) {
+            self.confirm = confirm
+            self.areReferenced = areReferenced
+            self.times = times
+            self.referencedChunks = referencedChunks
+            self.areInFiles = areInFiles
+        }
+    }
+
+    let node: StorageNode
+    let client: StorageClient
+    let groups: Groups
+    private(set) var settings: Settings
+    private(set) var isStopped = false
+    /// The partitions that were confirmed in `epoch`.
+    var confirmed: Set<Int> = []
+    var epoch: UInt64 = 0
+    /// The maintenance statistics. `report` adds the disk's own numbers.
+    var statistics = StorageReport()
+    /// Damaged replicas on this node that could not be replaced yet, and why.
+    var unrepaired: [Digest: Outcome] = [:]
+    /// Chunks that the last comparison found at other owners, where no replica could be read.
+    var unreadable: Set<Digest> = []
+    /// Chunks of files that no node has, by the last search.
+    var missing: Set<Digest> = []
+    var isSearchDue = false
+    /// The placement of the last comparison, and the table of the last search for lost chunks. The
+    /// results of each say nothing about another placement.
+    var countedView: PlacementView?
+    var searchedTable: PlacementTable?
+    var backlogs: (comparison: Backlog?, placement: Backlog?)
+    var garbage = GarbageCollectorState()
+    var scrubPace = ScrubPace.usual
+    /// The time up to which each budget is used, by whether its work yields to user requests.
+    private var budgetsUsedUntil: [Bool: Instant] = [:]
+
+    private static let interval = Duration.seconds(1)
+    /// The polling interval until the first count or search can begin. Status commands wait for
+    /// both.
+    static let pollInterval = Duration.milliseconds(200)
+    private static let checkpointInterval = Duration.seconds(30)
+    /// The unsaved bytes that trigger a checkpoint. Recovery scans this much in a second or two.
+    private static let byteCountUnsavedMax = 128 << 20
+    static let answerTime = Duration.seconds(30)
+    /// Limits on concurrent transfers. Few bytes are allowed, because user requests come first.
+    /// Many small chunks are allowed, because each waits for a disk sync.
+    private static let byteCountAtOnce = 4 << 20
+    private static let copyCountAtOnce = 64
+    private static let copyCountAtOnceBusy = 8
+    /// The minimum charge per chunk: a small chunk delays users as much as this many bytes of a
+    /// large one.
+    static let byteCountChargedMin = 32 << 10
+
+    package nonisolated var unownedExecutor: UnownedSerialExecutor {
+        unsafe client.lane.asUnownedSerialExecutor()
+    }
+
+    /// Creates the actor, which runs on the client's lane.
+    package init(
+        of node: StorageNode, _ client: StorageClient, _ groups: Groups,
+        _ settings: Settings = Settings()
+    ) {
+        self.node = node
+        self.client = client
+        self.groups = groups
+        self.settings = settings
+        statistics.started = client.lane.time
+    }
+
+    package func follow(_ view: PlacementView) async { await client.follow(view) }
+
+    package func end() { isStopped = true }
+
+    package func change(_ body: @Sendable (inout Settings) -> Void) { body(&settings) }
+
+    package func run() async {
+        // The tasks are separate, so that a slow one doesn't block the others.
+        let tasks = [
+            Task(executorPreference: client.lane) { await self.runAntiEntropy() },
+            repeating(every: Self.interval) { await $0.takeOver($1) },
+            repeating(every: Self.interval) { await $0.sendOwedReplicas($1) },
+            repeating(every: settings.comparisonIntervalShort) { await $0.repairDamaged($1) },
+            Task(executorPreference: client.lane) { await self.runScrub() },
+            Task(executorPreference: client.lane) { await self.runGarbageCollection() },
+            Task(executorPreference: client.lane) { await self.runDeletion() },
+            Task(executorPreference: client.lane) { await self.runPurge() },
+            Task(executorPreference: client.lane) { await self.runLossDetection() },
+            repeating(every: settings.comparisonIntervalShort) { upkeep, _ in
+                await upkeep.recheckLostChunks()
+            },
+            repeating(every: Self.interval) { upkeep, _ in await upkeep.node.probeDisk() },
+        ]
+        var checkpointed = await client.now
+        while !isStopped {
+            if let view = await client.view { await node.follow(view.epoch) }
+            let byteCount = await node.byteCountUnsaved
+            let time = await client.now - checkpointed
+            if time >= Self.checkpointInterval || byteCount >= Self.byteCountUnsavedMax {
+                try? await node.checkpoint()
+                checkpointed = await client.now
+            }
+            await client.sleep(Self.interval)
+        }
+        for task in tasks { await task.value }
+    }
+
+    private func repeating(
+        every interval: Duration,
+        _ body: @escaping @Sendable (isolated StorageMaintenance, PlacementView) async -> Void
+    ) -> Task<Void, Never> {
+        Task(executorPreference: client.lane) {
+            while await !self.isStopped {
+                if let view = await self.client.view { await body(self, view) }
+                await self.pause(interval)
+            }
+        }
+    }
+
+    /// Whether work that was planned with this placement should continue.
+    func isCurrent(_ view: PlacementView) async -> Bool {
+        await client.view?.epoch == view.epoch && !isStopped
+    }
+
+    /// Sleeps in short steps, so that a stop needn't wait. Ends early once `isDue` returns true.
+    func pause(_ duration: Duration, until isDue: ((PlacementView) -> Bool)? = nil) async {
+        let end = await client.now + duration
+        while !isStopped {
+            if let isDue, let view = await client.view, isDue(view) { return }
+            let rest = await end - client.now
+            guard rest > .zero else { return }
+            await client.sleep(min(rest, Self.interval))
+        }
+    }
+
+    package func report() async -> StorageReport {
+        let (view, diskFailure) = (await client.view, await node.diskFailure)
+        var report = statistics
+        report.diskFailure = diskFailure
+        if let view, countedView?.hasSameTables(as: view) == true, diskFailure == nil {
+            report.epoch = view.epoch
+            report.isPlacementChanging = view.next != nil
+            report.replicaCount = UInt32((view.next ?? view.current).copyCount)
+        } else {
+            (report.partitionCount, report.checked) = (0, 0)
+        }
+        if searchedTable != view?.current { report.searched = nil }
+        // The other owners count the chunks of a failed disk.
+        if diskFailure != nil { report.belowTargetCount = 0 }
+        let digests = await node.digests
+        report.chunkCount = UInt64(digests.count)
+        report.byteCount = UInt64(digests.byteCount)
+        report.byteCountFree = UInt64(clamping: await node.byteCountFree)
+        report.condemnedCount = UInt64(garbage.waiting.count)
+        report.belowTargetCount += UInt64(unrepaired.count)
+        let lost = unrepaired.filter { $0.value == .lost }.keys
+        report.lost = await node.lostChunks.union(missing).union(lost).union(unreadable).sorted()
+            .prefix(StorageNode.lostCountMax).map { "\($0)" }
+        let now = await client.now
+        for backlog in [backlogs.comparison, backlogs.placement].compactMap(\.self) {
+            let doneCount = statistics.repairedCount - backlog.repairedCountBefore
+            let leftCount = backlog.count - min(backlog.count, doneCount)
+            report.missingCount = (report.missingCount ?? 0) + leftCount
+            guard doneCount > 0 else { continue }
+            let seconds =
+                (now - backlog.began) / .seconds(1) * Double(leftCount) / Double(doneCount)
+            report.secondsLeft = (report.secondsLeft ?? 0) + UInt64(seconds.rounded(.up))
+        }
+        return report
+    }
+
+    // MARK: Replicas
+
+    /// The chunks that one repair round must fetch, for estimating when it ends.
+    struct Backlog {
+        let count: UInt64
+        let began: Instant
+        let repairedCountBefore: UInt64
+    }
+
+    /// Estimates the backlog: in each partition, the difference between the fullest owner's chunk
+    /// count and this node's.
+    func backlog(
+        in partitions: [Int], _ digests: [UInt64: [PartitionDigests.Partition]]
+    ) async -> Backlog {
+        let own = await node.digests.partitions
+        let count = partitions.reduce(0) { sum, partition in
+            let most = digests.values.map { Int($0[partition].count) }.max() ?? 0
+            return sum + max(0, most - Int(own[partition].count))
+        }
+        return Backlog(
+            count: UInt64(count), began: await client.now,
+            repairedCountBefore: statistics.repairedCount)
+    }
+
+    /// Sorts partitions so that those with the fewest holders come first, since throttled repair
+    /// may take days. A node counts if it has at least nine tenths of the chunks of the fullest:
+    /// uploads are always in progress.
+    func leastReplicatedFirst(
+        _ partitions: [Int], _ digests: [UInt64: [PartitionDigests.Partition]]
+    ) -> [Int] {
+        let ranked = partitions.map { (partition) -> (holderCount: Int, partition: Int) in
+            let counts = digests.values.map { Int($0[partition].count) }
+            let most = counts.max() ?? 0
+            return (counts.count { $0 * 10 >= most * 9 }, partition)
+        }
+        return ranked.sorted { $0 < $1 }.map(\.partition)
+    }
+
+    /// A chunk that this node must fetch from others.
+    struct MissingChunk {
+        let id: Digest
+        let byteCount: Int
+        /// Replicas that are known to exist.
+        let copyCount: Int
+    }
+
+    /// The outcome of an attempt to fetch a chunk.
+    enum Outcome {
+        case copied
+        /// All owners have answered, and none has a good replica.
+        case lost
+        /// Another attempt may work: an owner didn't answer, or this disk is full.
+        case failed
+    }
+
+    /// Fetches chunks in batches, starting with those that have the fewest replicas. Returns the
+    /// chunks that it could not fetch.
+    func fetch(_ chunks: [MissingChunk], _ view: PlacementView) async -> [Digest: Outcome] {
+        var rest = chunks.sorted { ($0.copyCount, $0.id) < ($1.copyCount, $1.id) }[...]
+        var left: [Digest: Outcome] = [:]
+        while await isCurrent(view), let first = rest.popFirst() {
+            // Repair of a chunk's last replica takes priority over user latency.
+            let isThrottled = await client.isBusy && first.copyCount > 1
+            let countMax = isThrottled ? Self.copyCountAtOnceBusy : Self.copyCountAtOnce
+            var part = [first]
+            var room = Self.byteCountAtOnce - first.byteCount
+            while part.count < countMax, let next = rest.first, next.byteCount <= room {
+                part.append(rest.removeFirst())
+                room -= next.byteCount
+            }
+            let tasks = part.map { chunk in
+                Task(executorPreference: client.lane) {
+                    await self.fetch(
+                        chunk.id, chunk.byteCount, view, isThrottled: isThrottled,
+                        isLastCopy: chunk.copyCount == 1)
+                }
+            }
+            for (chunk, task) in zip(part, tasks) {
+                let outcome = await task.value
+                if outcome == .copied {
+                    await pace(chunk.byteCount, isThrottled: isThrottled)
+                } else {
+                    left[chunk.id] = outcome
+                }
+            }
+        }
+        for chunk in rest { left[chunk.id] = .failed }
+        return left
+    }
+
+    /// Charges a chunk to a budget that all tasks share, and waits until the budget allows more.
+    func pace(_ byteCount: Int, isThrottled: Bool) async {
+        let rate =
+            isThrottled ? min(settings.repairRate, settings.repairRateBusy) : settings.repairRate
+        let charged = isThrottled ? max(byteCount, Self.byteCountChargedMin) : byteCount
+        let now = await client.now
+        // The work itself and late timers take time, which counts as waiting.
+        let credit = Duration.milliseconds(isThrottled ? 600 : 100)
+        let owed = max(budgetsUsedUntil[isThrottled, default: now] - now, .zero - credit)
+        let wait = owed + .seconds(Double(charged) / Double(rate))
+        budgetsUsedUntil[isThrottled] = now + wait
+        await pause(wait)
+    }
+
+    /// Fetches an intact replica from another node.
+    func fetch(
+        _ id: Digest, _ byteCount: Int, _ view: PlacementView, replacing: Bool = false,
+        isThrottled: Bool = false, isLastCopy: Bool = false
+    ) async -> Outcome {
+        do throws(StorageError) {
+            let deadline = await client.now + Self.answerTime
+            let copy = try await client.copy(
+                of: id, byteCount, until: deadline, fromOthers: replacing, isLastCopy: isLastCopy)
+            if replacing {
+                try await node.replace(copy)
+            } else {
+                try await node.store(copy, view.epoch, isThrottled: isThrottled)
+            }
+            statistics.repairedCount += 1
+            statistics.repairedByteCount += UInt64(byteCount)
+            unrepaired[id] = nil
+            return .copied
+        } catch { return error.isLoss ? .lost : .failed }
+    }
+}
+
+extension StorageReport {
+    init() {
+        self.init(
+            chunkCount: 0, byteCount: 0, byteCountFree: 0, partitionCount: 0, checked: 0,
+            belowTargetCount: 0, repairedCount: 0, repairedByteCount: 0, verified: 0,
+            verifiedCount: 0, damagedCount: 0, condemnedCount: 0, deletedCount: 0,
+            deletedByteCount: 0, awaitedCount: 0)
+    }
+}
