@@ -176,16 +176,16 @@ deployment-check: ## Read through what cluster/ deploys, as far as this machine 
 # Writes protobuf-c's C and the Swift layer over it from the .proto files; all of it is checked in.
 # Written below SCHEMA_ROOT, so that `schema-check` can write it elsewhere and compare.
 SCHEMA_ROOT = .
-SCHEMA_PROTO = Sources/Ground/Schema/Proto
-SCHEMA_C = $(SCHEMA_ROOT)/Sources/Ground/CSchema
-SCHEMA_SWIFT = $(SCHEMA_ROOT)/Sources/Ground/Schema/Generated
+SCHEMA_PROTO = Sources/Base/Schema/Proto
+SCHEMA_C = $(SCHEMA_ROOT)/Sources/Base/CSchema
+SCHEMA_SWIFT = $(SCHEMA_ROOT)/Sources/Base/Schema/Generated
 SCHEMA_GENERATOR = swift run --quiet $(SWIFT_FLAGS) schema-generator
 # Without these options protoc-c writes half as much again, which nothing calls. Only its own copies
 # of the .proto files have them, so that other compilers can read the originals.
 SCHEMA_OPTIONS = import "protobuf-c/protobuf-c.proto"; \
 	option (pb_c_file).gen_pack_helpers = false; option optimize_for = CODE_SIZE;
 
-schema: deps ## Write the code of all messages anew from Sources/Ground/Schema/Proto
+schema: deps ## Write the code of all messages anew from Sources/Base/Schema/Proto
 	@rm -rf $(SCHEMA_C) $(SCHEMA_SWIFT) .build/schema
 	@mkdir -p .build/schema $(SCHEMA_C)/include $(SCHEMA_SWIFT)
 	@cp $(SCHEMA_PROTO)/*.proto .build/schema
@@ -200,11 +200,11 @@ schema: deps ## Write the code of all messages anew from Sources/Ground/Schema/P
 	@swift format --in-place $(SCHEMA_SWIFT)/*.swift
 
 # Each file in Tests/SchemaTests/Refused breaks one rule and says in its first line how it is refused.
-schema-check: ## Fail if the checked-in code is not what Sources/Ground/Schema/Proto says
+schema-check: ## Fail if the checked-in code is not what Sources/Base/Schema/Proto says
 	@$(MAKE) --no-print-directory schema SCHEMA_ROOT=.build/schema-check
-	@diff -r .build/schema-check/Sources/Ground/CSchema Sources/Ground/CSchema && \
-	 diff -r .build/schema-check/Sources/Ground/Schema/Generated Sources/Ground/Schema/Generated || \
-	 { echo 'The generated files differ from Sources/Ground/Schema/Proto: run `make schema`.' >&2; exit 1; }
+	@diff -r .build/schema-check/Sources/Base/CSchema Sources/Base/CSchema && \
+	 diff -r .build/schema-check/Sources/Base/Schema/Generated Sources/Base/Schema/Generated || \
+	 { echo 'The generated files differ from Sources/Base/Schema/Proto: run `make schema`.' >&2; exit 1; }
 	@for file in Tests/SchemaTests/Refused/*.proto; do \
 	    protoc-c --proto_path=$$(dirname $$file) --include_source_info \
 	        --descriptor_set_out=.build/refused.descriptors $$file || exit 1; \

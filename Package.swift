@@ -29,7 +29,7 @@ func module(
 ) -> Target {
     support(
         name, at: "Sources/\(layer)/\(name)", uses: uses, excluding: excluded,
-        rules: layer == "People" ? outerRules : rules)
+        rules: ["Server", "Tools"].contains(layer) ? outerRules : rules)
 }
 
 /// A module of the simulator or of the tests.
@@ -76,28 +76,28 @@ let package = Package(
             name: "EmbedWebPage", capability: .buildTool(), path: "Sources/Program/EmbedWebPage"),
 
         module(
-            "Accounts", in: "People", uses: ["CArgon2", "Coding", "Crypto", "Schema"]),
+            "Accounts", in: "Server", uses: ["CArgon2", "Coding", "Crypto", "Schema"]),
         module(
-            "Admin", in: "People",
+            "Admin", in: "Tools",
             uses: [
                 "Accounts", "Backup", "Cluster", "CommandLine", "Control", "Crypto", "JSON",
                 "NativeClient",
                 "Placement", "Platform", "Raft", "Replication", "Schema", "World",
             ]),
         module(
-            "Client", in: "People",
+            "Client", in: "Tools",
             uses: ["CCurl", "Coding", "Crypto", "JSON", "Platform", "World"]),
         module(
-            "Gateway", in: "People",
+            "Gateway", in: "Server",
             uses: [
                 "Accounts", "Cluster", "Coding", "Control", "Crypto", "Drive", "Files", "HTTP",
                 "JSON", "KeyValue", "Platform", "Schema", "Storage", "Web", "World",
             ]),
         module(
-            "NativeClient", in: "People",
+            "NativeClient", in: "Tools",
             uses: ["Coding", "Platform", "Requests", "Schema", "World"]),
         module(
-            "Node", in: "People",
+            "Node", in: "Server",
             uses: [
                 "Accounts", "Backup", "Chunks", "Cluster", "Control", "Crypto", "Drive", "Journal",
                 "JSON", "KeyValue", "NativeClient", "Placement", "Platform", "Raft", "Replication",
@@ -105,29 +105,29 @@ let package = Package(
             ]),
 
         .target(
-            name: "Web", path: "Sources/People/Web", exclude: ["Page"], swiftSettings: outerRules,
+            name: "Web", path: "Sources/Server/Web", exclude: ["Page"], swiftSettings: outerRules,
             plugins: ["EmbedWebPage"]),
 
         module(
-            "Backup", in: "Simulated",
+            "Backup", in: "Services",
             uses: [
                 "Cluster", "Crypto", "KeyValue", "Raft", "Replication", "Schema", "World",
             ]),
         module(
-            "Cluster", in: "Simulated",
+            "Cluster", in: "Services",
             uses: [
                 "Control", "Drive", "KeyValue", "Placement", "Raft", "Replication", "Requests",
                 "Schema", "World",
             ]),
         module(
-            "Replication", in: "Simulated",
+            "Replication", in: "Services",
             uses: ["Coding", "Crypto", "Journal", "KeyValue", "Raft", "Schema", "World"]),
 
         module(
-            "Files", in: "Simulated",
+            "Files", in: "Services",
             uses: ["Chunks", "Cluster", "Crypto", "KeyValue", "Schema", "Storage", "World"]),
         module(
-            "Storage", in: "Simulated",
+            "Storage", in: "Services",
             uses: [
                 "Chunks", "Coding", "Crypto", "KeyValue", "Placement", "Schema", "World",
             ]),
@@ -141,14 +141,14 @@ let package = Package(
         module("Raft", in: "Pure"),
         module("Requests", in: "Pure", uses: ["Schema"]),
 
-        module("Coding", in: "Ground", uses: ["CISAL", "CZstd"]),
-        module("Crypto", in: "Ground", uses: ["COpenSSL", "World"]),
+        module("Coding", in: "Base", uses: ["CISAL", "CZstd"]),
+        module("Crypto", in: "Base", uses: ["COpenSSL", "World"]),
         // Made by `make schema`.
-        .target(name: "CSchema", dependencies: ["CProtobufC"], path: "Sources/Ground/CSchema"),
-        module("JSON", in: "Ground"),
-        module("KeyValue", in: "Ground", uses: ["Schema"]),
-        module("Schema", in: "Ground", uses: ["CProtobufC", "CSchema"], excluding: ["Proto"]),
-        module("World", in: "Ground"),
+        .target(name: "CSchema", dependencies: ["CProtobufC"], path: "Sources/Base/CSchema"),
+        module("JSON", in: "Base"),
+        module("KeyValue", in: "Base", uses: ["Schema"]),
+        module("Schema", in: "Base", uses: ["CProtobufC", "CSchema"], excluding: ["Proto"]),
+        module("World", in: "Base"),
 
         module("CommandLine", in: "System", uses: ["JSON", "World"]),
         module("HTTP", in: "System", uses: ["CMicroHTTPD", "CWslay", "Platform", "World"]),

@@ -11,7 +11,7 @@ from playwright.sync_api import expect
 @pytest.fixture
 def upgrade(tmp_path):
     """Returns a function that restarts the first node with a release in which every script is different."""
-    release = shutil.copytree(f"{ROOT}/Sources/People/Web/Page", tmp_path / "release")
+    release = shutil.copytree(f"{ROOT}/Sources/Server/Web/Page", tmp_path / "release")
     for script in release.rglob("*.js"):
         script.write_text(script.read_text() + "globalThis.isNewRelease = true;\n")
     yield lambda: cluster("restart", "1", CAIRN_WEB=str(release))

@@ -13,7 +13,7 @@ from conftest import ROOT
 
 pytestmark = pytest.mark.smoke
 
-FOLDER = Path(ROOT, "Sources/People/Web/Page").resolve()
+FOLDER = Path(ROOT, "Sources/Server/Web/Page").resolve()
 SOURCES = {path: path.read_text() for path in sorted(FOLDER.rglob("*")) if path.is_file()}
 TESTS = Path(__file__).parent
 SCRIPTS = [path for path in SOURCES if path.suffix == ".js"] + [TESTS / "units.js"]
@@ -73,6 +73,6 @@ def test_every_name_is_defined_or_imported():
 
 def test_the_server_knows_the_address_of_every_view():
     kinds = re.findall(r"^    (\w+): \{", SOURCES[FOLDER / "navigation/places.js"], re.MULTILINE)
-    swift = Path(ROOT, "Sources/People/Gateway/Web/WebPage.swift").read_text()
+    swift = Path(ROOT, "Sources/Server/Gateway/Web/WebPage.swift").read_text()
     views = re.findall(r'"(\w+)"', re.search(r"let views.*?= \[(.*?)\]", swift, re.DOTALL)[1])
     assert sorted(kinds) == sorted([*views, "folder"])
