@@ -166,7 +166,9 @@ extension Model {
     }
 
     private func moveExchanges(_ countMax: UInt32) -> [Exchange] {
-        let items = moves.sorted { $0.key < $1.key }.map { SlotMoveInfo(move: $0.key, row: $0.value) }
+        let items = moves.sorted { $0.key < $1.key }.map {
+            SlotMoveInfo(move: $0.key, row: $0.value)
+        }
         return [false, true].flatMap { isActive in
             pages(items.filter { !isActive || $0.row.state != .planned }, countMax) {
                 .moves(MovesQuery(after: $0?.move ?? 0, countMax: countMax, isActive: isActive))

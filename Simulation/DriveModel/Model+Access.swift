@@ -201,7 +201,9 @@ extension Model {
         return number
     }
 
-    private func requireMayGrant(_ role: AccessRole, at number: UInt64) throws(Refusal) -> AccessRight {
+    private func requireMayGrant(_ role: AccessRole, at number: UInt64) throws(Refusal)
+        -> AccessRight
+    {
         if actor.user == owner { return AccessRight(role: .owner, expires: .max) }
         guard let own = right(along: way(up: number)), own.role.rawValue >= 4 else {
             throw Refusal(code: .forbidden)

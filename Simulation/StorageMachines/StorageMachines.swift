@@ -242,7 +242,9 @@ package final class StorageMachines: @unchecked Sendable {
         follower.follow(view)
     }
 
-    package func remove(_ follower: any PlacementSubscriber) { followers.removeAll { $0 === follower } }
+    package func remove(_ follower: any PlacementSubscriber) {
+        followers.removeAll { $0 === follower }
+    }
 
     /// Starts a placement change to these nodes, as the control group does, and abandons an
     /// unfinished change. The old table applies until the new owners have confirmed all partitions.
@@ -381,7 +383,8 @@ package actor StorageHost {
                 node, local: storage, on: try world.makeLane("upkeep", false),
                 over: world.messages, byteCountMax: 32 << 20, isForMaintenance: true,
                 peerName: { _ in nil })
-            let upkeep = StorageMaintenance(of: storage, upkeepClient, groups, StorageMachines.upkeep)
+            let upkeep = StorageMaintenance(
+                of: storage, upkeepClient, groups, StorageMachines.upkeep)
             await upkeep.follow(machines.view)
             self.upkeep = upkeep
             await upkeep.run()

@@ -73,7 +73,9 @@ package final class VirtualNetwork: @unchecked Sendable {
     }
 
     /// Simulates a handshake of one round trip, after which both sides hold a connection.
-    fileprivate func connect(_ near: VirtualLink, to endpoint: Endpoint, settings: ConnectionSettings) {
+    fileprivate func connect(
+        _ near: VirtualLink, to endpoint: Endpoint, settings: ConnectionSettings
+    ) {
         let begun = simulator.time
         simulator.schedule(after: drawDelay()) { [self] in
             guard near.process.didDo(at: begun) else { return }
@@ -187,7 +189,8 @@ private final class VirtualListener: Listener, @unchecked Sendable {
 
     init(
         network: VirtualNetwork, process: Process, lane: any Lane, endpoint: Endpoint,
-        settings: ConnectionSettings, accept: @escaping @Sendable (any MessageConnection) -> (any ConnectionHandler)?
+        settings: ConnectionSettings,
+        accept: @escaping @Sendable (any MessageConnection) -> (any ConnectionHandler)?
     ) throws(NetworkError) {
         self.network = network
         self.process = process

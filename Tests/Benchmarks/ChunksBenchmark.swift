@@ -46,7 +46,8 @@ private func smallChunks() async throws -> [BenchmarkResult] {
             unit: "seconds"))
     let deleted = try await rate(count) { try await nodes.collectAll() }
     figures.append(
-        BenchmarkResult(name: "unused chunks deleted at three owners", value: deleted, unit: "a second"))
+        BenchmarkResult(
+            name: "unused chunks deleted at three owners", value: deleted, unit: "a second"))
     await nodes.stop()
     return figures
 }
@@ -474,7 +475,8 @@ private func measureIndex() throws -> [BenchmarkResult] {
     return [
         BenchmarkResult(
             name: "bytes of the index for each of \(count) chunks", value: byteCount, unit: "bytes"),
-        BenchmarkResult(name: "bytes of memory for each chunk", value: byteCountInMemory, unit: "bytes"),
+        BenchmarkResult(
+            name: "bytes of memory for each chunk", value: byteCountInMemory, unit: "bytes"),
         BenchmarkResult(name: "startup with that index", value: seconds, unit: "seconds"),
     ]
 }

@@ -11,7 +11,8 @@ let httpBenchmark = Benchmark(name: "http") {
     let loop = try EventLoop(name: "http")
     defer { loop.stop() }
     let server = try await Server.start(
-        at: Endpoint(host: "127.0.0.1", port: 0), handler: FixedResponseHandler(loop: loop), on: loop)
+        at: Endpoint(host: "127.0.0.1", port: 0), handler: FixedResponseHandler(loop: loop),
+        on: loop)
     var port: UInt16 = 0
     let listener = unsafe bare_epoll_listen(&port)
     let bare = try EventLoop(name: "bare", mayBlock: true)

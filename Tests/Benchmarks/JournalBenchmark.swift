@@ -67,7 +67,8 @@ private func openings(_ files: SystemFiles) async throws -> [BenchmarkResult] {
             })
     }
     return [
-        BenchmarkResult(name: "opening 1 GiB with a million entries", value: seconds, unit: "seconds")
+        BenchmarkResult(
+            name: "opening 1 GiB with a million entries", value: seconds, unit: "seconds")
     ]
 }
 

@@ -107,7 +107,8 @@ import World
         _ = try await ExternalCommand.run(
             ["sh", "-c", "printf '#!/bin/sh\\n%s\\n' \"$0\" > \(folder)/cairn", script],
             outputFile: folder + "-notes")
-        _ = try await ExternalCommand.run(["chmod", "+x", folder + "/cairn"], outputFile: folder + "-notes")
+        _ = try await ExternalCommand.run(
+            ["chmod", "+x", folder + "/cairn"], outputFile: folder + "-notes")
         var order = ChaosRun.Options()
         order.folder = folder + "/run"
         order.cairn = folder + "/cairn"

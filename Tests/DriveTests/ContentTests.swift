@@ -183,8 +183,10 @@ import Testing
     @Test func `exactly as many uploads begin as fit the quota, and each can finish`() throws {
         var shard = try Shard(byteCountMax: 1_000)
         let first = try #require(
-            try shard.done(.beginUpload(BeginUpload(byteCount: 600, item: .item(WellKnownItem.root))))
-                .upload)
+            try shard.done(
+                .beginUpload(BeginUpload(byteCount: 600, item: .item(WellKnownItem.root)))
+            )
+            .upload)
         #expect(
             try shard.refused(
                 .beginUpload(BeginUpload(byteCount: 500, item: .item(WellKnownItem.root))))
@@ -371,8 +373,10 @@ import Testing
     @Test func `a chunk is pinned from when an upload names it until that is swept`() throws {
         var shard = try Shard()
         let upload = try #require(
-            try shard.done(.beginUpload(BeginUpload(byteCount: 100, item: .item(WellKnownItem.root))))
-                .upload)
+            try shard.done(
+                .beginUpload(BeginUpload(byteCount: 100, item: .item(WellKnownItem.root)))
+            )
+            .upload)
         let begun = shard.time
         let add = AddChunks(upload: upload, page: 0, chunks: Self.chunk(1))
         _ = try shard.done(.addChunks(add))
@@ -419,8 +423,10 @@ import Testing
     @Test func `a copy shares its chunks, which live as long as either does`() throws {
         var shard = try Shard()
         let upload = try #require(
-            try shard.done(.beginUpload(BeginUpload(byteCount: 100, item: .item(WellKnownItem.root))))
-                .upload)
+            try shard.done(
+                .beginUpload(BeginUpload(byteCount: 100, item: .item(WellKnownItem.root)))
+            )
+            .upload)
         _ = try shard.done(
             .addChunks(AddChunks(upload: upload, page: 0, chunks: Self.chunk(1))))
         let file = try #require(

@@ -72,7 +72,8 @@ import Testing
             return try shard.notices().notices.map(\.row.item)
         }
         #expect(try request([files[0]], as: 0) == [])
-        #expect(try request([0, WellKnownItem.root, 9_999, files[0], files[0]], as: 20) == [files[0]])
+        #expect(
+            try request([0, WellKnownItem.root, 9_999, files[0], files[0]], as: 20) == [files[0]])
         #expect(try request(files, as: 20) == Array(files[..<10]))
         #expect(try request([files[0]], as: 21).count == 11)
         _ = try shard.done(.seeNotices(SeeNotices(last: 11)))

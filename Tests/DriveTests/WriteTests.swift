@@ -33,7 +33,9 @@ import Testing
         let file = ItemReference.item(try shard.done(.write(write)).item ?? 0)
         #expect(try shard.done(Self.write("a", chunk: 2)).written?.mode == 0o755)
         _ = try shard.done(
-            .copy(CopyItem(item: file, parent: .item(WellKnownItem.root), name: "b", onClash: .refuse)))
+            .copy(
+                CopyItem(item: file, parent: .item(WellKnownItem.root), name: "b", onClash: .refuse)
+            ))
         _ = try shard.done(.setDetails(SetDetails(item: file, mode: 0o600)))
         #expect(try shard.info("a")?.entry.mode == 0o600)
         #expect(try shard.info("b")?.entry.mode == 0o755)

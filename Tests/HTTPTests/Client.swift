@@ -97,7 +97,9 @@ class Client {
     func receive(count: Int) throws -> [UInt8] {
         while unread.count < count {
             let more = try receiveMore()
-            guard !more.isEmpty else { throw ConnectionClosed(reason: "end after \(unread.count) bytes") }
+            guard !more.isEmpty else {
+                throw ConnectionClosed(reason: "end after \(unread.count) bytes")
+            }
         }
         defer { unread.removeFirst(count) }
         return Array(unread[..<count])
@@ -125,7 +127,9 @@ class Client {
                 unread.removeSubrange(...end)
                 return String(decoding: line, as: UTF8.self)
             }
-            guard try !receiveMore().isEmpty else { throw ConnectionClosed(reason: "end within a header") }
+            guard try !receiveMore().isEmpty else {
+                throw ConnectionClosed(reason: "end within a header")
+            }
         }
     }
 

@@ -17,7 +17,9 @@ import World
             unsafe session = SSL_new(context)
             try super.init(to: endpoint, byteCountReceiveBuffer: byteCountReceiveBuffer)
             unsafe SSL_set_fd(session, descriptor)
-            guard unsafe SSL_connect(session) == 1 else { throw ConnectionClosed(reason: "no handshake") }
+            guard unsafe SSL_connect(session) == 1 else {
+                throw ConnectionClosed(reason: "no handshake")
+            }
         }
 
         deinit { unsafe SSL_free(session) }

@@ -41,7 +41,8 @@ import World
                 log.logger(for: "commands"), threshold: .seconds(60), registry)
             let service = NativeService(
                 record, replicas, NodeMetrics(registry, slow: slow), software: "test",
-                admission: try NodeAdmission(certificates, of: cluster, replicas, life: .seconds(60)),
+                admission: try NodeAdmission(
+                    certificates, of: cluster, replicas, life: .seconds(60)),
                 registry: registry, isReady: { true }, look: { NodeSnapshot(node: 1) })
             let loop = try EventLoop(name: "native", mayBlock: true)
             let endpoint = try service.listen(

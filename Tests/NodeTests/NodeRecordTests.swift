@@ -30,7 +30,9 @@ import World
         let place = Endpoint(host: "c", port: 2)
         try record.updatePeers(at: ["1": place, "3": place, "7": place])
         #expect(record.peers == [1: place, 2: Endpoint(host: "b", port: 1)])
-        #expect(throws: NodeRecord.InvalidNodeNumber.self) { try record.updatePeers(at: ["b": place]) }
+        #expect(throws: NodeRecord.InvalidNodeNumber.self) {
+            try record.updatePeers(at: ["b": place])
+        }
     }
 
     @Test func `an older record without former stores can be read`() throws {

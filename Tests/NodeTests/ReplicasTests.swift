@@ -53,7 +53,9 @@ import World
                 }
                 #expect(error?.message == reason)
             }
-            await #expect(throws: RequestRefusal.refused(reason: reason)) { try await replicas.stop() }
+            await #expect(throws: RequestRefusal.refused(reason: reason)) {
+                try await replicas.stop()
+            }
         }
     }
 }

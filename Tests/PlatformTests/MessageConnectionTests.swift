@@ -36,7 +36,9 @@ import World
             react(link, bytes)
         }
 
-        func connectionDrained(_ link: any MessageConnection) { notes.withLock { $0.drainCount += 1 } }
+        func connectionDrained(_ link: any MessageConnection) {
+            notes.withLock { $0.drainCount += 1 }
+        }
 
         func connectionClosed(_ link: any MessageConnection, reason: NetworkError) {
             notes.withLock { $0.reasons.append(reason) }

@@ -199,8 +199,7 @@ import Testing
             let bytes = try Data(contentsOf: $0.neighbour.url("identity"))
             try bytes.write(to: $0.url("identity"))
         },
-        Damage("a folder from before the disk was replaced", says: "is not the one it last used")
-        {
+        Damage("a folder from before the disk was replaced", says: "is not the one it last used") {
             try $0.change("identity") { bytes in
                 bytes[40] ^= 1
                 bytes.replaceSubrange(64..<68, with: crc32c(bytes[0..<64]))

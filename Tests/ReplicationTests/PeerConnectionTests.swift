@@ -115,8 +115,7 @@ import World
         }
     }
 
-    @Test func `a node with an outdated address still gets its snapshot`() throws
-    {
+    @Test func `a node with an outdated address still gets its snapshot`() throws {
         let pair = Pair()
         func log(_ node: NodeID) throws -> (base: LogIndex, applied: LogIndex) {
             let core = try pair.look(node) { host in

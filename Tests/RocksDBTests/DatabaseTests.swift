@@ -72,7 +72,9 @@ import Testing
         try database.put([("a", "1")])
         try database.flush(isWaiting: false)
         try database.flush()
-        #expect(database.integerProperty("rocksdb.num-entries-active-mem-table", in: database.family()) == 0)
+        #expect(
+            database.integerProperty("rocksdb.num-entries-active-mem-table", in: database.family())
+                == 0)
     }
 
     @Test func `column families are separate, and are flushed together`() throws {
@@ -154,7 +156,8 @@ import Testing
 
     @Test func `a family that is not named on opening is a clear error`() throws {
         do {
-            let database = try Database(at: folder("db"), families: [ColumnFamilyOptions(name: "other")])
+            let database = try Database(
+                at: folder("db"), families: [ColumnFamilyOptions(name: "other")])
             try database.put([("a", "1")], in: database.family("other"))
         }
         let error = try #require(throws: StoreError.self) { try Database(at: folder("db")) }

@@ -26,7 +26,8 @@ import World
         }
     }
 
-    static func send(_ byte: UInt8, count: Int = 1, on link: any MessageConnection) -> WriteOutcome {
+    static func send(_ byte: UInt8, count: Int = 1, on link: any MessageConnection) -> WriteOutcome
+    {
         let bytes = [UInt8](repeating: byte, count: count)
         return unsafe link.send(bytes.span.bytes, [UInt8]().span.bytes)
     }

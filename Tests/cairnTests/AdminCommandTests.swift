@@ -284,8 +284,7 @@ import Testing
         }
     }
 
-    @Test func `watch refreshes the status, without escape codes if there is no terminal`() throws
-    {
+    @Test func `watch refreshes the status, without escape codes if there is no terminal`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let run = try server.cairn("admin", "watch", "--count", "2", "--interval", "200ms")

@@ -37,8 +37,7 @@ import Testing
         return (try RunningServer(folder: home), try value(of: "token", in: run.output))
     }
 
-    @Test func `a backup restores to a new cluster, as of its end or an earlier time`() throws
-    {
+    @Test func `a backup restores to a new cluster, as of its end or an earlier time`() throws {
         try withFolder { folder in
             let backups = try Self.folder("backups", in: folder)
             let server = try RunningServer(folder: Self.folder("first", in: folder))

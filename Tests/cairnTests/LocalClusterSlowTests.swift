@@ -53,8 +53,7 @@ import Testing
         #expect(bert.output.contains("export CAIRN_USER=bert\n"), "\(bert)")
     }
 
-    @Test func `the local cluster starts, stops, survives node faults and keeps its data`() throws
-    {
+    @Test func `the local cluster starts, stops, survives node faults and keeps its data`() throws {
         try withFolder { folder in
             var local = try Local(in: folder)
             defer { _ = try? local("destroy") }

@@ -24,7 +24,8 @@ import Testing
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let (owner, editor) = (
-                try TestUser("owner", of: server).client(), try TestUser("editor", of: server).client()
+                try TestUser("owner", of: server).client(),
+                try TestUser("editor", of: server).client()
             )
             let id = try Self.save("plan.txt", in: "root", owner)
             let share = try owner.ask(
@@ -48,7 +49,8 @@ import Testing
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let (owner, editor) = (
-                try TestUser("owner", of: server).client(), try TestUser("editor", of: server).client()
+                try TestUser("owner", of: server).client(),
+                try TestUser("editor", of: server).client()
             )
             let id = try #require(
                 try owner.ask("POST", "folders", Self.body(#"{"name":"In"}"#))["file_id"]?.string)
@@ -77,7 +79,8 @@ import Testing
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
             let (owner, viewer) = (
-                try TestUser("owner", of: server).client(), try TestUser("viewer", of: server).client()
+                try TestUser("owner", of: server).client(),
+                try TestUser("viewer", of: server).client()
             )
             let id = try #require(
                 try owner.ask("POST", "folders", Self.body(#"{"name":"In"}"#))["file_id"]?.string)

@@ -40,7 +40,9 @@ package enum ChaosEnvironment {
             return .skipped(reason: "mounting needs root")
         }
         unsafe setenv(variable, "1", 1)
-        guard let program = ExternalCommand.ownProgram else { return .skipped(reason: "/proc is not mounted") }
+        guard let program = ExternalCommand.ownProgram else {
+            return .skipped(reason: "/proc is not mounted")
+        }
         var arguments = unsafe (command + [program] + words).map { unsafe strdup($0) } + [nil]
         _ = unsafe execvp(command[0], &arguments)
         return .skipped(reason: "cannot start \(command[0])")

@@ -73,7 +73,9 @@ internal import World
     // MARK: Creating the cluster
 
     /// Starts a cluster of `count` nodes, and waits until they are ready.
-    private func begin(_ count: Int, of countMax: Int? = nil, _ settings: RegisterLoad.Settings = .init())
+    private func begin(
+        _ count: Int, of countMax: Int? = nil, _ settings: RegisterLoad.Settings = .init()
+    )
         async throws
     {
         for number in 1...(countMax ?? count) {
@@ -243,7 +245,8 @@ internal import World
     /// Runs an action on a cluster under load, while `watch` checks it. Returns false if a
     /// violation was found.
     func run(
-        startingWith count: Int, of countMax: Int? = nil, _ settings: RegisterLoad.Settings = .init(),
+        startingWith count: Int, of countMax: Int? = nil,
+        _ settings: RegisterLoad.Settings = .init(),
         _ body: @escaping @MainActor () async throws -> Void
     ) async throws -> Bool {
         var found: (any Error)?

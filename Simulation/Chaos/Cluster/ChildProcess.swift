@@ -101,7 +101,8 @@ internal import Platform
         outputFile file: String
     ) async throws {
         _ = unsafe unlink(file)
-        let child = try await ChildProcess(words, variables: ExternalCommand.inheritedEnvironment + variables, outputFile: file)
+        let child = try await ChildProcess(
+            words, variables: ExternalCommand.inheritedEnvironment + variables, outputFile: file)
         guard let code = try await child.end(within: time) else {
             try await child.kill()
             throw Failed(description: "`\(words.joined(separator: " "))` has not ended in \(time)")
@@ -116,7 +117,8 @@ internal import Platform
         _ words: [String], variables: [String] = [], within time: Duration = .seconds(30),
         outputFile file: String
     ) async throws -> String {
-        let tool = try await ExternalCommand(words, variables: variables, within: time, outputFile: file)
+        let tool = try await ExternalCommand(
+            words, variables: variables, within: time, outputFile: file)
         guard tool.code == 0 else {
             throw Failed(description: "`\(words.joined(separator: " "))`: \(tool.output)")
         }

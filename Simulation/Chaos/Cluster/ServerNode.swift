@@ -64,7 +64,8 @@ internal import Platform
         guard let child else { return }
         let code = try await child.end(within: .seconds(30))
         guard code == 0 || isLeaving && code == 1 else {
-            throw ChaosFailure("node \(number) did not stop within 30 seconds, or exited with an error")
+            throw ChaosFailure(
+                "node \(number) did not stop within 30 seconds, or exited with an error")
         }
         self.child = nil
     }

@@ -10,7 +10,9 @@ extension ChaosScenario {
             try await trial.command(["rmdir", node.data + "/lost+found"])
         }
         return try await trial.run(startingWith: 3) {
-            guard let leader = await trial.leader() else { throw ChaosFailure("there is no leader") }
+            guard let leader = await trial.leader() else {
+                throw ChaosFailure("there is no leader")
+            }
             // Thaw from a process that outlives this one. Not even the kernel can kill a process
             // that is writing to a frozen disk.
             let freeze = "fsfreeze -f \(leader.data) && sleep 12; fsfreeze -u \(leader.data)"

@@ -33,7 +33,9 @@ extension ChaosScenario {
                 outputFile: trial.order.folder + "/grep"
             ).code == 0
         }
-        guard says else { throw ChaosFailure("node \(number) does not say that its clock is wrong") }
+        guard says else {
+            throw ChaosFailure("node \(number) does not say that its clock is wrong")
+        }
     }
 
     private func lead(_ number: Int) async throws {

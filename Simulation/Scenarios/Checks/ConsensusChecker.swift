@@ -59,7 +59,8 @@ package struct ConsensusChecker {
         // its election late.
         guard latestTerms[group].map({ $0 < term }) ?? true else { return nil }
         latestTerms[group] = term
-        guard let top = tops[group], let known = applied[LogPosition(group: group, index: top)] else {
+        guard let top = tops[group], let known = applied[LogPosition(group: group, index: top)]
+        else {
             return nil
         }
         // Without a term the entry was compacted, so the leader has applied it.

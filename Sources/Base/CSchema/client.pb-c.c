@@ -19,10 +19,10 @@ void   cairn__account_secret__init
   static const Cairn__AccountSecret init_value = CAIRN__ACCOUNT_SECRET__INIT;
   *message = init_value;
 }
-void   cairn__client_welcome__init
-                     (Cairn__ClientWelcome         *message)
+void   cairn__client_hello_reply__init
+                     (Cairn__ClientHelloReply         *message)
 {
-  static const Cairn__ClientWelcome init_value = CAIRN__CLIENT_WELCOME__INIT;
+  static const Cairn__ClientHelloReply init_value = CAIRN__CLIENT_HELLO_REPLY__INIT;
   *message = init_value;
 }
 void   cairn__client_accepted__init
@@ -97,10 +97,10 @@ void   cairn__located_chunk__init
   static const Cairn__LocatedChunk init_value = CAIRN__LOCATED_CHUNK__INIT;
   *message = init_value;
 }
-void   cairn__chunk_copy__init
-                     (Cairn__ChunkCopy         *message)
+void   cairn__chunk_replica__init
+                     (Cairn__ChunkReplica         *message)
 {
-  static const Cairn__ChunkCopy init_value = CAIRN__CHUNK_COPY__INIT;
+  static const Cairn__ChunkReplica init_value = CAIRN__CHUNK_REPLICA__INIT;
   *message = init_value;
 }
 void   cairn__client_read_chunks__init
@@ -109,10 +109,10 @@ void   cairn__client_read_chunks__init
   static const Cairn__ClientReadChunks init_value = CAIRN__CLIENT_READ_CHUNKS__INIT;
   *message = init_value;
 }
-void   cairn__client_verify_chunks__init
-                     (Cairn__ClientVerifyChunks         *message)
+void   cairn__client_scrub_chunks__init
+                     (Cairn__ClientScrubChunks         *message)
 {
-  static const Cairn__ClientVerifyChunks init_value = CAIRN__CLIENT_VERIFY_CHUNKS__INIT;
+  static const Cairn__ClientScrubChunks init_value = CAIRN__CLIENT_SCRUB_CHUNKS__INIT;
   *message = init_value;
 }
 void   cairn__chunk_contents__init
@@ -169,10 +169,10 @@ void   cairn__client_report__init
   static const Cairn__ClientReport init_value = CAIRN__CLIENT_REPORT__INIT;
   *message = init_value;
 }
-void   cairn__client_transfer__init
-                     (Cairn__ClientTransfer         *message)
+void   cairn__client_transfer_leadership__init
+                     (Cairn__ClientTransferLeadership         *message)
 {
-  static const Cairn__ClientTransfer init_value = CAIRN__CLIENT_TRANSFER__INIT;
+  static const Cairn__ClientTransferLeadership init_value = CAIRN__CLIENT_TRANSFER_LEADERSHIP__INIT;
   *message = init_value;
 }
 void   cairn__client_join__init
@@ -187,10 +187,10 @@ void   cairn__client_renew__init
   static const Cairn__ClientRenew init_value = CAIRN__CLIENT_RENEW__INIT;
   *message = init_value;
 }
-void   cairn__client_standing__init
-                     (Cairn__ClientStanding         *message)
+void   cairn__client_node_state_query__init
+                     (Cairn__ClientNodeStateQuery         *message)
 {
-  static const Cairn__ClientStanding init_value = CAIRN__CLIENT_STANDING__INIT;
+  static const Cairn__ClientNodeStateQuery init_value = CAIRN__CLIENT_NODE_STATE_QUERY__INIT;
   *message = init_value;
 }
 void   cairn__client_answers__init
@@ -253,10 +253,10 @@ void   cairn__client_renewed__init
   static const Cairn__ClientRenewed init_value = CAIRN__CLIENT_RENEWED__INIT;
   *message = init_value;
 }
-void   cairn__client_stood__init
-                     (Cairn__ClientStood         *message)
+void   cairn__client_node_state__init
+                     (Cairn__ClientNodeState         *message)
 {
-  static const Cairn__ClientStood init_value = CAIRN__CLIENT_STOOD__INIT;
+  static const Cairn__ClientNodeState init_value = CAIRN__CLIENT_NODE_STATE__INIT;
   *message = init_value;
 }
 void   cairn__known_node__init
@@ -419,15 +419,15 @@ const ProtobufCMessageDescriptor cairn__account_secret__descriptor =
   (ProtobufCMessageInit) cairn__account_secret__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__client_welcome__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__client_hello_reply__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
     1,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(Cairn__ClientWelcome, answer_case),
-    offsetof(Cairn__ClientWelcome, accepted),
+    offsetof(Cairn__ClientHelloReply, answer_case),
+    offsetof(Cairn__ClientHelloReply, accepted),
     &cairn__client_accepted__descriptor,
     NULL,
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
@@ -438,29 +438,29 @@ static const ProtobufCFieldDescriptor cairn__client_welcome__field_descriptors[2
     2,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(Cairn__ClientWelcome, answer_case),
-    offsetof(Cairn__ClientWelcome, refused),
+    offsetof(Cairn__ClientHelloReply, answer_case),
+    offsetof(Cairn__ClientHelloReply, refused),
     &cairn__failure__descriptor,
     NULL,
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__client_welcome__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__client_hello_reply__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__client_welcome__descriptor =
+const ProtobufCMessageDescriptor cairn__client_hello_reply__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__ClientWelcome),
+  sizeof(Cairn__ClientHelloReply),
   2,
-  cairn__client_welcome__field_descriptors,
+  cairn__client_hello_reply__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__client_welcome__number_ranges,
-  (ProtobufCMessageInit) cairn__client_welcome__init,
+  1,  cairn__client_hello_reply__number_ranges,
+  (ProtobufCMessageInit) cairn__client_hello_reply__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__client_accepted__field_descriptors[3] =
@@ -620,7 +620,7 @@ static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[2
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__ClientRequest, body_case),
     offsetof(Cairn__ClientRequest, transfer),
-    &cairn__client_transfer__descriptor,
+    &cairn__client_transfer_leadership__descriptor,
     NULL,
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -656,7 +656,7 @@ static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[2
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__ClientRequest, body_case),
     offsetof(Cairn__ClientRequest, standing),
-    &cairn__client_standing__descriptor,
+    &cairn__client_node_state_query__descriptor,
     NULL,
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -776,7 +776,7 @@ static const ProtobufCFieldDescriptor cairn__client_request__field_descriptors[2
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__ClientRequest, body_case),
     offsetof(Cairn__ClientRequest, verify_chunks),
-    &cairn__client_verify_chunks__descriptor,
+    &cairn__client_scrub_chunks__descriptor,
     NULL,
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1145,7 +1145,7 @@ static const ProtobufCFieldDescriptor cairn__located_chunk__field_descriptors[3]
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__LocatedChunk, n_copies),
     offsetof(Cairn__LocatedChunk, copies),
-    &cairn__chunk_copy__descriptor,
+    &cairn__chunk_replica__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1192,7 +1192,7 @@ const ProtobufCMessageDescriptor cairn__located_chunk__descriptor =
   (ProtobufCMessageInit) cairn__located_chunk__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__chunk_copy__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__chunk_replica__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1200,7 +1200,7 @@ static const ProtobufCFieldDescriptor cairn__chunk_copy__field_descriptors[3] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ChunkCopy, node),
+    offsetof(Cairn__ChunkReplica, node),
     NULL,
     NULL,
     0,             /* flags */
@@ -1212,7 +1212,7 @@ static const ProtobufCFieldDescriptor cairn__chunk_copy__field_descriptors[3] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_BOOL,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ChunkCopy, is_owner),
+    offsetof(Cairn__ChunkReplica, is_owner),
     NULL,
     NULL,
     0,             /* flags */
@@ -1224,28 +1224,28 @@ static const ProtobufCFieldDescriptor cairn__chunk_copy__field_descriptors[3] =
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ChunkCopy, state),
+    offsetof(Cairn__ChunkReplica, state),
     &cairn__chunk_state__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__chunk_copy__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__chunk_replica__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 3 }
 };
-const ProtobufCMessageDescriptor cairn__chunk_copy__descriptor =
+const ProtobufCMessageDescriptor cairn__chunk_replica__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__ChunkCopy),
+  sizeof(Cairn__ChunkReplica),
   3,
-  cairn__chunk_copy__field_descriptors,
+  cairn__chunk_replica__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__chunk_copy__number_ranges,
-  (ProtobufCMessageInit) cairn__chunk_copy__init,
+  1,  cairn__chunk_replica__number_ranges,
+  (ProtobufCMessageInit) cairn__chunk_replica__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__client_read_chunks__field_descriptors[2] =
@@ -1292,19 +1292,19 @@ const ProtobufCMessageDescriptor cairn__client_read_chunks__descriptor =
   (ProtobufCMessageInit) cairn__client_read_chunks__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-#define cairn__client_verify_chunks__field_descriptors NULL
-#define cairn__client_verify_chunks__field_indices_by_name NULL
-#define cairn__client_verify_chunks__number_ranges NULL
-const ProtobufCMessageDescriptor cairn__client_verify_chunks__descriptor =
+#define cairn__client_scrub_chunks__field_descriptors NULL
+#define cairn__client_scrub_chunks__field_indices_by_name NULL
+#define cairn__client_scrub_chunks__number_ranges NULL
+const ProtobufCMessageDescriptor cairn__client_scrub_chunks__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__ClientVerifyChunks),
+  sizeof(Cairn__ClientScrubChunks),
   0,
-  cairn__client_verify_chunks__field_descriptors,
+  cairn__client_scrub_chunks__field_descriptors,
   NULL, /* CODE_SIZE */
-  0,  cairn__client_verify_chunks__number_ranges,
-  (ProtobufCMessageInit) cairn__client_verify_chunks__init,
+  0,  cairn__client_scrub_chunks__number_ranges,
+  (ProtobufCMessageInit) cairn__client_scrub_chunks__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__chunk_contents__field_descriptors[1] =
@@ -1710,7 +1710,7 @@ const ProtobufCMessageDescriptor cairn__client_report__descriptor =
   (ProtobufCMessageInit) cairn__client_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__client_transfer__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__client_transfer_leadership__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1718,7 +1718,7 @@ static const ProtobufCFieldDescriptor cairn__client_transfer__field_descriptors[
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ClientTransfer, group),
+    offsetof(Cairn__ClientTransferLeadership, group),
     NULL,
     NULL,
     0,             /* flags */
@@ -1729,29 +1729,29 @@ static const ProtobufCFieldDescriptor cairn__client_transfer__field_descriptors[
     2,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT64,
-    offsetof(Cairn__ClientTransfer, has_to),
-    offsetof(Cairn__ClientTransfer, to),
+    offsetof(Cairn__ClientTransferLeadership, has_to),
+    offsetof(Cairn__ClientTransferLeadership, to),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__client_transfer__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__client_transfer_leadership__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__client_transfer__descriptor =
+const ProtobufCMessageDescriptor cairn__client_transfer_leadership__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__ClientTransfer),
+  sizeof(Cairn__ClientTransferLeadership),
   2,
-  cairn__client_transfer__field_descriptors,
+  cairn__client_transfer_leadership__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__client_transfer__number_ranges,
-  (ProtobufCMessageInit) cairn__client_transfer__init,
+  1,  cairn__client_transfer_leadership__number_ranges,
+  (ProtobufCMessageInit) cairn__client_transfer_leadership__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__client_join__field_descriptors[8] =
@@ -1914,7 +1914,7 @@ const ProtobufCMessageDescriptor cairn__client_renew__descriptor =
   (ProtobufCMessageInit) cairn__client_renew__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__client_standing__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__client_node_state_query__field_descriptors[1] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1922,28 +1922,28 @@ static const ProtobufCFieldDescriptor cairn__client_standing__field_descriptors[
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ClientStanding, node),
+    offsetof(Cairn__ClientNodeStateQuery, node),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__client_standing__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__client_node_state_query__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 1 }
 };
-const ProtobufCMessageDescriptor cairn__client_standing__descriptor =
+const ProtobufCMessageDescriptor cairn__client_node_state_query__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__ClientStanding),
+  sizeof(Cairn__ClientNodeStateQuery),
   1,
-  cairn__client_standing__field_descriptors,
+  cairn__client_node_state_query__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__client_standing__number_ranges,
-  (ProtobufCMessageInit) cairn__client_standing__init,
+  1,  cairn__client_node_state_query__number_ranges,
+  (ProtobufCMessageInit) cairn__client_node_state_query__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__client_answers__field_descriptors[1] =
@@ -2071,7 +2071,7 @@ static const ProtobufCFieldDescriptor cairn__client_answer__field_descriptors[15
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__ClientAnswer, body_case),
     offsetof(Cairn__ClientAnswer, stood),
-    &cairn__client_stood__descriptor,
+    &cairn__client_node_state__descriptor,
     NULL,
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2663,7 +2663,7 @@ const ProtobufCMessageDescriptor cairn__client_renewed__descriptor =
   (ProtobufCMessageInit) cairn__client_renewed__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__client_stood__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__client_node_state__field_descriptors[1] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2671,28 +2671,28 @@ static const ProtobufCFieldDescriptor cairn__client_stood__field_descriptors[1] 
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_ENUM,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ClientStood, state),
+    offsetof(Cairn__ClientNodeState, state),
     &cairn__node_state__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__client_stood__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__client_node_state__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 1 }
 };
-const ProtobufCMessageDescriptor cairn__client_stood__descriptor =
+const ProtobufCMessageDescriptor cairn__client_node_state__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__ClientStood),
+  sizeof(Cairn__ClientNodeState),
   1,
-  cairn__client_stood__field_descriptors,
+  cairn__client_node_state__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__client_stood__number_ranges,
-  (ProtobufCMessageInit) cairn__client_stood__init,
+  1,  cairn__client_node_state__number_ranges,
+  (ProtobufCMessageInit) cairn__client_node_state__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__known_node__field_descriptors[2] =

@@ -13,22 +13,22 @@ void   cairn__round__init
   static const Cairn__Round init_value = CAIRN__ROUND__INIT;
   *message = init_value;
 }
-void   cairn__errand_call__init
-                     (Cairn__ErrandCall         *message)
+void   cairn__relay_request__init
+                     (Cairn__RelayRequest         *message)
 {
-  static const Cairn__ErrandCall init_value = CAIRN__ERRAND_CALL__INIT;
+  static const Cairn__RelayRequest init_value = CAIRN__RELAY_REQUEST__INIT;
   *message = init_value;
 }
-void   cairn__errand_reply__init
-                     (Cairn__ErrandReply         *message)
+void   cairn__relay_response__init
+                     (Cairn__RelayResponse         *message)
 {
-  static const Cairn__ErrandReply init_value = CAIRN__ERRAND_REPLY__INIT;
+  static const Cairn__RelayResponse init_value = CAIRN__RELAY_RESPONSE__INIT;
   *message = init_value;
 }
-void   cairn__group_news__init
-                     (Cairn__GroupNews         *message)
+void   cairn__change_notification__init
+                     (Cairn__ChangeNotification         *message)
 {
-  static const Cairn__GroupNews init_value = CAIRN__GROUP_NEWS__INIT;
+  static const Cairn__ChangeNotification init_value = CAIRN__CHANGE_NOTIFICATION__INIT;
   *message = init_value;
 }
 void   cairn__group_message__init
@@ -199,10 +199,10 @@ void   cairn__applied_state__init
   static const Cairn__AppliedState init_value = CAIRN__APPLIED_STATE__INIT;
   *message = init_value;
 }
-void   cairn__replacement__init
-                     (Cairn__Replacement         *message)
+void   cairn__state_replacement__init
+                     (Cairn__StateReplacement         *message)
 {
-  static const Cairn__Replacement init_value = CAIRN__REPLACEMENT__INIT;
+  static const Cairn__StateReplacement init_value = CAIRN__STATE_REPLACEMENT__INIT;
   *message = init_value;
 }
 static const ProtobufCFieldDescriptor cairn__round__field_descriptors[4] =
@@ -273,7 +273,7 @@ const ProtobufCMessageDescriptor cairn__round__descriptor =
   (ProtobufCMessageInit) cairn__round__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__errand_call__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__relay_request__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -281,7 +281,7 @@ static const ProtobufCFieldDescriptor cairn__errand_call__field_descriptors[5] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ErrandCall, ticket),
+    offsetof(Cairn__RelayRequest, ticket),
     NULL,
     NULL,
     0,             /* flags */
@@ -293,7 +293,7 @@ static const ProtobufCFieldDescriptor cairn__errand_call__field_descriptors[5] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ErrandCall, group),
+    offsetof(Cairn__RelayRequest, group),
     NULL,
     NULL,
     0,             /* flags */
@@ -305,7 +305,7 @@ static const ProtobufCFieldDescriptor cairn__errand_call__field_descriptors[5] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_BOOL,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ErrandCall, is_query),
+    offsetof(Cairn__RelayRequest, is_query),
     NULL,
     NULL,
     0,             /* flags */
@@ -317,7 +317,7 @@ static const ProtobufCFieldDescriptor cairn__errand_call__field_descriptors[5] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_BYTES,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ErrandCall, body),
+    offsetof(Cairn__RelayRequest, body),
     NULL,
     NULL,
     0,             /* flags */
@@ -328,32 +328,32 @@ static const ProtobufCFieldDescriptor cairn__errand_call__field_descriptors[5] =
     5,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_FIXED64,
-    offsetof(Cairn__ErrandCall, has_after),
-    offsetof(Cairn__ErrandCall, after),
+    offsetof(Cairn__RelayRequest, has_after),
+    offsetof(Cairn__RelayRequest, after),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__errand_call__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__relay_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 5 }
 };
-const ProtobufCMessageDescriptor cairn__errand_call__descriptor =
+const ProtobufCMessageDescriptor cairn__relay_request__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__ErrandCall),
+  sizeof(Cairn__RelayRequest),
   5,
-  cairn__errand_call__field_descriptors,
+  cairn__relay_request__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__errand_call__number_ranges,
-  (ProtobufCMessageInit) cairn__errand_call__init,
+  1,  cairn__relay_request__number_ranges,
+  (ProtobufCMessageInit) cairn__relay_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__errand_reply__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__relay_response__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -361,7 +361,7 @@ static const ProtobufCFieldDescriptor cairn__errand_reply__field_descriptors[3] 
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ErrandReply, ticket),
+    offsetof(Cairn__RelayResponse, ticket),
     NULL,
     NULL,
     0,             /* flags */
@@ -372,8 +372,8 @@ static const ProtobufCFieldDescriptor cairn__errand_reply__field_descriptors[3] 
     2,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_BYTES,
-    offsetof(Cairn__ErrandReply, has_answer),
-    offsetof(Cairn__ErrandReply, answer),
+    offsetof(Cairn__RelayResponse, has_answer),
+    offsetof(Cairn__RelayResponse, answer),
     NULL,
     NULL,
     0,             /* flags */
@@ -384,61 +384,61 @@ static const ProtobufCFieldDescriptor cairn__errand_reply__field_descriptors[3] 
     3,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_FIXED64,
-    offsetof(Cairn__ErrandReply, has_time),
-    offsetof(Cairn__ErrandReply, time),
+    offsetof(Cairn__RelayResponse, has_time),
+    offsetof(Cairn__RelayResponse, time),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__errand_reply__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__relay_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 3 }
 };
-const ProtobufCMessageDescriptor cairn__errand_reply__descriptor =
+const ProtobufCMessageDescriptor cairn__relay_response__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__ErrandReply),
+  sizeof(Cairn__RelayResponse),
   3,
-  cairn__errand_reply__field_descriptors,
+  cairn__relay_response__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__errand_reply__number_ranges,
-  (ProtobufCMessageInit) cairn__errand_reply__init,
+  1,  cairn__relay_response__number_ranges,
+  (ProtobufCMessageInit) cairn__relay_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__group_news__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__change_notification__field_descriptors[1] =
 {
   {
     NULL, /* CODE_SIZE */
     1,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_BYTES,
-    offsetof(Cairn__GroupNews, has_changed),
-    offsetof(Cairn__GroupNews, changed),
+    offsetof(Cairn__ChangeNotification, has_changed),
+    offsetof(Cairn__ChangeNotification, changed),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__group_news__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__change_notification__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 1 }
 };
-const ProtobufCMessageDescriptor cairn__group_news__descriptor =
+const ProtobufCMessageDescriptor cairn__change_notification__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__GroupNews),
+  sizeof(Cairn__ChangeNotification),
   1,
-  cairn__group_news__field_descriptors,
+  cairn__change_notification__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__group_news__number_ranges,
-  (ProtobufCMessageInit) cairn__group_news__init,
+  1,  cairn__change_notification__number_ranges,
+  (ProtobufCMessageInit) cairn__change_notification__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__group_message__field_descriptors[18] =
@@ -2323,7 +2323,7 @@ const ProtobufCMessageDescriptor cairn__applied_state__descriptor =
   (ProtobufCMessageInit) cairn__applied_state__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__replacement__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__state_replacement__field_descriptors[1] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2331,28 +2331,28 @@ static const ProtobufCFieldDescriptor cairn__replacement__field_descriptors[1] =
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__Replacement, snapshot),
+    offsetof(Cairn__StateReplacement, snapshot),
     &cairn__snapshot_offer__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__replacement__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__state_replacement__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 1 }
 };
-const ProtobufCMessageDescriptor cairn__replacement__descriptor =
+const ProtobufCMessageDescriptor cairn__state_replacement__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__Replacement),
+  sizeof(Cairn__StateReplacement),
   1,
-  cairn__replacement__field_descriptors,
+  cairn__state_replacement__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__replacement__number_ranges,
-  (ProtobufCMessageInit) cairn__replacement__init,
+  1,  cairn__state_replacement__number_ranges,
+  (ProtobufCMessageInit) cairn__state_replacement__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCEnumValue cairn__disk_state__enum_values_by_number[4] =

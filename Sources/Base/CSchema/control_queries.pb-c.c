@@ -67,10 +67,10 @@ void   cairn__nodes_answer__init
   static const Cairn__NodesAnswer init_value = CAIRN__NODES_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__cluster_node_item__init
-                     (Cairn__ClusterNodeItem         *message)
+void   cairn__cluster_node_info__init
+                     (Cairn__ClusterNodeInfo         *message)
 {
-  static const Cairn__ClusterNodeItem init_value = CAIRN__CLUSTER_NODE_ITEM__INIT;
+  static const Cairn__ClusterNodeInfo init_value = CAIRN__CLUSTER_NODE_INFO__INIT;
   *message = init_value;
 }
 void   cairn__tokens_query__init
@@ -85,10 +85,10 @@ void   cairn__tokens_answer__init
   static const Cairn__TokensAnswer init_value = CAIRN__TOKENS_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__token_item__init
-                     (Cairn__TokenItem         *message)
+void   cairn__join_token_info__init
+                     (Cairn__JoinTokenInfo         *message)
 {
-  static const Cairn__TokenItem init_value = CAIRN__TOKEN_ITEM__INIT;
+  static const Cairn__JoinTokenInfo init_value = CAIRN__JOIN_TOKEN_INFO__INIT;
   *message = init_value;
 }
 void   cairn__zones_query__init
@@ -103,10 +103,10 @@ void   cairn__zones_answer__init
   static const Cairn__ZonesAnswer init_value = CAIRN__ZONES_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__zone_item__init
-                     (Cairn__ZoneItem         *message)
+void   cairn__zone_info__init
+                     (Cairn__ZoneInfo         *message)
 {
-  static const Cairn__ZoneItem init_value = CAIRN__ZONE_ITEM__INIT;
+  static const Cairn__ZoneInfo init_value = CAIRN__ZONE_INFO__INIT;
   *message = init_value;
 }
 void   cairn__shards_query__init
@@ -121,10 +121,10 @@ void   cairn__shards_answer__init
   static const Cairn__ShardsAnswer init_value = CAIRN__SHARDS_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__shard_item__init
-                     (Cairn__ShardItem         *message)
+void   cairn__shard_info__init
+                     (Cairn__ShardInfo         *message)
 {
-  static const Cairn__ShardItem init_value = CAIRN__SHARD_ITEM__INIT;
+  static const Cairn__ShardInfo init_value = CAIRN__SHARD_INFO__INIT;
   *message = init_value;
 }
 void   cairn__slots_query__init
@@ -151,10 +151,10 @@ void   cairn__moves_answer__init
   static const Cairn__MovesAnswer init_value = CAIRN__MOVES_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__move_item__init
-                     (Cairn__MoveItem         *message)
+void   cairn__slot_move_info__init
+                     (Cairn__SlotMoveInfo         *message)
 {
-  static const Cairn__MoveItem init_value = CAIRN__MOVE_ITEM__INIT;
+  static const Cairn__SlotMoveInfo init_value = CAIRN__SLOT_MOVE_INFO__INIT;
   *message = init_value;
 }
 void   cairn__placement_query__init
@@ -181,10 +181,10 @@ void   cairn__accounts_answer__init
   static const Cairn__AccountsAnswer init_value = CAIRN__ACCOUNTS_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__account_item__init
-                     (Cairn__AccountItem         *message)
+void   cairn__account_info__init
+                     (Cairn__AccountInfo         *message)
 {
-  static const Cairn__AccountItem init_value = CAIRN__ACCOUNT_ITEM__INIT;
+  static const Cairn__AccountInfo init_value = CAIRN__ACCOUNT_INFO__INIT;
   *message = init_value;
 }
 void   cairn__account_query__init
@@ -211,10 +211,10 @@ void   cairn__account_tokens_answer__init
   static const Cairn__AccountTokensAnswer init_value = CAIRN__ACCOUNT_TOKENS_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__account_token_item__init
-                     (Cairn__AccountTokenItem         *message)
+void   cairn__account_token_info__init
+                     (Cairn__AccountTokenInfo         *message)
 {
-  static const Cairn__AccountTokenItem init_value = CAIRN__ACCOUNT_TOKEN_ITEM__INIT;
+  static const Cairn__AccountTokenInfo init_value = CAIRN__ACCOUNT_TOKEN_INFO__INIT;
   *message = init_value;
 }
 void   cairn__group_number__init
@@ -253,10 +253,10 @@ void   cairn__groups_answer__init
   static const Cairn__GroupsAnswer init_value = CAIRN__GROUPS_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__group_item__init
-                     (Cairn__GroupItem         *message)
+void   cairn__account_group_info__init
+                     (Cairn__AccountGroupInfo         *message)
 {
-  static const Cairn__GroupItem init_value = CAIRN__GROUP_ITEM__INIT;
+  static const Cairn__AccountGroupInfo init_value = CAIRN__ACCOUNT_GROUP_INFO__INIT;
   *message = init_value;
 }
 void   cairn__members_query__init
@@ -277,10 +277,10 @@ void   cairn__domains_answer__init
   static const Cairn__DomainsAnswer init_value = CAIRN__DOMAINS_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__domain_item__init
-                     (Cairn__DomainItem         *message)
+void   cairn__domain_info__init
+                     (Cairn__DomainInfo         *message)
 {
-  static const Cairn__DomainItem init_value = CAIRN__DOMAIN_ITEM__INIT;
+  static const Cairn__DomainInfo init_value = CAIRN__DOMAIN_INFO__INIT;
   *message = init_value;
 }
 void   cairn__settings_query__init
@@ -295,10 +295,10 @@ void   cairn__settings_answer__init
   static const Cairn__SettingsAnswer init_value = CAIRN__SETTINGS_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__setting_item__init
-                     (Cairn__SettingItem         *message)
+void   cairn__setting_info__init
+                     (Cairn__SettingInfo         *message)
 {
-  static const Cairn__SettingItem init_value = CAIRN__SETTING_ITEM__INIT;
+  static const Cairn__SettingInfo init_value = CAIRN__SETTING_INFO__INIT;
   *message = init_value;
 }
 void   cairn__audit_query__init
@@ -313,10 +313,10 @@ void   cairn__audit_answer__init
   static const Cairn__AuditAnswer init_value = CAIRN__AUDIT_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__audit_item__init
-                     (Cairn__AuditItem         *message)
+void   cairn__audit_row_info__init
+                     (Cairn__AuditRowInfo         *message)
 {
-  static const Cairn__AuditItem init_value = CAIRN__AUDIT_ITEM__INIT;
+  static const Cairn__AuditRowInfo init_value = CAIRN__AUDIT_ROW_INFO__INIT;
   *message = init_value;
 }
 void   cairn__control_due_query__init
@@ -1177,7 +1177,7 @@ static const ProtobufCFieldDescriptor cairn__nodes_answer__field_descriptors[2] 
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__NodesAnswer, n_nodes),
     offsetof(Cairn__NodesAnswer, nodes),
-    &cairn__cluster_node_item__descriptor,
+    &cairn__cluster_node_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1212,7 +1212,7 @@ const ProtobufCMessageDescriptor cairn__nodes_answer__descriptor =
   (ProtobufCMessageInit) cairn__nodes_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__cluster_node_item__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__cluster_node_info__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1220,7 +1220,7 @@ static const ProtobufCFieldDescriptor cairn__cluster_node_item__field_descriptor
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ClusterNodeItem, node),
+    offsetof(Cairn__ClusterNodeInfo, node),
     NULL,
     NULL,
     0,             /* flags */
@@ -1232,28 +1232,28 @@ static const ProtobufCFieldDescriptor cairn__cluster_node_item__field_descriptor
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ClusterNodeItem, row),
+    offsetof(Cairn__ClusterNodeInfo, row),
     &cairn__cluster_node_row__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__cluster_node_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__cluster_node_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__cluster_node_item__descriptor =
+const ProtobufCMessageDescriptor cairn__cluster_node_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__ClusterNodeItem),
+  sizeof(Cairn__ClusterNodeInfo),
   2,
-  cairn__cluster_node_item__field_descriptors,
+  cairn__cluster_node_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__cluster_node_item__number_ranges,
-  (ProtobufCMessageInit) cairn__cluster_node_item__init,
+  1,  cairn__cluster_node_info__number_ranges,
+  (ProtobufCMessageInit) cairn__cluster_node_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__tokens_query__field_descriptors[2] =
@@ -1309,7 +1309,7 @@ static const ProtobufCFieldDescriptor cairn__tokens_answer__field_descriptors[2]
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__TokensAnswer, n_tokens),
     offsetof(Cairn__TokensAnswer, tokens),
-    &cairn__token_item__descriptor,
+    &cairn__join_token_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1344,7 +1344,7 @@ const ProtobufCMessageDescriptor cairn__tokens_answer__descriptor =
   (ProtobufCMessageInit) cairn__tokens_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__token_item__field_descriptors[9] =
+static const ProtobufCFieldDescriptor cairn__join_token_info__field_descriptors[9] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1352,7 +1352,7 @@ static const ProtobufCFieldDescriptor cairn__token_item__field_descriptors[9] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__TokenItem, token),
+    offsetof(Cairn__JoinTokenInfo, token),
     NULL,
     NULL,
     0,             /* flags */
@@ -1364,7 +1364,7 @@ static const ProtobufCFieldDescriptor cairn__token_item__field_descriptors[9] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__TokenItem, roles),
+    offsetof(Cairn__JoinTokenInfo, roles),
     &cairn__node_roles__descriptor,
     NULL,
     0,             /* flags */
@@ -1376,7 +1376,7 @@ static const ProtobufCFieldDescriptor cairn__token_item__field_descriptors[9] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT32,
     0,   /* quantifier_offset */
-    offsetof(Cairn__TokenItem, use_count_left),
+    offsetof(Cairn__JoinTokenInfo, use_count_left),
     NULL,
     NULL,
     0,             /* flags */
@@ -1388,7 +1388,7 @@ static const ProtobufCFieldDescriptor cairn__token_item__field_descriptors[9] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_FIXED64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__TokenItem, expires),
+    offsetof(Cairn__JoinTokenInfo, expires),
     NULL,
     NULL,
     0,             /* flags */
@@ -1400,7 +1400,7 @@ static const ProtobufCFieldDescriptor cairn__token_item__field_descriptors[9] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_BOOL,
     0,   /* quantifier_offset */
-    offsetof(Cairn__TokenItem, is_revoked),
+    offsetof(Cairn__JoinTokenInfo, is_revoked),
     NULL,
     NULL,
     0,             /* flags */
@@ -1412,7 +1412,7 @@ static const ProtobufCFieldDescriptor cairn__token_item__field_descriptors[9] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(Cairn__TokenItem, notes),
+    offsetof(Cairn__JoinTokenInfo, notes),
     NULL,
     NULL,
     0,             /* flags */
@@ -1424,7 +1424,7 @@ static const ProtobufCFieldDescriptor cairn__token_item__field_descriptors[9] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_FIXED64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__TokenItem, created_by),
+    offsetof(Cairn__JoinTokenInfo, created_by),
     NULL,
     NULL,
     0,             /* flags */
@@ -1436,7 +1436,7 @@ static const ProtobufCFieldDescriptor cairn__token_item__field_descriptors[9] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_FIXED64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__TokenItem, created),
+    offsetof(Cairn__JoinTokenInfo, created),
     NULL,
     NULL,
     0,             /* flags */
@@ -1448,28 +1448,28 @@ static const ProtobufCFieldDescriptor cairn__token_item__field_descriptors[9] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__TokenItem, revision),
+    offsetof(Cairn__JoinTokenInfo, revision),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__token_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__join_token_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 9 }
 };
-const ProtobufCMessageDescriptor cairn__token_item__descriptor =
+const ProtobufCMessageDescriptor cairn__join_token_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__TokenItem),
+  sizeof(Cairn__JoinTokenInfo),
   9,
-  cairn__token_item__field_descriptors,
+  cairn__join_token_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__token_item__number_ranges,
-  (ProtobufCMessageInit) cairn__token_item__init,
+  1,  cairn__join_token_info__number_ranges,
+  (ProtobufCMessageInit) cairn__join_token_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__zones_query__field_descriptors[2] =
@@ -1525,7 +1525,7 @@ static const ProtobufCFieldDescriptor cairn__zones_answer__field_descriptors[2] 
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__ZonesAnswer, n_zones),
     offsetof(Cairn__ZonesAnswer, zones),
-    &cairn__zone_item__descriptor,
+    &cairn__zone_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1560,7 +1560,7 @@ const ProtobufCMessageDescriptor cairn__zones_answer__descriptor =
   (ProtobufCMessageInit) cairn__zones_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__zone_item__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__zone_info__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1568,7 +1568,7 @@ static const ProtobufCFieldDescriptor cairn__zone_item__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ZoneItem, name),
+    offsetof(Cairn__ZoneInfo, name),
     NULL,
     NULL,
     0,             /* flags */
@@ -1580,28 +1580,28 @@ static const ProtobufCFieldDescriptor cairn__zone_item__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ZoneItem, row),
+    offsetof(Cairn__ZoneInfo, row),
     &cairn__zone_row__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__zone_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__zone_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__zone_item__descriptor =
+const ProtobufCMessageDescriptor cairn__zone_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__ZoneItem),
+  sizeof(Cairn__ZoneInfo),
   2,
-  cairn__zone_item__field_descriptors,
+  cairn__zone_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__zone_item__number_ranges,
-  (ProtobufCMessageInit) cairn__zone_item__init,
+  1,  cairn__zone_info__number_ranges,
+  (ProtobufCMessageInit) cairn__zone_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__shards_query__field_descriptors[3] =
@@ -1669,7 +1669,7 @@ static const ProtobufCFieldDescriptor cairn__shards_answer__field_descriptors[2]
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__ShardsAnswer, n_shards),
     offsetof(Cairn__ShardsAnswer, shards),
-    &cairn__shard_item__descriptor,
+    &cairn__shard_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1704,7 +1704,7 @@ const ProtobufCMessageDescriptor cairn__shards_answer__descriptor =
   (ProtobufCMessageInit) cairn__shards_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__shard_item__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__shard_info__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1712,7 +1712,7 @@ static const ProtobufCFieldDescriptor cairn__shard_item__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ShardItem, shard),
+    offsetof(Cairn__ShardInfo, shard),
     NULL,
     NULL,
     0,             /* flags */
@@ -1724,28 +1724,28 @@ static const ProtobufCFieldDescriptor cairn__shard_item__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ShardItem, row),
+    offsetof(Cairn__ShardInfo, row),
     &cairn__shard_row__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__shard_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__shard_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__shard_item__descriptor =
+const ProtobufCMessageDescriptor cairn__shard_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__ShardItem),
+  sizeof(Cairn__ShardInfo),
   2,
-  cairn__shard_item__field_descriptors,
+  cairn__shard_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__shard_item__number_ranges,
-  (ProtobufCMessageInit) cairn__shard_item__init,
+  1,  cairn__shard_info__number_ranges,
+  (ProtobufCMessageInit) cairn__shard_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__slots_query__field_descriptors[1] =
@@ -1901,7 +1901,7 @@ static const ProtobufCFieldDescriptor cairn__moves_answer__field_descriptors[2] 
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__MovesAnswer, n_moves),
     offsetof(Cairn__MovesAnswer, moves),
-    &cairn__move_item__descriptor,
+    &cairn__slot_move_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1936,7 +1936,7 @@ const ProtobufCMessageDescriptor cairn__moves_answer__descriptor =
   (ProtobufCMessageInit) cairn__moves_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__move_item__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__slot_move_info__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1944,7 +1944,7 @@ static const ProtobufCFieldDescriptor cairn__move_item__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__MoveItem, move),
+    offsetof(Cairn__SlotMoveInfo, move),
     NULL,
     NULL,
     0,             /* flags */
@@ -1956,28 +1956,28 @@ static const ProtobufCFieldDescriptor cairn__move_item__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__MoveItem, row),
+    offsetof(Cairn__SlotMoveInfo, row),
     &cairn__slot_move_row__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__move_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__slot_move_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__move_item__descriptor =
+const ProtobufCMessageDescriptor cairn__slot_move_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__MoveItem),
+  sizeof(Cairn__SlotMoveInfo),
   2,
-  cairn__move_item__field_descriptors,
+  cairn__slot_move_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__move_item__number_ranges,
-  (ProtobufCMessageInit) cairn__move_item__init,
+  1,  cairn__slot_move_info__number_ranges,
+  (ProtobufCMessageInit) cairn__slot_move_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 #define cairn__placement_query__field_descriptors NULL
@@ -2140,7 +2140,7 @@ static const ProtobufCFieldDescriptor cairn__accounts_answer__field_descriptors[
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__AccountsAnswer, n_accounts),
     offsetof(Cairn__AccountsAnswer, accounts),
-    &cairn__account_item__descriptor,
+    &cairn__account_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2175,7 +2175,7 @@ const ProtobufCMessageDescriptor cairn__accounts_answer__descriptor =
   (ProtobufCMessageInit) cairn__accounts_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__account_item__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__account_info__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2183,7 +2183,7 @@ static const ProtobufCFieldDescriptor cairn__account_item__field_descriptors[2] 
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__AccountItem, account),
+    offsetof(Cairn__AccountInfo, account),
     NULL,
     NULL,
     0,             /* flags */
@@ -2195,28 +2195,28 @@ static const ProtobufCFieldDescriptor cairn__account_item__field_descriptors[2] 
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__AccountItem, row),
+    offsetof(Cairn__AccountInfo, row),
     &cairn__account_row__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__account_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__account_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__account_item__descriptor =
+const ProtobufCMessageDescriptor cairn__account_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__AccountItem),
+  sizeof(Cairn__AccountInfo),
   2,
-  cairn__account_item__field_descriptors,
+  cairn__account_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__account_item__number_ranges,
-  (ProtobufCMessageInit) cairn__account_item__init,
+  1,  cairn__account_info__number_ranges,
+  (ProtobufCMessageInit) cairn__account_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__account_query__field_descriptors[4] =
@@ -2296,7 +2296,7 @@ static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[9
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
     offsetof(Cairn__AccountAnswer, account),
-    &cairn__account_item__descriptor,
+    &cairn__account_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2380,7 +2380,7 @@ static const ProtobufCFieldDescriptor cairn__account_answer__field_descriptors[9
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
     offsetof(Cairn__AccountAnswer, token),
-    &cairn__account_token_item__descriptor,
+    &cairn__account_token_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2456,7 +2456,7 @@ static const ProtobufCFieldDescriptor cairn__account_tokens_answer__field_descri
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__AccountTokensAnswer, n_tokens),
     offsetof(Cairn__AccountTokensAnswer, tokens),
-    &cairn__account_token_item__descriptor,
+    &cairn__account_token_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2479,7 +2479,7 @@ const ProtobufCMessageDescriptor cairn__account_tokens_answer__descriptor =
   (ProtobufCMessageInit) cairn__account_tokens_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__account_token_item__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__account_token_info__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2487,7 +2487,7 @@ static const ProtobufCFieldDescriptor cairn__account_token_item__field_descripto
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__AccountTokenItem, token),
+    offsetof(Cairn__AccountTokenInfo, token),
     NULL,
     NULL,
     0,             /* flags */
@@ -2499,28 +2499,28 @@ static const ProtobufCFieldDescriptor cairn__account_token_item__field_descripto
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__AccountTokenItem, row),
+    offsetof(Cairn__AccountTokenInfo, row),
     &cairn__account_token_row__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__account_token_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__account_token_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__account_token_item__descriptor =
+const ProtobufCMessageDescriptor cairn__account_token_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__AccountTokenItem),
+  sizeof(Cairn__AccountTokenInfo),
   2,
-  cairn__account_token_item__field_descriptors,
+  cairn__account_token_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__account_token_item__number_ranges,
-  (ProtobufCMessageInit) cairn__account_token_item__init,
+  1,  cairn__account_token_info__number_ranges,
+  (ProtobufCMessageInit) cairn__account_token_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__group_number__field_descriptors[2] =
@@ -2608,7 +2608,7 @@ static const ProtobufCFieldDescriptor cairn__credentials_answer__field_descripto
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
     offsetof(Cairn__CredentialsAnswer, account),
-    &cairn__account_item__descriptor,
+    &cairn__account_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2752,7 +2752,7 @@ static const ProtobufCFieldDescriptor cairn__groups_answer__field_descriptors[2]
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__GroupsAnswer, n_groups),
     offsetof(Cairn__GroupsAnswer, groups),
-    &cairn__group_item__descriptor,
+    &cairn__account_group_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2787,7 +2787,7 @@ const ProtobufCMessageDescriptor cairn__groups_answer__descriptor =
   (ProtobufCMessageInit) cairn__groups_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__group_item__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__account_group_info__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2795,7 +2795,7 @@ static const ProtobufCFieldDescriptor cairn__group_item__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__GroupItem, group),
+    offsetof(Cairn__AccountGroupInfo, group),
     NULL,
     NULL,
     0,             /* flags */
@@ -2807,28 +2807,28 @@ static const ProtobufCFieldDescriptor cairn__group_item__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__GroupItem, row),
+    offsetof(Cairn__AccountGroupInfo, row),
     &cairn__account_group_row__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__group_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__account_group_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__group_item__descriptor =
+const ProtobufCMessageDescriptor cairn__account_group_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__GroupItem),
+  sizeof(Cairn__AccountGroupInfo),
   2,
-  cairn__group_item__field_descriptors,
+  cairn__account_group_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__group_item__number_ranges,
-  (ProtobufCMessageInit) cairn__group_item__init,
+  1,  cairn__account_group_info__number_ranges,
+  (ProtobufCMessageInit) cairn__account_group_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__members_query__field_descriptors[3] =
@@ -2940,7 +2940,7 @@ static const ProtobufCFieldDescriptor cairn__domains_answer__field_descriptors[2
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__DomainsAnswer, n_domains),
     offsetof(Cairn__DomainsAnswer, domains),
-    &cairn__domain_item__descriptor,
+    &cairn__domain_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2975,7 +2975,7 @@ const ProtobufCMessageDescriptor cairn__domains_answer__descriptor =
   (ProtobufCMessageInit) cairn__domains_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__domain_item__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__domain_info__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2983,7 +2983,7 @@ static const ProtobufCFieldDescriptor cairn__domain_item__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(Cairn__DomainItem, name),
+    offsetof(Cairn__DomainInfo, name),
     NULL,
     NULL,
     0,             /* flags */
@@ -2995,28 +2995,28 @@ static const ProtobufCFieldDescriptor cairn__domain_item__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__DomainItem, row),
+    offsetof(Cairn__DomainInfo, row),
     &cairn__domain_row__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__domain_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__domain_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__domain_item__descriptor =
+const ProtobufCMessageDescriptor cairn__domain_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__DomainItem),
+  sizeof(Cairn__DomainInfo),
   2,
-  cairn__domain_item__field_descriptors,
+  cairn__domain_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__domain_item__number_ranges,
-  (ProtobufCMessageInit) cairn__domain_item__init,
+  1,  cairn__domain_info__number_ranges,
+  (ProtobufCMessageInit) cairn__domain_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 #define cairn__settings_query__field_descriptors NULL
@@ -3043,7 +3043,7 @@ static const ProtobufCFieldDescriptor cairn__settings_answer__field_descriptors[
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__SettingsAnswer, n_settings),
     offsetof(Cairn__SettingsAnswer, settings),
-    &cairn__setting_item__descriptor,
+    &cairn__setting_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3066,7 +3066,7 @@ const ProtobufCMessageDescriptor cairn__settings_answer__descriptor =
   (ProtobufCMessageInit) cairn__settings_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__setting_item__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__setting_info__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3074,7 +3074,7 @@ static const ProtobufCFieldDescriptor cairn__setting_item__field_descriptors[3] 
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(Cairn__SettingItem, name),
+    offsetof(Cairn__SettingInfo, name),
     NULL,
     NULL,
     0,             /* flags */
@@ -3086,7 +3086,7 @@ static const ProtobufCFieldDescriptor cairn__setting_item__field_descriptors[3] 
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__SettingItem, value),
+    offsetof(Cairn__SettingInfo, value),
     &cairn__setting_value__descriptor,
     NULL,
     0,             /* flags */
@@ -3098,28 +3098,28 @@ static const ProtobufCFieldDescriptor cairn__setting_item__field_descriptors[3] 
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__SettingItem, row),
+    offsetof(Cairn__SettingInfo, row),
     &cairn__setting_row__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__setting_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__setting_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 3 }
 };
-const ProtobufCMessageDescriptor cairn__setting_item__descriptor =
+const ProtobufCMessageDescriptor cairn__setting_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__SettingItem),
+  sizeof(Cairn__SettingInfo),
   3,
-  cairn__setting_item__field_descriptors,
+  cairn__setting_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__setting_item__number_ranges,
-  (ProtobufCMessageInit) cairn__setting_item__init,
+  1,  cairn__setting_info__number_ranges,
+  (ProtobufCMessageInit) cairn__setting_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__audit_query__field_descriptors[2] =
@@ -3175,7 +3175,7 @@ static const ProtobufCFieldDescriptor cairn__audit_answer__field_descriptors[2] 
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__AuditAnswer, n_changes),
     offsetof(Cairn__AuditAnswer, changes),
-    &cairn__audit_item__descriptor,
+    &cairn__audit_row_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3210,7 +3210,7 @@ const ProtobufCMessageDescriptor cairn__audit_answer__descriptor =
   (ProtobufCMessageInit) cairn__audit_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__audit_item__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__audit_row_info__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3218,7 +3218,7 @@ static const ProtobufCFieldDescriptor cairn__audit_item__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__AuditItem, sequence),
+    offsetof(Cairn__AuditRowInfo, sequence),
     NULL,
     NULL,
     0,             /* flags */
@@ -3230,28 +3230,28 @@ static const ProtobufCFieldDescriptor cairn__audit_item__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__AuditItem, row),
+    offsetof(Cairn__AuditRowInfo, row),
     &cairn__audit_row__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__audit_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__audit_row_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__audit_item__descriptor =
+const ProtobufCMessageDescriptor cairn__audit_row_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__AuditItem),
+  sizeof(Cairn__AuditRowInfo),
   2,
-  cairn__audit_item__field_descriptors,
+  cairn__audit_row_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__audit_item__number_ranges,
-  (ProtobufCMessageInit) cairn__audit_item__init,
+  1,  cairn__audit_row_info__number_ranges,
+  (ProtobufCMessageInit) cairn__audit_row_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 #define cairn__control_due_query__field_descriptors NULL

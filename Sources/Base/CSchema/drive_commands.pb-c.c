@@ -109,16 +109,16 @@ void   cairn__expectation__init
   static const Cairn__Expectation init_value = CAIRN__EXPECTATION__INIT;
   *message = init_value;
 }
-void   cairn__node_reference__init
-                     (Cairn__NodeReference         *message)
+void   cairn__item_reference__init
+                     (Cairn__ItemReference         *message)
 {
-  static const Cairn__NodeReference init_value = CAIRN__NODE_REFERENCE__INIT;
+  static const Cairn__ItemReference init_value = CAIRN__ITEM_REFERENCE__INIT;
   *message = init_value;
 }
-void   cairn__create_node__init
-                     (Cairn__CreateNode         *message)
+void   cairn__create_item__init
+                     (Cairn__CreateItem         *message)
 {
-  static const Cairn__CreateNode init_value = CAIRN__CREATE_NODE__INIT;
+  static const Cairn__CreateItem init_value = CAIRN__CREATE_ITEM__INIT;
   *message = init_value;
 }
 void   cairn__content__init
@@ -145,16 +145,16 @@ void   cairn__upload_reference__init
   static const Cairn__UploadReference init_value = CAIRN__UPLOAD_REFERENCE__INIT;
   *message = init_value;
 }
-void   cairn__move_node__init
-                     (Cairn__MoveNode         *message)
+void   cairn__move_item__init
+                     (Cairn__MoveItem         *message)
 {
-  static const Cairn__MoveNode init_value = CAIRN__MOVE_NODE__INIT;
+  static const Cairn__MoveItem init_value = CAIRN__MOVE_ITEM__INIT;
   *message = init_value;
 }
-void   cairn__copy_node__init
-                     (Cairn__CopyNode         *message)
+void   cairn__copy_item__init
+                     (Cairn__CopyItem         *message)
 {
-  static const Cairn__CopyNode init_value = CAIRN__COPY_NODE__INIT;
+  static const Cairn__CopyItem init_value = CAIRN__COPY_ITEM__INIT;
   *message = init_value;
 }
 void   cairn__set_details__init
@@ -229,22 +229,22 @@ void   cairn__delete_version__init
   static const Cairn__DeleteVersion init_value = CAIRN__DELETE_VERSION__INIT;
   *message = init_value;
 }
-void   cairn__trash_node__init
-                     (Cairn__TrashNode         *message)
+void   cairn__trash_item__init
+                     (Cairn__TrashItem         *message)
 {
-  static const Cairn__TrashNode init_value = CAIRN__TRASH_NODE__INIT;
+  static const Cairn__TrashItem init_value = CAIRN__TRASH_ITEM__INIT;
   *message = init_value;
 }
-void   cairn__restore_node__init
-                     (Cairn__RestoreNode         *message)
+void   cairn__restore_item__init
+                     (Cairn__RestoreItem         *message)
 {
-  static const Cairn__RestoreNode init_value = CAIRN__RESTORE_NODE__INIT;
+  static const Cairn__RestoreItem init_value = CAIRN__RESTORE_ITEM__INIT;
   *message = init_value;
 }
-void   cairn__delete_node__init
-                     (Cairn__DeleteNode         *message)
+void   cairn__delete_item__init
+                     (Cairn__DeleteItem         *message)
 {
-  static const Cairn__DeleteNode init_value = CAIRN__DELETE_NODE__INIT;
+  static const Cairn__DeleteItem init_value = CAIRN__DELETE_ITEM__INIT;
   *message = init_value;
 }
 void   cairn__empty_trash__init
@@ -1370,7 +1370,7 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__DriveOperation, action_case),
     offsetof(Cairn__DriveOperation, create),
-    &cairn__create_node__descriptor,
+    &cairn__create_item__descriptor,
     NULL,
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1382,7 +1382,7 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__DriveOperation, action_case),
     offsetof(Cairn__DriveOperation, move),
-    &cairn__move_node__descriptor,
+    &cairn__move_item__descriptor,
     NULL,
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1394,7 +1394,7 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__DriveOperation, action_case),
     offsetof(Cairn__DriveOperation, copy),
-    &cairn__copy_node__descriptor,
+    &cairn__copy_item__descriptor,
     NULL,
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1514,7 +1514,7 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__DriveOperation, action_case),
     offsetof(Cairn__DriveOperation, trash),
-    &cairn__trash_node__descriptor,
+    &cairn__trash_item__descriptor,
     NULL,
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1526,7 +1526,7 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__DriveOperation, action_case),
     offsetof(Cairn__DriveOperation, restore),
-    &cairn__restore_node__descriptor,
+    &cairn__restore_item__descriptor,
     NULL,
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1537,8 +1537,8 @@ static const ProtobufCFieldDescriptor cairn__drive_operation__field_descriptors[
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__DriveOperation, action_case),
-    offsetof(Cairn__DriveOperation, delete_node),
-    &cairn__delete_node__descriptor,
+    offsetof(Cairn__DriveOperation, delete_item),
+    &cairn__delete_item__descriptor,
     NULL,
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1764,8 +1764,8 @@ static const ProtobufCFieldDescriptor cairn__expectation__field_descriptors[4] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__Expectation, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__Expectation, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1824,15 +1824,15 @@ const ProtobufCMessageDescriptor cairn__expectation__descriptor =
   (ProtobufCMessageInit) cairn__expectation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__node_reference__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__item_reference__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
     1,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT64,
-    offsetof(Cairn__NodeReference, has_number),
-    offsetof(Cairn__NodeReference, number),
+    offsetof(Cairn__ItemReference, has_number),
+    offsetof(Cairn__ItemReference, number),
     NULL,
     NULL,
     0,             /* flags */
@@ -1843,32 +1843,32 @@ static const ProtobufCFieldDescriptor cairn__node_reference__field_descriptors[2
     2,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT32,
-    offsetof(Cairn__NodeReference, has_operation),
-    offsetof(Cairn__NodeReference, operation),
+    offsetof(Cairn__ItemReference, has_operation),
+    offsetof(Cairn__ItemReference, operation),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__node_reference__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__item_reference__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__node_reference__descriptor =
+const ProtobufCMessageDescriptor cairn__item_reference__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__NodeReference),
+  sizeof(Cairn__ItemReference),
   2,
-  cairn__node_reference__field_descriptors,
+  cairn__item_reference__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__node_reference__number_ranges,
-  (ProtobufCMessageInit) cairn__node_reference__init,
+  1,  cairn__item_reference__number_ranges,
+  (ProtobufCMessageInit) cairn__item_reference__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__create_node__field_descriptors[8] =
+static const ProtobufCFieldDescriptor cairn__create_item__field_descriptors[8] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1876,8 +1876,8 @@ static const ProtobufCFieldDescriptor cairn__create_node__field_descriptors[8] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__CreateNode, parent),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__CreateItem, parent),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1888,7 +1888,7 @@ static const ProtobufCFieldDescriptor cairn__create_node__field_descriptors[8] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(Cairn__CreateNode, name),
+    offsetof(Cairn__CreateItem, name),
     NULL,
     NULL,
     0,             /* flags */
@@ -1900,8 +1900,8 @@ static const ProtobufCFieldDescriptor cairn__create_node__field_descriptors[8] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_ENUM,
     0,   /* quantifier_offset */
-    offsetof(Cairn__CreateNode, kind),
-    &cairn__node_kind__descriptor,
+    offsetof(Cairn__CreateItem, kind),
+    &cairn__item_kind__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1912,7 +1912,7 @@ static const ProtobufCFieldDescriptor cairn__create_node__field_descriptors[8] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_ENUM,
     0,   /* quantifier_offset */
-    offsetof(Cairn__CreateNode, on_clash),
+    offsetof(Cairn__CreateItem, on_clash),
     &cairn__on_clash__descriptor,
     NULL,
     0,             /* flags */
@@ -1923,8 +1923,8 @@ static const ProtobufCFieldDescriptor cairn__create_node__field_descriptors[8] =
     5,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_FIXED64,
-    offsetof(Cairn__CreateNode, has_modified),
-    offsetof(Cairn__CreateNode, modified),
+    offsetof(Cairn__CreateItem, has_modified),
+    offsetof(Cairn__CreateItem, modified),
     NULL,
     NULL,
     0,             /* flags */
@@ -1936,7 +1936,7 @@ static const ProtobufCFieldDescriptor cairn__create_node__field_descriptors[8] =
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(Cairn__CreateNode, type),
+    offsetof(Cairn__CreateItem, type),
     NULL,
     NULL,
     0,             /* flags */
@@ -1948,7 +1948,7 @@ static const ProtobufCFieldDescriptor cairn__create_node__field_descriptors[8] =
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__CreateNode, content),
+    offsetof(Cairn__CreateItem, content),
     &cairn__content__descriptor,
     NULL,
     0,             /* flags */
@@ -1959,29 +1959,29 @@ static const ProtobufCFieldDescriptor cairn__create_node__field_descriptors[8] =
     8,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT32,
-    offsetof(Cairn__CreateNode, has_mode),
-    offsetof(Cairn__CreateNode, mode),
+    offsetof(Cairn__CreateItem, has_mode),
+    offsetof(Cairn__CreateItem, mode),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__create_node__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__create_item__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 8 }
 };
-const ProtobufCMessageDescriptor cairn__create_node__descriptor =
+const ProtobufCMessageDescriptor cairn__create_item__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__CreateNode),
+  sizeof(Cairn__CreateItem),
   8,
-  cairn__create_node__field_descriptors,
+  cairn__create_item__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__create_node__number_ranges,
-  (ProtobufCMessageInit) cairn__create_node__init,
+  1,  cairn__create_item__number_ranges,
+  (ProtobufCMessageInit) cairn__create_item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__content__field_descriptors[4] =
@@ -2148,7 +2148,7 @@ const ProtobufCMessageDescriptor cairn__upload_reference__descriptor =
   (ProtobufCMessageInit) cairn__upload_reference__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__move_node__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__move_item__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2156,8 +2156,8 @@ static const ProtobufCFieldDescriptor cairn__move_node__field_descriptors[4] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__MoveNode, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__MoveItem, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2168,8 +2168,8 @@ static const ProtobufCFieldDescriptor cairn__move_node__field_descriptors[4] =
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__MoveNode, parent),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__MoveItem, parent),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2180,7 +2180,7 @@ static const ProtobufCFieldDescriptor cairn__move_node__field_descriptors[4] =
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(Cairn__MoveNode, name),
+    offsetof(Cairn__MoveItem, name),
     NULL,
     NULL,
     0,             /* flags */
@@ -2192,31 +2192,31 @@ static const ProtobufCFieldDescriptor cairn__move_node__field_descriptors[4] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_ENUM,
     0,   /* quantifier_offset */
-    offsetof(Cairn__MoveNode, on_clash),
+    offsetof(Cairn__MoveItem, on_clash),
     &cairn__on_clash__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__move_node__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__move_item__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 4 }
 };
-const ProtobufCMessageDescriptor cairn__move_node__descriptor =
+const ProtobufCMessageDescriptor cairn__move_item__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__MoveNode),
+  sizeof(Cairn__MoveItem),
   4,
-  cairn__move_node__field_descriptors,
+  cairn__move_item__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__move_node__number_ranges,
-  (ProtobufCMessageInit) cairn__move_node__init,
+  1,  cairn__move_item__number_ranges,
+  (ProtobufCMessageInit) cairn__move_item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__copy_node__field_descriptors[4] =
+static const ProtobufCFieldDescriptor cairn__copy_item__field_descriptors[4] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2224,8 +2224,8 @@ static const ProtobufCFieldDescriptor cairn__copy_node__field_descriptors[4] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__CopyNode, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__CopyItem, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2236,8 +2236,8 @@ static const ProtobufCFieldDescriptor cairn__copy_node__field_descriptors[4] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__CopyNode, parent),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__CopyItem, parent),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2248,7 +2248,7 @@ static const ProtobufCFieldDescriptor cairn__copy_node__field_descriptors[4] =
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(Cairn__CopyNode, name),
+    offsetof(Cairn__CopyItem, name),
     NULL,
     NULL,
     0,             /* flags */
@@ -2260,28 +2260,28 @@ static const ProtobufCFieldDescriptor cairn__copy_node__field_descriptors[4] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_ENUM,
     0,   /* quantifier_offset */
-    offsetof(Cairn__CopyNode, on_clash),
+    offsetof(Cairn__CopyItem, on_clash),
     &cairn__on_clash__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__copy_node__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__copy_item__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 4 }
 };
-const ProtobufCMessageDescriptor cairn__copy_node__descriptor =
+const ProtobufCMessageDescriptor cairn__copy_item__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__CopyNode),
+  sizeof(Cairn__CopyItem),
   4,
-  cairn__copy_node__field_descriptors,
+  cairn__copy_item__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__copy_node__number_ranges,
-  (ProtobufCMessageInit) cairn__copy_node__init,
+  1,  cairn__copy_item__number_ranges,
+  (ProtobufCMessageInit) cairn__copy_item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__set_details__field_descriptors[9] =
@@ -2292,8 +2292,8 @@ static const ProtobufCFieldDescriptor cairn__set_details__field_descriptors[9] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__SetDetails, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__SetDetails, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2420,8 +2420,8 @@ static const ProtobufCFieldDescriptor cairn__set_blur_hash__field_descriptors[3]
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__SetBlurHash, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__SetBlurHash, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2476,8 +2476,8 @@ static const ProtobufCFieldDescriptor cairn__set_star__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__SetStar, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__SetStar, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2532,8 +2532,8 @@ static const ProtobufCFieldDescriptor cairn__begin_upload__field_descriptors[4] 
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__BeginUpload, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__BeginUpload, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2744,8 +2744,8 @@ static const ProtobufCFieldDescriptor cairn__save_file__field_descriptors[4] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__SaveFile, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__SaveFile, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2812,8 +2812,8 @@ static const ProtobufCFieldDescriptor cairn__write_file__field_descriptors[9] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__WriteFile, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__WriteFile, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2940,8 +2940,8 @@ static const ProtobufCFieldDescriptor cairn__restore_version__field_descriptors[
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__RestoreVersion, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__RestoreVersion, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2984,8 +2984,8 @@ static const ProtobufCFieldDescriptor cairn__keep_version__field_descriptors[3] 
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__KeepVersion, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__KeepVersion, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3040,8 +3040,8 @@ static const ProtobufCFieldDescriptor cairn__delete_version__field_descriptors[2
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__DeleteVersion, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__DeleteVersion, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3076,7 +3076,7 @@ const ProtobufCMessageDescriptor cairn__delete_version__descriptor =
   (ProtobufCMessageInit) cairn__delete_version__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__trash_node__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__trash_item__field_descriptors[1] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3084,31 +3084,31 @@ static const ProtobufCFieldDescriptor cairn__trash_node__field_descriptors[1] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__TrashNode, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__TrashItem, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__trash_node__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__trash_item__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 1 }
 };
-const ProtobufCMessageDescriptor cairn__trash_node__descriptor =
+const ProtobufCMessageDescriptor cairn__trash_item__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__TrashNode),
+  sizeof(Cairn__TrashItem),
   1,
-  cairn__trash_node__field_descriptors,
+  cairn__trash_item__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__trash_node__number_ranges,
-  (ProtobufCMessageInit) cairn__trash_node__init,
+  1,  cairn__trash_item__number_ranges,
+  (ProtobufCMessageInit) cairn__trash_item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__restore_node__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__restore_item__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3116,8 +3116,8 @@ static const ProtobufCFieldDescriptor cairn__restore_node__field_descriptors[2] 
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__RestoreNode, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__RestoreItem, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3128,31 +3128,31 @@ static const ProtobufCFieldDescriptor cairn__restore_node__field_descriptors[2] 
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__RestoreNode, parent),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__RestoreItem, parent),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__restore_node__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__restore_item__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__restore_node__descriptor =
+const ProtobufCMessageDescriptor cairn__restore_item__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__RestoreNode),
+  sizeof(Cairn__RestoreItem),
   2,
-  cairn__restore_node__field_descriptors,
+  cairn__restore_item__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__restore_node__number_ranges,
-  (ProtobufCMessageInit) cairn__restore_node__init,
+  1,  cairn__restore_item__number_ranges,
+  (ProtobufCMessageInit) cairn__restore_item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__delete_node__field_descriptors[1] =
+static const ProtobufCFieldDescriptor cairn__delete_item__field_descriptors[1] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3160,28 +3160,28 @@ static const ProtobufCFieldDescriptor cairn__delete_node__field_descriptors[1] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__DeleteNode, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__DeleteItem, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__delete_node__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__delete_item__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 1 }
 };
-const ProtobufCMessageDescriptor cairn__delete_node__descriptor =
+const ProtobufCMessageDescriptor cairn__delete_item__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__DeleteNode),
+  sizeof(Cairn__DeleteItem),
   1,
-  cairn__delete_node__field_descriptors,
+  cairn__delete_item__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__delete_node__number_ranges,
-  (ProtobufCMessageInit) cairn__delete_node__init,
+  1,  cairn__delete_item__number_ranges,
+  (ProtobufCMessageInit) cairn__delete_item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 #define cairn__empty_trash__field_descriptors NULL
@@ -3207,8 +3207,8 @@ static const ProtobufCFieldDescriptor cairn__grant_access__field_descriptors[5] 
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__GrantAccess, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__GrantAccess, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3287,8 +3287,8 @@ static const ProtobufCFieldDescriptor cairn__revoke_access__field_descriptors[2]
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__RevokeAccess, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__RevokeAccess, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3331,8 +3331,8 @@ static const ProtobufCFieldDescriptor cairn__put_link__field_descriptors[8] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__PutLink, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__PutLink, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3494,8 +3494,8 @@ static const ProtobufCFieldDescriptor cairn__put_comment__field_descriptors[4] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__PutComment, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__PutComment, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3562,8 +3562,8 @@ static const ProtobufCFieldDescriptor cairn__remove_comment__field_descriptors[2
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__RemoveComment, node),
-    &cairn__node_reference__descriptor,
+    offsetof(Cairn__RemoveComment, item),
+    &cairn__item_reference__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3706,7 +3706,7 @@ static const ProtobufCFieldDescriptor cairn__request_access__field_descriptors[1
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__RequestAccess, node),
+    offsetof(Cairn__RequestAccess, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -3862,8 +3862,8 @@ static const ProtobufCFieldDescriptor cairn__drive_result__field_descriptors[11]
     1,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT64,
-    offsetof(Cairn__DriveResult, has_node),
-    offsetof(Cairn__DriveResult, node),
+    offsetof(Cairn__DriveResult, has_item),
+    offsetof(Cairn__DriveResult, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -4156,8 +4156,8 @@ static const ProtobufCFieldDescriptor cairn__drive_error__field_descriptors[6] =
     3,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT64,
-    offsetof(Cairn__DriveError, has_node),
-    offsetof(Cairn__DriveError, node),
+    offsetof(Cairn__DriveError, has_item),
+    offsetof(Cairn__DriveError, item),
     NULL,
     NULL,
     0,             /* flags */

@@ -121,10 +121,10 @@ void   cairn__stat_answer__init
   static const Cairn__StatAnswer init_value = CAIRN__STAT_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__item__init
-                     (Cairn__Item         *message)
+void   cairn__item_info__init
+                     (Cairn__ItemInfo         *message)
 {
-  static const Cairn__Item init_value = CAIRN__ITEM__INIT;
+  static const Cairn__ItemInfo init_value = CAIRN__ITEM_INFO__INIT;
   *message = init_value;
 }
 void   cairn__list_query__init
@@ -235,10 +235,10 @@ void   cairn__uploads_answer__init
   static const Cairn__UploadsAnswer init_value = CAIRN__UPLOADS_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__upload_item__init
-                     (Cairn__UploadItem         *message)
+void   cairn__upload_info__init
+                     (Cairn__UploadInfo         *message)
 {
-  static const Cairn__UploadItem init_value = CAIRN__UPLOAD_ITEM__INIT;
+  static const Cairn__UploadInfo init_value = CAIRN__UPLOAD_INFO__INIT;
   *message = init_value;
 }
 void   cairn__access_query__init
@@ -253,16 +253,16 @@ void   cairn__access_answer__init
   static const Cairn__AccessAnswer init_value = CAIRN__ACCESS_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__access_item__init
-                     (Cairn__AccessItem         *message)
+void   cairn__grant_info__init
+                     (Cairn__GrantInfo         *message)
 {
-  static const Cairn__AccessItem init_value = CAIRN__ACCESS_ITEM__INIT;
+  static const Cairn__GrantInfo init_value = CAIRN__GRANT_INFO__INIT;
   *message = init_value;
 }
-void   cairn__link_item__init
-                     (Cairn__LinkItem         *message)
+void   cairn__share_link_info__init
+                     (Cairn__ShareLinkInfo         *message)
 {
-  static const Cairn__LinkItem init_value = CAIRN__LINK_ITEM__INIT;
+  static const Cairn__ShareLinkInfo init_value = CAIRN__SHARE_LINK_INFO__INIT;
   *message = init_value;
 }
 void   cairn__link_query__init
@@ -361,10 +361,10 @@ void   cairn__shares_answer__init
   static const Cairn__SharesAnswer init_value = CAIRN__SHARES_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__shared_node__init
-                     (Cairn__SharedNode         *message)
+void   cairn__item_shares__init
+                     (Cairn__ItemShares         *message)
 {
-  static const Cairn__SharedNode init_value = CAIRN__SHARED_NODE__INIT;
+  static const Cairn__ItemShares init_value = CAIRN__ITEM_SHARES__INIT;
   *message = init_value;
 }
 void   cairn__activity_query__init
@@ -391,10 +391,10 @@ void   cairn__drive_audit_answer__init
   static const Cairn__DriveAuditAnswer init_value = CAIRN__DRIVE_AUDIT_ANSWER__INIT;
   *message = init_value;
 }
-void   cairn__drive_audit_item__init
-                     (Cairn__DriveAuditItem         *message)
+void   cairn__drive_audit_row_info__init
+                     (Cairn__DriveAuditRowInfo         *message)
 {
-  static const Cairn__DriveAuditItem init_value = CAIRN__DRIVE_AUDIT_ITEM__INIT;
+  static const Cairn__DriveAuditRowInfo init_value = CAIRN__DRIVE_AUDIT_ROW_INFO__INIT;
   *message = init_value;
 }
 void   cairn__notices_query__init
@@ -1771,8 +1771,8 @@ static const ProtobufCFieldDescriptor cairn__stat_query__field_descriptors[3] =
     1,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT64,
-    offsetof(Cairn__StatQuery, has_node),
-    offsetof(Cairn__StatQuery, node),
+    offsetof(Cairn__StatQuery, has_item),
+    offsetof(Cairn__StatQuery, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -1828,8 +1828,8 @@ static const ProtobufCFieldDescriptor cairn__stat_answer__field_descriptors[4] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__StatAnswer, item),
-    &cairn__item__descriptor,
+    offsetof(Cairn__StatAnswer, info),
+    &cairn__item_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1888,7 +1888,7 @@ const ProtobufCMessageDescriptor cairn__stat_answer__descriptor =
   (ProtobufCMessageInit) cairn__stat_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__item__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__item_info__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -1896,7 +1896,7 @@ static const ProtobufCFieldDescriptor cairn__item__field_descriptors[5] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__Item, parent),
+    offsetof(Cairn__ItemInfo, parent),
     NULL,
     NULL,
     0,             /* flags */
@@ -1908,7 +1908,7 @@ static const ProtobufCFieldDescriptor cairn__item__field_descriptors[5] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(Cairn__Item, name),
+    offsetof(Cairn__ItemInfo, name),
     NULL,
     NULL,
     0,             /* flags */
@@ -1920,7 +1920,7 @@ static const ProtobufCFieldDescriptor cairn__item__field_descriptors[5] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__Item, entry),
+    offsetof(Cairn__ItemInfo, entry),
     &cairn__entry_row__descriptor,
     NULL,
     0,             /* flags */
@@ -1932,7 +1932,7 @@ static const ProtobufCFieldDescriptor cairn__item__field_descriptors[5] =
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__Item, trashed),
+    offsetof(Cairn__ItemInfo, trashed),
     &cairn__trash_mark__descriptor,
     NULL,
     0,             /* flags */
@@ -1944,28 +1944,28 @@ static const ProtobufCFieldDescriptor cairn__item__field_descriptors[5] =
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(Cairn__Item, path),
+    offsetof(Cairn__ItemInfo, path),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__item_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 5 }
 };
-const ProtobufCMessageDescriptor cairn__item__descriptor =
+const ProtobufCMessageDescriptor cairn__item_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__Item),
+  sizeof(Cairn__ItemInfo),
   5,
-  cairn__item__field_descriptors,
+  cairn__item_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__item__number_ranges,
-  (ProtobufCMessageInit) cairn__item__init,
+  1,  cairn__item_info__number_ranges,
+  (ProtobufCMessageInit) cairn__item_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__list_query__field_descriptors[7] =
@@ -2081,7 +2081,7 @@ static const ProtobufCFieldDescriptor cairn__list_answer__field_descriptors[3] =
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__ListAnswer, n_items),
     offsetof(Cairn__ListAnswer, items),
-    &cairn__item__descriptor,
+    &cairn__item_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2351,7 +2351,7 @@ static const ProtobufCFieldDescriptor cairn__versions_query__field_descriptors[3
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__VersionsQuery, node),
+    offsetof(Cairn__VersionsQuery, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -2507,7 +2507,7 @@ static const ProtobufCFieldDescriptor cairn__manifest_query__field_descriptors[4
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ManifestQuery, node),
+    offsetof(Cairn__ManifestQuery, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -2659,8 +2659,8 @@ static const ProtobufCFieldDescriptor cairn__manifest_answer__field_descriptors[
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ManifestAnswer, item),
-    &cairn__item__descriptor,
+    offsetof(Cairn__ManifestAnswer, info),
+    &cairn__item_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2924,7 +2924,7 @@ static const ProtobufCFieldDescriptor cairn__uploads_answer__field_descriptors[2
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__UploadsAnswer, n_uploads),
     offsetof(Cairn__UploadsAnswer, uploads),
-    &cairn__upload_item__descriptor,
+    &cairn__upload_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2959,7 +2959,7 @@ const ProtobufCMessageDescriptor cairn__uploads_answer__descriptor =
   (ProtobufCMessageInit) cairn__uploads_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__upload_item__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__upload_info__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -2967,7 +2967,7 @@ static const ProtobufCFieldDescriptor cairn__upload_item__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__UploadItem, number),
+    offsetof(Cairn__UploadInfo, number),
     NULL,
     NULL,
     0,             /* flags */
@@ -2979,28 +2979,28 @@ static const ProtobufCFieldDescriptor cairn__upload_item__field_descriptors[2] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__UploadItem, upload),
+    offsetof(Cairn__UploadInfo, upload),
     &cairn__manifest_row__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__upload_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__upload_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__upload_item__descriptor =
+const ProtobufCMessageDescriptor cairn__upload_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__UploadItem),
+  sizeof(Cairn__UploadInfo),
   2,
-  cairn__upload_item__field_descriptors,
+  cairn__upload_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__upload_item__number_ranges,
-  (ProtobufCMessageInit) cairn__upload_item__init,
+  1,  cairn__upload_info__number_ranges,
+  (ProtobufCMessageInit) cairn__upload_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__access_query__field_descriptors[1] =
@@ -3011,7 +3011,7 @@ static const ProtobufCFieldDescriptor cairn__access_query__field_descriptors[1] 
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__AccessQuery, node),
+    offsetof(Cairn__AccessQuery, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -3056,7 +3056,7 @@ static const ProtobufCFieldDescriptor cairn__access_answer__field_descriptors[4]
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__AccessAnswer, n_grants),
     offsetof(Cairn__AccessAnswer, grants),
-    &cairn__access_item__descriptor,
+    &cairn__grant_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3068,7 +3068,7 @@ static const ProtobufCFieldDescriptor cairn__access_answer__field_descriptors[4]
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__AccessAnswer, n_links),
     offsetof(Cairn__AccessAnswer, links),
-    &cairn__link_item__descriptor,
+    &cairn__share_link_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3103,7 +3103,7 @@ const ProtobufCMessageDescriptor cairn__access_answer__descriptor =
   (ProtobufCMessageInit) cairn__access_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__access_item__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__grant_info__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3111,7 +3111,7 @@ static const ProtobufCFieldDescriptor cairn__access_item__field_descriptors[3] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__AccessItem, node),
+    offsetof(Cairn__GrantInfo, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -3123,7 +3123,7 @@ static const ProtobufCFieldDescriptor cairn__access_item__field_descriptors[3] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__AccessItem, grant),
+    offsetof(Cairn__GrantInfo, grant),
     &cairn__grant_row__descriptor,
     NULL,
     0,             /* flags */
@@ -3134,32 +3134,32 @@ static const ProtobufCFieldDescriptor cairn__access_item__field_descriptors[3] =
     3,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_ENUM,
-    offsetof(Cairn__AccessItem, has_role),
-    offsetof(Cairn__AccessItem, role),
+    offsetof(Cairn__GrantInfo, has_role),
+    offsetof(Cairn__GrantInfo, role),
     &cairn__access_role__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__access_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__grant_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 3 }
 };
-const ProtobufCMessageDescriptor cairn__access_item__descriptor =
+const ProtobufCMessageDescriptor cairn__grant_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__AccessItem),
+  sizeof(Cairn__GrantInfo),
   3,
-  cairn__access_item__field_descriptors,
+  cairn__grant_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__access_item__number_ranges,
-  (ProtobufCMessageInit) cairn__access_item__init,
+  1,  cairn__grant_info__number_ranges,
+  (ProtobufCMessageInit) cairn__grant_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__link_item__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__share_link_info__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -3167,7 +3167,7 @@ static const ProtobufCFieldDescriptor cairn__link_item__field_descriptors[3] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_BYTES,
     0,   /* quantifier_offset */
-    offsetof(Cairn__LinkItem, token),
+    offsetof(Cairn__ShareLinkInfo, token),
     NULL,
     NULL,
     0,             /* flags */
@@ -3179,7 +3179,7 @@ static const ProtobufCFieldDescriptor cairn__link_item__field_descriptors[3] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__LinkItem, link),
+    offsetof(Cairn__ShareLinkInfo, link),
     &cairn__link_row__descriptor,
     NULL,
     0,             /* flags */
@@ -3190,29 +3190,29 @@ static const ProtobufCFieldDescriptor cairn__link_item__field_descriptors[3] =
     3,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_ENUM,
-    offsetof(Cairn__LinkItem, has_role),
-    offsetof(Cairn__LinkItem, role),
+    offsetof(Cairn__ShareLinkInfo, has_role),
+    offsetof(Cairn__ShareLinkInfo, role),
     &cairn__access_role__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__link_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__share_link_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 3 }
 };
-const ProtobufCMessageDescriptor cairn__link_item__descriptor =
+const ProtobufCMessageDescriptor cairn__share_link_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__LinkItem),
+  sizeof(Cairn__ShareLinkInfo),
   3,
-  cairn__link_item__field_descriptors,
+  cairn__share_link_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__link_item__number_ranges,
-  (ProtobufCMessageInit) cairn__link_item__init,
+  1,  cairn__share_link_info__number_ranges,
+  (ProtobufCMessageInit) cairn__share_link_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__link_query__field_descriptors[1] =
@@ -3287,7 +3287,7 @@ static const ProtobufCFieldDescriptor cairn__comments_query__field_descriptors[3
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__CommentsQuery, node),
+    offsetof(Cairn__CommentsQuery, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -3547,7 +3547,7 @@ static const ProtobufCFieldDescriptor cairn__search_query__field_descriptors[14]
     PROTOBUF_C_TYPE_ENUM,
     offsetof(Cairn__SearchQuery, has_kind),
     offsetof(Cairn__SearchQuery, kind),
-    &cairn__node_kind__descriptor,
+    &cairn__item_kind__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3755,7 +3755,7 @@ static const ProtobufCFieldDescriptor cairn__search_answer__field_descriptors[3]
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__SearchAnswer, n_items),
     offsetof(Cairn__SearchAnswer, items),
-    &cairn__item__descriptor,
+    &cairn__item_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3910,7 +3910,7 @@ static const ProtobufCFieldDescriptor cairn__shared_item__field_descriptors[3] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__SharedItem, node),
+    offsetof(Cairn__SharedItem, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -3997,9 +3997,9 @@ static const ProtobufCFieldDescriptor cairn__shares_answer__field_descriptors[2]
     1,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(Cairn__SharesAnswer, n_nodes),
-    offsetof(Cairn__SharesAnswer, nodes),
-    &cairn__shared_node__descriptor,
+    offsetof(Cairn__SharesAnswer, n_items),
+    offsetof(Cairn__SharesAnswer, items),
+    &cairn__item_shares__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -4034,7 +4034,7 @@ const ProtobufCMessageDescriptor cairn__shares_answer__descriptor =
   (ProtobufCMessageInit) cairn__shares_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__shared_node__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__item_shares__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4042,8 +4042,8 @@ static const ProtobufCFieldDescriptor cairn__shared_node__field_descriptors[3] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__SharedNode, item),
-    &cairn__item__descriptor,
+    offsetof(Cairn__ItemShares, info),
+    &cairn__item_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -4053,9 +4053,9 @@ static const ProtobufCFieldDescriptor cairn__shared_node__field_descriptors[3] =
     2,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(Cairn__SharedNode, n_grants),
-    offsetof(Cairn__SharedNode, grants),
-    &cairn__access_item__descriptor,
+    offsetof(Cairn__ItemShares, n_grants),
+    offsetof(Cairn__ItemShares, grants),
+    &cairn__grant_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -4065,29 +4065,29 @@ static const ProtobufCFieldDescriptor cairn__shared_node__field_descriptors[3] =
     3,
     PROTOBUF_C_LABEL_REPEATED,
     PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(Cairn__SharedNode, n_links),
-    offsetof(Cairn__SharedNode, links),
-    &cairn__link_item__descriptor,
+    offsetof(Cairn__ItemShares, n_links),
+    offsetof(Cairn__ItemShares, links),
+    &cairn__share_link_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__shared_node__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__item_shares__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 3 }
 };
-const ProtobufCMessageDescriptor cairn__shared_node__descriptor =
+const ProtobufCMessageDescriptor cairn__item_shares__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__SharedNode),
+  sizeof(Cairn__ItemShares),
   3,
-  cairn__shared_node__field_descriptors,
+  cairn__item_shares__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__shared_node__number_ranges,
-  (ProtobufCMessageInit) cairn__shared_node__init,
+  1,  cairn__item_shares__number_ranges,
+  (ProtobufCMessageInit) cairn__item_shares__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__activity_query__field_descriptors[4] =
@@ -4097,8 +4097,8 @@ static const ProtobufCFieldDescriptor cairn__activity_query__field_descriptors[4
     1,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT64,
-    offsetof(Cairn__ActivityQuery, has_node),
-    offsetof(Cairn__ActivityQuery, node),
+    offsetof(Cairn__ActivityQuery, has_item),
+    offsetof(Cairn__ActivityQuery, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -4267,7 +4267,7 @@ static const ProtobufCFieldDescriptor cairn__drive_audit_answer__field_descripto
     PROTOBUF_C_TYPE_MESSAGE,
     offsetof(Cairn__DriveAuditAnswer, n_items),
     offsetof(Cairn__DriveAuditAnswer, items),
-    &cairn__drive_audit_item__descriptor,
+    &cairn__drive_audit_row_info__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -4302,7 +4302,7 @@ const ProtobufCMessageDescriptor cairn__drive_audit_answer__descriptor =
   (ProtobufCMessageInit) cairn__drive_audit_answer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__drive_audit_item__field_descriptors[2] =
+static const ProtobufCFieldDescriptor cairn__drive_audit_row_info__field_descriptors[2] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -4310,7 +4310,7 @@ static const ProtobufCFieldDescriptor cairn__drive_audit_item__field_descriptors
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__DriveAuditItem, sequence),
+    offsetof(Cairn__DriveAuditRowInfo, sequence),
     NULL,
     NULL,
     0,             /* flags */
@@ -4322,28 +4322,28 @@ static const ProtobufCFieldDescriptor cairn__drive_audit_item__field_descriptors
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__DriveAuditItem, row),
+    offsetof(Cairn__DriveAuditRowInfo, row),
     &cairn__drive_audit_row__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__drive_audit_item__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__drive_audit_row_info__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 2 }
 };
-const ProtobufCMessageDescriptor cairn__drive_audit_item__descriptor =
+const ProtobufCMessageDescriptor cairn__drive_audit_row_info__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__DriveAuditItem),
+  sizeof(Cairn__DriveAuditRowInfo),
   2,
-  cairn__drive_audit_item__field_descriptors,
+  cairn__drive_audit_row_info__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__drive_audit_item__number_ranges,
-  (ProtobufCMessageInit) cairn__drive_audit_item__init,
+  1,  cairn__drive_audit_row_info__number_ranges,
+  (ProtobufCMessageInit) cairn__drive_audit_row_info__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__notices_query__field_descriptors[2] =

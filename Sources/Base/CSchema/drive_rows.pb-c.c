@@ -13,10 +13,10 @@ void   cairn__drive_row__init
   static const Cairn__DriveRow init_value = CAIRN__DRIVE_ROW__INIT;
   *message = init_value;
 }
-void   cairn__node_row__init
-                     (Cairn__NodeRow         *message)
+void   cairn__item_row__init
+                     (Cairn__ItemRow         *message)
 {
-  static const Cairn__NodeRow init_value = CAIRN__NODE_ROW__INIT;
+  static const Cairn__ItemRow init_value = CAIRN__ITEM_ROW__INIT;
   *message = init_value;
 }
 void   cairn__trash_mark__init
@@ -279,7 +279,7 @@ static const ProtobufCFieldDescriptor cairn__drive_row__field_descriptors[24] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__DriveRow, node_count),
+    offsetof(Cairn__DriveRow, item_count),
     NULL,
     NULL,
     0,             /* flags */
@@ -484,7 +484,7 @@ const ProtobufCMessageDescriptor cairn__drive_row__descriptor =
   (ProtobufCMessageInit) cairn__drive_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__node_row__field_descriptors[5] =
+static const ProtobufCFieldDescriptor cairn__item_row__field_descriptors[5] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -492,7 +492,7 @@ static const ProtobufCFieldDescriptor cairn__node_row__field_descriptors[5] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__NodeRow, parent),
+    offsetof(Cairn__ItemRow, parent),
     NULL,
     NULL,
     0,             /* flags */
@@ -504,7 +504,7 @@ static const ProtobufCFieldDescriptor cairn__node_row__field_descriptors[5] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_STRING,
     0,   /* quantifier_offset */
-    offsetof(Cairn__NodeRow, name),
+    offsetof(Cairn__ItemRow, name),
     NULL,
     NULL,
     0,             /* flags */
@@ -516,7 +516,7 @@ static const ProtobufCFieldDescriptor cairn__node_row__field_descriptors[5] =
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Cairn__NodeRow, trashed),
+    offsetof(Cairn__ItemRow, trashed),
     &cairn__trash_mark__descriptor,
     NULL,
     0,             /* flags */
@@ -527,8 +527,8 @@ static const ProtobufCFieldDescriptor cairn__node_row__field_descriptors[5] =
     4,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT32,
-    offsetof(Cairn__NodeRow, has_grant_count),
-    offsetof(Cairn__NodeRow, grant_count),
+    offsetof(Cairn__ItemRow, has_grant_count),
+    offsetof(Cairn__ItemRow, grant_count),
     NULL,
     NULL,
     0,             /* flags */
@@ -539,29 +539,29 @@ static const ProtobufCFieldDescriptor cairn__node_row__field_descriptors[5] =
     5,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT64,
-    offsetof(Cairn__NodeRow, has_access_of),
-    offsetof(Cairn__NodeRow, access_of),
+    offsetof(Cairn__ItemRow, has_access_of),
+    offsetof(Cairn__ItemRow, access_of),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__node_row__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__item_row__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 5 }
 };
-const ProtobufCMessageDescriptor cairn__node_row__descriptor =
+const ProtobufCMessageDescriptor cairn__item_row__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__NodeRow),
+  sizeof(Cairn__ItemRow),
   5,
-  cairn__node_row__field_descriptors,
+  cairn__item_row__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__node_row__number_ranges,
-  (ProtobufCMessageInit) cairn__node_row__init,
+  1,  cairn__item_row__number_ranges,
+  (ProtobufCMessageInit) cairn__item_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__trash_mark__field_descriptors[3] =
@@ -628,7 +628,7 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[19] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__EntryRow, node),
+    offsetof(Cairn__EntryRow, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -641,7 +641,7 @@ static const ProtobufCFieldDescriptor cairn__entry_row__field_descriptors[19] =
     PROTOBUF_C_TYPE_ENUM,
     0,   /* quantifier_offset */
     offsetof(Cairn__EntryRow, kind),
-    &cairn__node_kind__descriptor,
+    &cairn__item_kind__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1056,7 +1056,7 @@ static const ProtobufCFieldDescriptor cairn__change_row__field_descriptors[10] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ChangeRow, node),
+    offsetof(Cairn__ChangeRow, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -1416,7 +1416,7 @@ static const ProtobufCFieldDescriptor cairn__upload_mark__field_descriptors[9] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__UploadMark, node),
+    offsetof(Cairn__UploadMark, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -1656,7 +1656,7 @@ static const ProtobufCFieldDescriptor cairn__file_tag__field_descriptors[3] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__FileTag, node),
+    offsetof(Cairn__FileTag, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -2009,7 +2009,7 @@ static const ProtobufCFieldDescriptor cairn__shared_row__field_descriptors[6] =
     PROTOBUF_C_TYPE_ENUM,
     0,   /* quantifier_offset */
     offsetof(Cairn__SharedRow, kind),
-    &cairn__node_kind__descriptor,
+    &cairn__item_kind__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -2076,7 +2076,7 @@ static const ProtobufCFieldDescriptor cairn__delivery_row__field_descriptors[3] 
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__DeliveryRow, node),
+    offsetof(Cairn__DeliveryRow, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -2132,7 +2132,7 @@ static const ProtobufCFieldDescriptor cairn__link_row__field_descriptors[11] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__LinkRow, node),
+    offsetof(Cairn__LinkRow, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -2695,8 +2695,8 @@ static const ProtobufCFieldDescriptor cairn__drive_audit_row__field_descriptors[
     6,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT64,
-    offsetof(Cairn__DriveAuditRow, has_node),
-    offsetof(Cairn__DriveAuditRow, node),
+    offsetof(Cairn__DriveAuditRow, has_item),
+    offsetof(Cairn__DriveAuditRow, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -2835,8 +2835,8 @@ static const ProtobufCFieldDescriptor cairn__notice_row__field_descriptors[7] =
     5,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_UINT64,
-    offsetof(Cairn__NoticeRow, has_node),
-    offsetof(Cairn__NoticeRow, node),
+    offsetof(Cairn__NoticeRow, has_item),
+    offsetof(Cairn__NoticeRow, item),
     NULL,
     NULL,
     0,             /* flags */
@@ -2884,23 +2884,23 @@ const ProtobufCMessageDescriptor cairn__notice_row__descriptor =
   (ProtobufCMessageInit) cairn__notice_row__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue cairn__node_kind__enum_values_by_number[2] =
+static const ProtobufCEnumValue cairn__item_kind__enum_values_by_number[2] =
 {
   { NULL, NULL, 1 }, /* CODE_SIZE */
   { NULL, NULL, 2 }, /* CODE_SIZE */
 };
-static const ProtobufCIntRange cairn__node_kind__value_ranges[] = {
+static const ProtobufCIntRange cairn__item_kind__value_ranges[] = {
 {1, 0},{0, 2}
 };
-const ProtobufCEnumDescriptor cairn__node_kind__descriptor =
+const ProtobufCEnumDescriptor cairn__item_kind__descriptor =
 {
   PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
   2,
-  cairn__node_kind__enum_values_by_number,
+  cairn__item_kind__enum_values_by_number,
   0, NULL, /* CODE_SIZE */
   1,
-  cairn__node_kind__value_ranges,
+  cairn__item_kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
 static const ProtobufCEnumValue cairn__change_kind__enum_values_by_number[9] =

@@ -13,10 +13,10 @@ void   cairn__hello__init
   static const Cairn__Hello init_value = CAIRN__HELLO__INIT;
   *message = init_value;
 }
-void   cairn__store_mark__init
-                     (Cairn__StoreMark         *message)
+void   cairn__journal_mark__init
+                     (Cairn__JournalMark         *message)
 {
-  static const Cairn__StoreMark init_value = CAIRN__STORE_MARK__INIT;
+  static const Cairn__JournalMark init_value = CAIRN__JOURNAL_MARK__INIT;
   *message = init_value;
 }
 void   cairn__hello_reply__init
@@ -154,7 +154,7 @@ static const ProtobufCFieldDescriptor cairn__hello__field_descriptors[11] =
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
     offsetof(Cairn__Hello, found),
-    &cairn__store_mark__descriptor,
+    &cairn__journal_mark__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -166,7 +166,7 @@ static const ProtobufCFieldDescriptor cairn__hello__field_descriptors[11] =
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
     offsetof(Cairn__Hello, remembered),
-    &cairn__store_mark__descriptor,
+    &cairn__journal_mark__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -189,7 +189,7 @@ const ProtobufCMessageDescriptor cairn__hello__descriptor =
   (ProtobufCMessageInit) cairn__hello__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor cairn__store_mark__field_descriptors[3] =
+static const ProtobufCFieldDescriptor cairn__journal_mark__field_descriptors[3] =
 {
   {
     NULL, /* CODE_SIZE */
@@ -197,7 +197,7 @@ static const ProtobufCFieldDescriptor cairn__store_mark__field_descriptors[3] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_FIXED64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__StoreMark, incarnation),
+    offsetof(Cairn__JournalMark, incarnation),
     NULL,
     NULL,
     0,             /* flags */
@@ -209,7 +209,7 @@ static const ProtobufCFieldDescriptor cairn__store_mark__field_descriptors[3] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_FIXED64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__StoreMark, life),
+    offsetof(Cairn__JournalMark, life),
     NULL,
     NULL,
     0,             /* flags */
@@ -221,28 +221,28 @@ static const ProtobufCFieldDescriptor cairn__store_mark__field_descriptors[3] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
-    offsetof(Cairn__StoreMark, sequence),
+    offsetof(Cairn__JournalMark, sequence),
     NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
 };
-static const ProtobufCIntRange cairn__store_mark__number_ranges[1 + 1] =
+static const ProtobufCIntRange cairn__journal_mark__number_ranges[1 + 1] =
 {
   { 1, 0 },
   { 0, 3 }
 };
-const ProtobufCMessageDescriptor cairn__store_mark__descriptor =
+const ProtobufCMessageDescriptor cairn__journal_mark__descriptor =
 {
   PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
   NULL,NULL,NULL,NULL, /* CODE_SIZE */
-  sizeof(Cairn__StoreMark),
+  sizeof(Cairn__JournalMark),
   3,
-  cairn__store_mark__field_descriptors,
+  cairn__journal_mark__field_descriptors,
   NULL, /* CODE_SIZE */
-  1,  cairn__store_mark__number_ranges,
-  (ProtobufCMessageInit) cairn__store_mark__init,
+  1,  cairn__journal_mark__number_ranges,
+  (ProtobufCMessageInit) cairn__journal_mark__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor cairn__hello_reply__field_descriptors[2] =
@@ -358,7 +358,7 @@ static const ProtobufCFieldDescriptor cairn__accepted__field_descriptors[7] =
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
     offsetof(Cairn__Accepted, found),
-    &cairn__store_mark__descriptor,
+    &cairn__journal_mark__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -370,7 +370,7 @@ static const ProtobufCFieldDescriptor cairn__accepted__field_descriptors[7] =
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
     offsetof(Cairn__Accepted, remembered),
-    &cairn__store_mark__descriptor,
+    &cairn__journal_mark__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */

@@ -17,7 +17,8 @@ internal import Glibc
 
     /// The hash tables, sharded by the upper bits of the hash. Each table grows separately, in a
     /// fraction of a millisecond.
-    private var tables = [LocationTable](repeating: LocationTable(), count: 1 << RowCache.tableBitCount)
+    private var tables = [LocationTable](
+        repeating: LocationTable(), count: 1 << RowCache.tableBitCount)
     /// A ring of blocks: block `n` is at index `n` modulo the count, which is a power of two.
     private var blocks: [CacheBlock?] = [nil, nil]
     /// The numbers of the allocated blocks. Rows are written into the last one.

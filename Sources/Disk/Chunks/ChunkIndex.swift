@@ -125,7 +125,8 @@ struct ChunkIndex: Sendable {
 
     // MARK: Deleted chunks
 
-    func delete(_ chunks: [(id: Digest, place: ChunkLocation)], at time: UInt64) throws(ChunkError) {
+    func delete(_ chunks: [(id: Digest, place: ChunkLocation)], at time: UInt64) throws(ChunkError)
+    {
         var batch = WriteBatch()
         for (id, place) in chunks {
             batch.remove(Self.key(id))
@@ -145,7 +146,8 @@ struct ChunkIndex: Sendable {
             try store.scan(KeyRange(prefix: [4])) { key, value in
                 if let id = Digest(copying: key.extracting(1...)) {
                     body(
-                        DeletedChunk(id: id, place: ChunkLocation(value), time: value.uint64(at: 12)))
+                        DeletedChunk(
+                            id: id, place: ChunkLocation(value), time: value.uint64(at: 12)))
                 }
                 return true
             }

@@ -13,7 +13,9 @@ enum RemovalRecord {
     /// The number of removals that fit in one block.
     static let countMax = (RecordHeader.blockByteCount - RecordHeader.byteCount) / byteCountEach
 
-    static func make(of removals: some Collection<Removal>, at place: ChunkLocation) -> AlignedBuffer {
+    static func make(of removals: some Collection<Removal>, at place: ChunkLocation)
+        -> AlignedBuffer
+    {
         let buffer = AlignedBuffer(capacity: RecordHeader.blockByteCount)
         buffer.appendZeros()
         buffer.withMutableBytes { bytes in

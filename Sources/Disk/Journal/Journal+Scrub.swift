@@ -65,7 +65,8 @@ extension Journal {
         for (group, log) in catalog.groups {
             log.forEachLocation { index, location in
                 guard location.segment == segment.number else { return }
-                places.append(ScrubProgress.ScrubTarget(group: group, index: index, location: location))
+                places.append(
+                    ScrubProgress.ScrubTarget(group: group, index: index, location: location))
             }
         }
         places.sort { ($0.location.offset, $0.group) > ($1.location.offset, $1.group) }

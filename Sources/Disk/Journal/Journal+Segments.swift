@@ -150,7 +150,8 @@ extension Journal {
         if isReserveInUse, !hasSpace(for: catalog.live[oldest.number]) { return }
         var progress = copying ?? CopyForwardProgress(segment: 0, groups: [])
         if progress.segment != oldest.number {
-            progress = CopyForwardProgress(segment: oldest.number, groups: catalog.groups.keys.sorted())
+            progress = CopyForwardProgress(
+                segment: oldest.number, groups: catalog.groups.keys.sorted())
         }
         copies.removeAll()
         defer { copies.removeAll() }

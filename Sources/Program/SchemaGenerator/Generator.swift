@@ -12,7 +12,12 @@ internal import Foundation
         let folder = URL(filePath: CommandLine.arguments[2])
         do throws(RuleViolation) {
             let files = try SchemaFile.files(in: [UInt8](set)).map { file throws(RuleViolation) in
-                (file, try file.messages.map { message throws(RuleViolation) in try MessageModel(message) })
+                (
+                    file,
+                    try file.messages.map { message throws(RuleViolation) in
+                        try MessageModel(message)
+                    }
+                )
             }
             try MessageModel.refuseRecursion(files.flatMap(\.1))
             for (file, shapes) in files {

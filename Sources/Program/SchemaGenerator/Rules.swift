@@ -28,7 +28,9 @@ struct Property {
     init(_ field: Field, in message: MessageType) throws(RuleViolation) {
         self.field = field
         path = "\(message.name).\(field.name)"
-        if field.hasDefault { throw RuleViolation(description: "\(path): defaults are not supported") }
+        if field.hasDefault {
+            throw RuleViolation(description: "\(path): defaults are not supported")
+        }
         let limits = field.comment.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         kind = try Self.kind(of: field, path, limits)
         if field.label == .repeated {
@@ -66,7 +68,8 @@ struct Property {
             return .bytes(max: try limit(most, path, "At most 4 MiB' or 'Exactly 16 bytes"))
         case 11: return .message(field.typeName)
         case 14: return .enumeration(field.typeName)
-        default: throw RuleViolation(description: "\(path): floating point and groups are not supported")
+        default:
+            throw RuleViolation(description: "\(path): floating point and groups are not supported")
         }
     }
 
@@ -74,7 +77,8 @@ struct Property {
         _ match: (Substring, Substring, Substring?)?, _ path: String, _ example: String
     ) throws(RuleViolation) -> Int {
         guard let match, let number = Int(match.1) else {
-            throw RuleViolation(description: "\(path): state its limit in its comment: '\(example)'")
+            throw RuleViolation(
+                description: "\(path): state its limit in its comment: '\(example)'")
         }
         switch match.2 {
         case "KiB": return number << 10
@@ -106,7 +110,8 @@ struct MessageModel {
     init(_ message: MessageType) throws(RuleViolation) {
         self.message = message
         if message.hasNestedTypes {
-            throw RuleViolation(description: "\(message.name): declare nested types at the top, no maps")
+            throw RuleViolation(
+                description: "\(message.name): declare nested types at the top, no maps")
         }
         for field in message.fields where field.oneof == nil {
             properties.append(try Property(field, in: message))

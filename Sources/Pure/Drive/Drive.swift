@@ -51,7 +51,8 @@ package struct Drive: Sendable {
 
     /// Runs a command, and returns its answer and its changes.
     private func executed(
-        _ command: DriveCommand, time: UInt64, on state: any StoreReader, _ ancestors: AncestorCache?
+        _ command: DriveCommand, time: UInt64, on state: any StoreReader,
+        _ ancestors: AncestorCache?
     ) throws(StoreError) -> (DriveAnswer, Transaction.Changes?) {
         do throws(Failure) {
             return switch command.body {

@@ -37,7 +37,9 @@ private struct Assignment {
             for first in stride(from: 0, to: places.count, by: Self.width) {
                 var slot = first
                 for place in previous.places[first..<first + Self.width] {
-                    guard place != Self.noOwner, let place = translated[Int(place)] else { continue }
+                    guard place != Self.noOwner, let place = translated[Int(place)] else {
+                        continue
+                    }
                     places[slot] = place
                     slot += 1
                 }

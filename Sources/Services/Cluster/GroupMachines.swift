@@ -50,7 +50,8 @@ package struct GroupMachines: StateMachine {
         case Self.map: return try orderedMap.apply(operation, index: index, time: time, to: &state)
         default:
             let ancestors =
-                state.memory as? AncestorCache ?? budget.map { AncestorCache($0) } ?? AncestorCache()
+                state.memory as? AncestorCache ?? budget.map { AncestorCache($0) }
+                ?? AncestorCache()
             state.memory = ancestors
             let answer = try drive.apply(operation, time: time, to: &state, ancestors)
             if let changed = ancestors.takeChangedDrive() {

@@ -100,7 +100,9 @@ extension Files {
     /// The maximum number of chunks in one query to a storage node.
     private static let checkedCountMax = 1_024
 
-    private func read(_ piece: ChunkRanges.Piece, checking others: [Digest]) async throws -> ChunkBytes {
+    private func read(_ piece: ChunkRanges.Piece, checking others: [Digest]) async throws
+        -> ChunkBytes
+    {
         let deadline = clock.now() + settings.chunkTime
         let reading = await storage.reading(piece.id, piece.range, until: deadline)
         if !others.isEmpty { try await storage.checkReadable(others, until: deadline) }

@@ -56,7 +56,8 @@ extension Files {
     }
 
     /// Whether the drive has an answer under the key's id, whatever its digest.
-    func isUsed(_ request: IdempotencyKey?, in drive: UInt64, _ person: Requester) async throws -> Bool
+    func isUsed(_ request: IdempotencyKey?, in drive: UInt64, _ person: Requester) async throws
+        -> Bool
     {
         do { return try await firstAnswer(to: request, in: drive, person) != nil } catch let error
             as DriveError where error.code == .requestReused

@@ -50,7 +50,8 @@ package struct Files: Sendable {
     package func ask(
         _ question: DriveQueryQuestion, in drive: UInt64, _ person: Requester
     ) async throws -> DriveQueryAnswerAnswer {
-        do { return try await queryOnce(question, in: drive, person) } catch let error as DriveError {
+        do { return try await queryOnce(question, in: drive, person) } catch let error as DriveError
+        {
             guard try await makeDrive(drive, of: person, after: error) else { throw error }
             return try await queryOnce(question, in: drive, person)
         }
@@ -92,7 +93,8 @@ package struct Files: Sendable {
     /// Applies one operation and returns its result.
     package func change(
         _ action: DriveOperationAction, expecting expectations: [Expectation] = [],
-        in drive: UInt64, _ person: Requester, request: IdempotencyKey? = nil, checked: UInt64? = nil
+        in drive: UInt64, _ person: Requester, request: IdempotencyKey? = nil,
+        checked: UInt64? = nil
     ) async throws -> DriveResult {
         let operation = DriveOperation(
             expectations: expectations, wantsOutcome: action.showsItem ? true : nil, action: action)

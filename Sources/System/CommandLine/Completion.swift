@@ -17,7 +17,9 @@ extension Program {
 
     /// Shell code that finds the command named by the words before the cursor. Works in bash and
     /// zsh.
-    private func walk(_ places: [CompletionContext], words: String, first: Int, last: String) -> String {
+    private func walk(_ places: [CompletionContext], words: String, first: Int, last: String)
+        -> String
+    {
         let groups = places.filter(\.isGroup).flatMap { place in
             place.words.map { "'\(place.path) \($0.word)'" }
         }
@@ -152,7 +154,9 @@ private struct CompletionContext {
     /// Flags with a closed list of values.
     let choices: [(flag: String, choices: [String])]
 
-    static func all<Action>(below command: Command<Action>, under path: String = "") -> [CompletionContext] {
+    static func all<Action>(below command: Command<Action>, under path: String = "")
+        -> [CompletionContext]
+    {
         let path = path.isEmpty ? command.name : "\(path) \(command.name)"
         var words = command.commands.map { (word: $0.name, summary: $0.summary) }
         if !words.isEmpty { words.append((word: "help", summary: "Show help for a command.")) }

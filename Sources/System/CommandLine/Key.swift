@@ -98,7 +98,8 @@ package struct Declaration: Declared {
     package var declaration: Declaration { self }
 
     init<Value: Sendable>(
-        _ name: String, _ kind: Kind<Value>, fallback: Fallback, help: String, reach: AllowedSources,
+        _ name: String, _ kind: Kind<Value>, fallback: Fallback, help: String,
+        reach: AllowedSources,
         isSecret: Bool, short: String = ""
     ) {
         precondition(short.isEmpty || kind.shape == .switch, "only a switch has a short form")

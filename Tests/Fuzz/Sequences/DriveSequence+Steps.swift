@@ -71,7 +71,8 @@ extension DriveSequence {
         case 2, 3:
             return .save(
                 SaveFile(
-                    item: item, baseVersion: step.oneIn(3) ? step.number() : itemResult.version ?? 0,
+                    item: item,
+                    baseVersion: step.oneIn(3) ? step.number() : itemResult.version ?? 0,
                     content: content(&step), modified: step.optionalNumber()))
         case 4: return .restoreVersion(RestoreVersion(item: item, version: step.number()))
         case 5:

@@ -35,14 +35,14 @@ typedef struct Cairn__BackupLog Cairn__BackupLog;
 /* --- messages --- */
 
 /*
- * A state that a node keeps for a client that copies it.
+ * A snapshot of a group's state that a node keeps while a client copies it.
  */
 struct  Cairn__ExportedState
 {
   ProtobufCMessage base;
   uint64_t export;
   /*
-   * How far it is applied, and the digest of all of it.
+   * The state's applied index and its digest.
    */
   Cairn__AppliedState *state;
 };
@@ -52,18 +52,18 @@ struct  Cairn__ExportedState
 
 
 /*
- * Asks for what follows a key.
+ * Requests the page of an export that follows a key.
  */
 struct  Cairn__ExportPage
 {
   ProtobufCMessage base;
   uint64_t export;
   /*
-   * Empty for the first page. At most 64 KiB.
+   * The last key of the previous page. Empty for the first page. At most 64 KiB.
    */
   ProtobufCBinaryData after;
   /*
-   * Sums of blocks that need not be sent, 32 bytes each. At most 64 KiB.
+   * The checksums of blocks that need not be sent, 32 bytes each. At most 64 KiB.
    */
   ProtobufCBinaryData known;
 };
@@ -76,13 +76,14 @@ struct  Cairn__ExportedPage
 {
   ProtobufCMessage base;
   /*
-   * In the order of their keys. At most 256 items.
+   * The blocks, in key order. At most 256 items.
    */
   size_t n_blocks;
   Cairn__ExportedBlock **blocks;
   protobuf_c_boolean is_at_end;
   /*
-   * Of the blocks' pairs: added up, those of all pages are the state's digest. Exactly 32 bytes.
+   * The digest of this page's pairs. The digests of all pages add up to the state's digest.
+   * Exactly 32 bytes.
    */
   ProtobufCBinaryData digest;
 };
@@ -100,11 +101,12 @@ struct  Cairn__ExportedBlock
   ProtobufCBinaryData sum;
   uint32_t byte_count;
   /*
-   * The next page or block begins behind it. At most 64 KiB.
+   * The block's last key. The next page or block starts after it. At most 64 KiB.
    */
   ProtobufCBinaryData key_last;
   /*
-   * Pairs, as in a snapshot's block. Absent if the sum was among the known. At most 6 MiB.
+   * The key-value pairs, encoded as in a snapshot's block. Absent if the request listed the
+   * checksum as known. At most 6 MiB.
    */
   protobuf_c_boolean has_body;
   ProtobufCBinaryData body;
@@ -118,12 +120,12 @@ struct  Cairn__ExportedLog
 {
   ProtobufCMessage base;
   /*
-   * From the first that was asked for, without gaps. At most 65536 items.
+   * Consecutive entries, starting with the first one requested. At most 65536 items.
    */
   size_t n_entries;
   Cairn__LogEntry **entries;
   /*
-   * The first is not there any more.
+   * True if the first requested entry was already compacted away.
    */
   protobuf_c_boolean is_released;
 };
@@ -133,7 +135,7 @@ struct  Cairn__ExportedLog
 
 
 /*
- * One backup: the states of all groups, and the log from there to beyond the cut.
+ * One backup: the states of all groups, and each group's log from its state to beyond the cut.
  */
 struct  Cairn__BackupManifest
 {
@@ -144,11 +146,12 @@ struct  Cairn__BackupManifest
    */
   ProtobufCBinaryData cluster;
   /*
-   * The cut. Of each group it holds the entries that are not later, by the group's time.
+   * The cut: the backup's point in time. The backup holds each group's entries up to this time,
+   * measured in the group's own time.
    */
   uint64_t time;
   /*
-   * By the clock of whoever made it.
+   * When the backup was created, by the clock of the machine that created it.
    */
   uint64_t made;
   /*
@@ -157,7 +160,8 @@ struct  Cairn__BackupManifest
   size_t n_groups;
   Cairn__BackupGroup **groups;
   /*
-   * 32 bytes for the id of each chunk that no node had: of an unfinished upload, or of a deleted file.
+   * The IDs of the chunks that no node had, 32 bytes each. They belong to unfinished uploads or
+   * deleted files.
    */
   Cairn__BackupBlob *absent;
 };
@@ -171,7 +175,7 @@ struct  Cairn__BackupGroup
   ProtobufCMessage base;
   uint64_t group;
   /*
-   * What the log is applied to.
+   * The state to which the log is applied.
    */
   Cairn__AppliedState *state;
   uint64_t state_byte_count;
@@ -186,17 +190,17 @@ struct  Cairn__BackupGroup
   size_t n_logs;
   Cairn__BackupBlob **logs;
   /*
-   * The last entry in them.
+   * The index and term of the last entry in `logs`.
    */
   uint64_t through;
   uint64_t through_term;
   /*
-   * Of that entry's payload, if it is in a log here. Exactly 32 bytes.
+   * The checksum of that entry's payload, if the entry is in `logs`. Exactly 32 bytes.
    */
   protobuf_c_boolean has_through_sum;
   ProtobufCBinaryData through_sum;
   /*
-   * 32 bytes for the id of each chunk that the logs name. At most 65536 items.
+   * The IDs of the chunks that the logs refer to, 32 bytes each. At most 65536 items.
    */
   size_t n_chunks;
   Cairn__BackupBlob **chunks;

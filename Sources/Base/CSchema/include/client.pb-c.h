@@ -22,7 +22,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 typedef struct Cairn__ClientHello Cairn__ClientHello;
 typedef struct Cairn__AccountSecret Cairn__AccountSecret;
-typedef struct Cairn__ClientWelcome Cairn__ClientWelcome;
+typedef struct Cairn__ClientHelloReply Cairn__ClientHelloReply;
 typedef struct Cairn__ClientAccepted Cairn__ClientAccepted;
 typedef struct Cairn__ClientRequests Cairn__ClientRequests;
 typedef struct Cairn__ClientRequest Cairn__ClientRequest;
@@ -35,9 +35,9 @@ typedef struct Cairn__RecoveryVoter Cairn__RecoveryVoter;
 typedef struct Cairn__ClientSkipEntry Cairn__ClientSkipEntry;
 typedef struct Cairn__ClientLocate Cairn__ClientLocate;
 typedef struct Cairn__LocatedChunk Cairn__LocatedChunk;
-typedef struct Cairn__ChunkCopy Cairn__ChunkCopy;
+typedef struct Cairn__ChunkReplica Cairn__ChunkReplica;
 typedef struct Cairn__ClientReadChunks Cairn__ClientReadChunks;
-typedef struct Cairn__ClientVerifyChunks Cairn__ClientVerifyChunks;
+typedef struct Cairn__ClientScrubChunks Cairn__ClientScrubChunks;
 typedef struct Cairn__ChunkContents Cairn__ChunkContents;
 typedef struct Cairn__ChunkContent Cairn__ChunkContent;
 typedef struct Cairn__ClientOpen Cairn__ClientOpen;
@@ -47,10 +47,10 @@ typedef struct Cairn__ClientRead Cairn__ClientRead;
 typedef struct Cairn__ClientWait Cairn__ClientWait;
 typedef struct Cairn__ClientStatus Cairn__ClientStatus;
 typedef struct Cairn__ClientReport Cairn__ClientReport;
-typedef struct Cairn__ClientTransfer Cairn__ClientTransfer;
+typedef struct Cairn__ClientTransferLeadership Cairn__ClientTransferLeadership;
 typedef struct Cairn__ClientJoin Cairn__ClientJoin;
 typedef struct Cairn__ClientRenew Cairn__ClientRenew;
-typedef struct Cairn__ClientStanding Cairn__ClientStanding;
+typedef struct Cairn__ClientNodeStateQuery Cairn__ClientNodeStateQuery;
 typedef struct Cairn__ClientAnswers Cairn__ClientAnswers;
 typedef struct Cairn__ClientAnswer Cairn__ClientAnswer;
 typedef struct Cairn__ClientMarked Cairn__ClientMarked;
@@ -61,7 +61,7 @@ typedef struct Cairn__ClientOpened Cairn__ClientOpened;
 typedef struct Cairn__ClientDone Cairn__ClientDone;
 typedef struct Cairn__JoinAccepted Cairn__JoinAccepted;
 typedef struct Cairn__ClientRenewed Cairn__ClientRenewed;
-typedef struct Cairn__ClientStood Cairn__ClientStood;
+typedef struct Cairn__ClientNodeState Cairn__ClientNodeState;
 typedef struct Cairn__KnownNode Cairn__KnownNode;
 typedef struct Cairn__NodeStatus Cairn__NodeStatus;
 typedef struct Cairn__HealthProblem Cairn__HealthProblem;
@@ -89,7 +89,7 @@ typedef enum _Cairn__GroupRole {
 /* --- messages --- */
 
 /*
- * The first frame of a link. It must stay readable by every version there will ever be.
+ * The first frame of a connection. It must stay readable by all future versions.
  */
 struct  Cairn__ClientHello
 {
@@ -97,16 +97,17 @@ struct  Cairn__ClientHello
   uint32_t version_min;
   uint32_t version_max;
   /*
-   * Absent: a node of the cluster, or one that wants to join, which may ask for little.
+   * Absent if the caller is a node of the cluster or wants to join it. Such a caller may make only
+   * a few kinds of requests.
    */
   Cairn__AccountSecret *secret;
   /*
-   * For logs and people. At most 64 bytes.
+   * The client's software version, for logs and display. At most 64 bytes.
    */
   char *software;
   /*
-   * There may be nobody who could be asked: check the secret by what this node knows itself, which
-   * may be old. Good for nothing but looking at the node and recovering its groups.
+   * If true, the cluster may have no quorum, so the node checks the secret against its local data,
+   * which may be stale. The connection can then only inspect the node and recover its groups.
    */
   protobuf_c_boolean has_is_recovering;
   protobuf_c_boolean is_recovering;
@@ -117,7 +118,7 @@ struct  Cairn__ClientHello
 
 
 /*
- * Something that only the account's owner knows, drawn at random by the cluster.
+ * A random secret that the cluster generated, and that only the account's owner knows.
  */
 struct  Cairn__AccountSecret
 {
@@ -134,27 +135,27 @@ struct  Cairn__AccountSecret
 
 
 typedef enum {
-  CAIRN__CLIENT_WELCOME__ANSWER__NOT_SET = 0,
-  CAIRN__CLIENT_WELCOME__ANSWER_ACCEPTED = 1,
-  CAIRN__CLIENT_WELCOME__ANSWER_REFUSED = 2
-    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CLIENT_WELCOME__ANSWER__CASE)
-} Cairn__ClientWelcome__AnswerCase;
+  CAIRN__CLIENT_HELLO_REPLY__ANSWER__NOT_SET = 0,
+  CAIRN__CLIENT_HELLO_REPLY__ANSWER_ACCEPTED = 1,
+  CAIRN__CLIENT_HELLO_REPLY__ANSWER_REFUSED = 2
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__CLIENT_HELLO_REPLY__ANSWER__CASE)
+} Cairn__ClientHelloReply__AnswerCase;
 
 /*
- * The answer to ClientHello. The node closes the link after a refusal.
+ * The answer to ClientHello. The node closes the connection after a refusal.
  */
-struct  Cairn__ClientWelcome
+struct  Cairn__ClientHelloReply
 {
   ProtobufCMessage base;
-  Cairn__ClientWelcome__AnswerCase answer_case;
+  Cairn__ClientHelloReply__AnswerCase answer_case;
   union {
     Cairn__ClientAccepted *accepted;
     Cairn__Failure *refused;
   };
 };
-#define CAIRN__CLIENT_WELCOME__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__client_welcome__descriptor) \
-    , CAIRN__CLIENT_WELCOME__ANSWER__NOT_SET, {0} }
+#define CAIRN__CLIENT_HELLO_REPLY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__client_hello_reply__descriptor) \
+    , CAIRN__CLIENT_HELLO_REPLY__ANSWER__NOT_SET, {0} }
 
 
 struct  Cairn__ClientAccepted
@@ -214,7 +215,7 @@ struct  Cairn__ClientRequest
 {
   ProtobufCMessage base;
   /*
-   * The answer has the same. The client's own affair.
+   * A request ID that the client chooses. The answer repeats it.
    */
   uint64_t ticket;
   Cairn__ClientRequest__BodyCase body_case;
@@ -223,10 +224,10 @@ struct  Cairn__ClientRequest
     Cairn__ClientCommand *command;
     Cairn__ClientRead *read;
     Cairn__ClientStatus *status;
-    Cairn__ClientTransfer *transfer;
+    Cairn__ClientTransferLeadership *transfer;
     Cairn__ClientJoin *join;
     Cairn__ClientRenew *renew;
-    Cairn__ClientStanding *standing;
+    Cairn__ClientNodeStateQuery *standing;
     Cairn__ClientReport *report;
     Cairn__ClientMark *mark;
     Cairn__ClientExport *export;
@@ -236,7 +237,7 @@ struct  Cairn__ClientRequest
     Cairn__ClientRecover *recover;
     Cairn__ClientLocate *locate;
     Cairn__ClientReadChunks *read_chunks;
-    Cairn__ClientVerifyChunks *verify_chunks;
+    Cairn__ClientScrubChunks *verify_chunks;
     Cairn__ClientSkipEntry *skip_entry;
   };
 };
@@ -246,15 +247,16 @@ struct  Cairn__ClientRequest
 
 
 /*
- * Moves a group's time on to at least this, so that all that comes behind it is later: a cut through
- * the group's log. Answered with a ClientMarked.
+ * Advances a group's time to at least `after`, so that no later entry has an earlier time. This
+ * marks a cut in the group's log. Answered with a ClientMarked.
  */
 struct  Cairn__ClientMark
 {
   ProtobufCMessage base;
   uint64_t group;
   /*
-   * Nanoseconds since 1970; 0 moves nothing. Refused if it is far ahead of the date.
+   * Nanoseconds since 1970; 0 doesn't advance the time. Refused if it is far ahead of the cluster's
+   * date.
    */
   uint64_t after;
 };
@@ -264,8 +266,8 @@ struct  Cairn__ClientMark
 
 
 /*
- * Holds a group's state as this node has it now, to be read page by page. Let go when nobody reads
- * on for a minute.
+ * Opens a snapshot of a group's state on this node, to be read page by page. The snapshot is
+ * released when it hasn't been read for a while.
  */
 struct  Cairn__ClientExport
 {
@@ -278,7 +280,7 @@ struct  Cairn__ClientExport
 
 
 /*
- * Entries of a group's log that were applied here, in their order.
+ * Requests entries of a group's log that this node has applied, in log order.
  */
 struct  Cairn__ClientExportLog
 {
@@ -293,7 +295,7 @@ struct  Cairn__ClientExportLog
 
 
 /*
- * What this node's replicas know, for a group that has lost its quorum.
+ * Requests a report on each of this node's replicas, to recover a group that has lost its quorum.
  */
 struct  Cairn__ClientRecoveryReports
 {
@@ -305,8 +307,8 @@ struct  Cairn__ClientRecoveryReports
 
 
 /*
- * The node's replica leads its group from now on, with these voters alone, in a new epoch. What only
- * the others had acknowledged is lost.
+ * Makes the node's replica the leader of its group, in a new epoch with only these voters. Writes
+ * that only the other members had acknowledged are lost.
  */
 struct  Cairn__ClientRecover
 {
@@ -351,7 +353,7 @@ struct  Cairn__ClientSkipEntry
 
 
 /*
- * Where a chunk is, and whether a file refers to it.
+ * Asks where a chunk is stored, and whether a file refers to it.
  */
 struct  Cairn__ClientLocate
 {
@@ -373,14 +375,14 @@ struct  Cairn__LocatedChunk
    * At most 1000 items.
    */
   size_t n_copies;
-  Cairn__ChunkCopy **copies;
+  Cairn__ChunkReplica **copies;
   /*
-   * Absent if not every shard has answered.
+   * Whether a file or an upload refers to the chunk. Absent if not every shard has answered.
    */
   protobuf_c_boolean has_is_referenced;
   protobuf_c_boolean is_referenced;
   /*
-   * Likewise, without uploads under way.
+   * Like `is_referenced`, but uploads in progress don't count.
    */
   protobuf_c_boolean has_is_in_file;
   protobuf_c_boolean is_in_file;
@@ -390,36 +392,36 @@ struct  Cairn__LocatedChunk
     , 0,NULL, 0, 0, 0, 0 }
 
 
-struct  Cairn__ChunkCopy
+struct  Cairn__ChunkReplica
 {
   ProtobufCMessage base;
   uint64_t node;
   /*
-   * By the placement that counts.
+   * Whether the current placement assigns the chunk to this node.
    */
   protobuf_c_boolean is_owner;
   /*
-   * Absent if the node didn't answer.
+   * The state of the node's replica. Absent if the node didn't answer.
    */
   Cairn__ChunkState *state;
 };
-#define CAIRN__CHUNK_COPY__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__chunk_copy__descriptor) \
+#define CAIRN__CHUNK_REPLICA__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__chunk_replica__descriptor) \
     , 0, 0, NULL }
 
 
 /*
- * The bytes of chunks, for a backup. Answered with as many as fit.
+ * Requests the contents of chunks, for a backup. The answer has as many chunks as fit.
  */
 struct  Cairn__ClientReadChunks
 {
   ProtobufCMessage base;
   /*
-   * 32 bytes for each id. At most 8192 bytes.
+   * The chunk IDs, 32 bytes each. At most 8192 bytes.
    */
   ProtobufCBinaryData chunks;
   /*
-   * Where to begin in the first of them.
+   * The offset at which to start in the first chunk.
    */
   uint32_t offset;
 };
@@ -429,14 +431,14 @@ struct  Cairn__ClientReadChunks
 
 
 /*
- * The node reads all of its chunks again, as fast as its disk allows. Answered at once.
+ * Makes the node scrub all of its chunks, as fast as its disk allows. Answered at once.
  */
-struct  Cairn__ClientVerifyChunks
+struct  Cairn__ClientScrubChunks
 {
   ProtobufCMessage base;
 };
-#define CAIRN__CLIENT_VERIFY_CHUNKS__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__client_verify_chunks__descriptor) \
+#define CAIRN__CLIENT_SCRUB_CHUNKS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__client_scrub_chunks__descriptor) \
      }
 
 
@@ -444,7 +446,7 @@ struct  Cairn__ChunkContents
 {
   ProtobufCMessage base;
   /*
-   * Of the first chunks that were asked for, in their order; the last may go on. At most 256 items.
+   * The first of the requested chunks, in order. The last one may be incomplete. At most 256 items.
    */
   size_t n_chunks;
   Cairn__ChunkContent **chunks;
@@ -458,11 +460,12 @@ struct  Cairn__ChunkContent
 {
   ProtobufCMessage base;
   /*
-   * Of the whole chunk; 0 if no node has it; all bits set if too few nodes answer to say so.
+   * The size of the whole chunk. 0 if no node has it; all bits are set if too few nodes answer to
+   * be sure of that.
    */
   uint32_t byte_count;
   /*
-   * Empty if no copy can be read now. At most 4 MiB.
+   * Empty if no replica can be read now. At most 4 MiB.
    */
   ProtobufCBinaryData data;
 };
@@ -472,7 +475,8 @@ struct  Cairn__ChunkContent
 
 
 /*
- * Opens a session with a group, within which a command is done once however often it comes.
+ * Opens a session with a group. Within a session, a command is executed once, however often it is
+ * sent.
  */
 struct  Cairn__ClientOpen
 {
@@ -490,15 +494,15 @@ struct  Cairn__ClientCommand
   uint64_t group;
   uint64_t session;
   /*
-   * Counts from 1.
+   * The command's number within its session, starting at 1.
    */
   uint64_t number;
   /*
-   * As the group's state machine takes it. At most 4 MiB.
+   * The operation, encoded for the group's state machine. At most 4 MiB.
    */
   ProtobufCBinaryData operation;
   /*
-   * The caller follows it through the cluster.
+   * Set if the caller traces the command through the cluster.
    */
   Cairn__RequestTrace *trace;
 };
@@ -514,12 +518,12 @@ struct  Cairn__RequestTrace
 {
   ProtobufCMessage base;
   /*
-   * Of the trace: 16 bytes, as two numbers, big-endian.
+   * The trace ID: 16 bytes, as two big-endian numbers.
    */
   uint64_t high;
   uint64_t low;
   /*
-   * Of the span from which the request comes.
+   * The ID of the span from which the request comes.
    */
   uint64_t span;
 };
@@ -536,11 +540,11 @@ struct  Cairn__ClientRead
   ProtobufCMessage base;
   uint64_t group;
   /*
-   * As the group's state machine takes it. At most 1 MiB.
+   * The query, encoded for the group's state machine. At most 1 MiB.
    */
   ProtobufCBinaryData query;
   /*
-   * Only another answer than the one that the caller has is of interest.
+   * If set, the read waits until the answer differs from the one that the caller has.
    */
   Cairn__ClientWait *wait;
 };
@@ -553,7 +557,7 @@ struct  Cairn__ClientWait
 {
   ProtobufCMessage base;
   /*
-   * The row of the state machine whose next write may bring one. At most 4 KiB.
+   * The key of the state machine's row whose next write may change the answer. At most 4 KiB.
    */
   ProtobufCBinaryData key;
   /*
@@ -561,7 +565,8 @@ struct  Cairn__ClientWait
    */
   ProtobufCBinaryData known;
   /*
-   * After so many milliseconds, at most a minute, the caller gets the same answer again.
+   * The timeout, which is capped at a minute. When it expires, the caller gets the unchanged
+   * answer.
    */
   uint32_t milliseconds;
 };
@@ -571,7 +576,7 @@ struct  Cairn__ClientWait
 
 
 /*
- * What the node knows of itself and of its groups.
+ * Requests the status of the node and its groups.
  */
 struct  Cairn__ClientStatus
 {
@@ -583,7 +588,7 @@ struct  Cairn__ClientStatus
 
 
 /*
- * The same, with what is wrong there.
+ * Requests the node's status together with its health problems.
  */
 struct  Cairn__ClientReport
 {
@@ -596,25 +601,26 @@ struct  Cairn__ClientReport
 
 
 /*
- * At the group's leader.
+ * Transfers a group's leadership. Must be sent to the group's leader.
  */
-struct  Cairn__ClientTransfer
+struct  Cairn__ClientTransferLeadership
 {
   ProtobufCMessage base;
   uint64_t group;
   /*
-   * Absent: to the fittest.
+   * The new leader. If absent, the best successor is chosen.
    */
   protobuf_c_boolean has_to;
   uint64_t to;
 };
-#define CAIRN__CLIENT_TRANSFER__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__client_transfer__descriptor) \
+#define CAIRN__CLIENT_TRANSFER_LEADERSHIP__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__client_transfer_leadership__descriptor) \
     , 0, 0, 0 }
 
 
 /*
- * By a node that has a token. Asked again with the same key and token, it gets the same number.
+ * Sent by a node that joins with a token. A retry with the same key and token gets the same node
+ * number.
  */
 struct  Cairn__ClientJoin
 {
@@ -633,7 +639,7 @@ struct  Cairn__ClientJoin
   char *name;
   Cairn__NodeRoles *roles;
   /*
-   * For other nodes, and then for clients. At most 8 items.
+   * The node's address for other nodes, then its address for clients. At most 8 items.
    */
   size_t n_addresses;
   Cairn__NodeAddress **addresses;
@@ -647,8 +653,8 @@ struct  Cairn__ClientJoin
 
 
 /*
- * By a node whose certificate is about to expire, or has: the request is signed with the key by which
- * the cluster knows the node. It may be repeated by whoever has seen it, and is of no use to them.
+ * Sent by a node whose certificate has expired or is about to. The request is signed with the key
+ * that the cluster has registered for the node. An eavesdropper can replay it, but gains nothing.
  */
 struct  Cairn__ClientRenew
 {
@@ -665,15 +671,16 @@ struct  Cairn__ClientRenew
 
 
 /*
- * By a node that nobody talks to any more: whether it still belongs to the cluster.
+ * Asks whether a node still belongs to the cluster. Sent by a node whose peers no longer connect to
+ * it.
  */
-struct  Cairn__ClientStanding
+struct  Cairn__ClientNodeStateQuery
 {
   ProtobufCMessage base;
   uint64_t node;
 };
-#define CAIRN__CLIENT_STANDING__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__client_standing__descriptor) \
+#define CAIRN__CLIENT_NODE_STATE_QUERY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__client_node_state_query__descriptor) \
     , 0 }
 
 
@@ -722,7 +729,7 @@ struct  Cairn__ClientAnswer
     Cairn__NodeStatus *status;
     Cairn__JoinAccepted *joined;
     Cairn__ClientRenewed *renewed;
-    Cairn__ClientStood *stood;
+    Cairn__ClientNodeState *stood;
     Cairn__NodeReport *report;
     Cairn__ExportedState *exported;
     Cairn__ExportedPage *page;
@@ -738,17 +745,17 @@ struct  Cairn__ClientAnswer
 
 
 /*
- * What became of a mark.
+ * The result of a ClientMark.
  */
 struct  Cairn__ClientMarked
 {
   ProtobufCMessage base;
   /*
-   * Of the mark's own entry.
+   * The index of the mark's own entry.
    */
   uint64_t index;
   /*
-   * Of the group, from there on.
+   * The group's time after the mark.
    */
   uint64_t time;
 };
@@ -767,7 +774,8 @@ struct  Cairn__RecoveryReports
   size_t n_groups;
   Cairn__GroupRecoveryReport **groups;
   /*
-   * As this node's replica of the control group has them, which may be old. At most 1000 items.
+   * The cluster's nodes, according to this node's replica of the control group, which may be stale.
+   * At most 1000 items.
    */
   size_t n_nodes;
   Cairn__RecoveryNode **nodes;
@@ -786,7 +794,7 @@ struct  Cairn__RecoveryNode
    */
   char *name;
   /*
-   * Where clients reach it.
+   * The node's address for clients.
    */
   Cairn__NodeAddress *address;
 };
@@ -811,17 +819,17 @@ struct  Cairn__GroupRecoveryReport
    */
   protobuf_c_boolean is_leading;
   /*
-   * Another that it heard within an election timeout.
+   * Another member that this replica has seen as leader within an election timeout.
    */
   protobuf_c_boolean has_leader;
   uint64_t leader;
   /*
-   * Its vote counts nowhere: it can't speak for its log.
+   * Whether the replica abstains from votes, because it can't vouch for its log.
    */
   protobuf_c_boolean has_abstains;
   protobuf_c_boolean abstains;
   /*
-   * It had entries through here, and may not be able to read them any more.
+   * The replica had entries through this index, but may no longer be able to read them.
    */
   protobuf_c_boolean has_damaged_through;
   uint64_t damaged_through;
@@ -845,7 +853,7 @@ struct  Cairn__ClientDone
 {
   ProtobufCMessage base;
   /*
-   * What the state machine said. At most 4 MiB.
+   * The state machine's answer. At most 4 MiB.
    */
   ProtobufCBinaryData answer;
 };
@@ -859,16 +867,16 @@ struct  Cairn__JoinAccepted
   ProtobufCMessage base;
   uint64_t node;
   /*
-   * In PEM. At most 16 KiB.
+   * The node's certificate, in PEM. At most 16 KiB.
    */
   char *certificate;
   /*
-   * In PEM. At most 16 KiB.
+   * The CA certificate, in PEM. At most 16 KiB.
    */
   char *authority;
   /*
-   * In PEM; only for nodes that may sign certificates, which are those with the metadata role. At
-   * most 16 KiB.
+   * The CA's private key, in PEM. Only nodes with the metadata role get it, because they sign
+   * certificates. At most 16 KiB.
    */
   char *authority_key;
   /*
@@ -886,7 +894,7 @@ struct  Cairn__ClientRenewed
 {
   ProtobufCMessage base;
   /*
-   * In PEM. At most 16 KiB.
+   * The new certificate, in PEM. At most 16 KiB.
    */
   char *certificate;
 };
@@ -895,13 +903,13 @@ struct  Cairn__ClientRenewed
     , NULL }
 
 
-struct  Cairn__ClientStood
+struct  Cairn__ClientNodeState
 {
   ProtobufCMessage base;
   Cairn__NodeState state;
 };
-#define CAIRN__CLIENT_STOOD__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__client_stood__descriptor) \
+#define CAIRN__CLIENT_NODE_STATE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__client_node_state__descriptor) \
     , CAIRN__NODE_STATE__NODE_STATE_JOINING }
 
 
@@ -969,12 +977,12 @@ struct  Cairn__NodeReport
   size_t n_problems;
   Cairn__HealthProblem **problems;
   /*
-   * In Prometheus's text format. At most 3 MiB.
+   * The node's metrics, in Prometheus's text format. At most 3 MiB.
    */
   protobuf_c_boolean has_metrics;
   ProtobufCBinaryData metrics;
   /*
-   * Absent until the node's disk is open.
+   * The node's storage statistics. Absent until the node's disk is open.
    */
   Cairn__StorageReport *storage;
 };
@@ -995,7 +1003,7 @@ struct  Cairn__NodeGroupStatus
   uint64_t applied;
   uint64_t last;
   /*
-   * No change of the members is under way.
+   * Whether no membership change is in progress.
    */
   protobuf_c_boolean is_settled;
   /*
@@ -1009,12 +1017,12 @@ struct  Cairn__NodeGroupStatus
   size_t n_learners;
   Cairn__NodeName **learners;
   /*
-   * What a leader knows of the others. At most 64 items.
+   * The leader's view of the other members. At most 64 items.
    */
   size_t n_members;
   Cairn__GroupMemberStatus **members;
   /*
-   * The replica doesn't apply this entry, because it has crashed the node repeatedly.
+   * The entry that the replica doesn't apply, because it has crashed the node repeatedly.
    */
   protobuf_c_boolean has_halted_at;
   uint64_t halted_at;
@@ -1029,7 +1037,7 @@ struct  Cairn__GroupMemberStatus
   ProtobufCMessage base;
   uint64_t node;
   /*
-   * Durable there.
+   * The last index that is durable on the member.
    */
   uint64_t match;
   protobuf_c_boolean is_heard;
@@ -1045,9 +1053,9 @@ void   cairn__client_hello__init
 /* Cairn__AccountSecret methods */
 void   cairn__account_secret__init
                      (Cairn__AccountSecret         *message);
-/* Cairn__ClientWelcome methods */
-void   cairn__client_welcome__init
-                     (Cairn__ClientWelcome         *message);
+/* Cairn__ClientHelloReply methods */
+void   cairn__client_hello_reply__init
+                     (Cairn__ClientHelloReply         *message);
 /* Cairn__ClientAccepted methods */
 void   cairn__client_accepted__init
                      (Cairn__ClientAccepted         *message);
@@ -1084,15 +1092,15 @@ void   cairn__client_locate__init
 /* Cairn__LocatedChunk methods */
 void   cairn__located_chunk__init
                      (Cairn__LocatedChunk         *message);
-/* Cairn__ChunkCopy methods */
-void   cairn__chunk_copy__init
-                     (Cairn__ChunkCopy         *message);
+/* Cairn__ChunkReplica methods */
+void   cairn__chunk_replica__init
+                     (Cairn__ChunkReplica         *message);
 /* Cairn__ClientReadChunks methods */
 void   cairn__client_read_chunks__init
                      (Cairn__ClientReadChunks         *message);
-/* Cairn__ClientVerifyChunks methods */
-void   cairn__client_verify_chunks__init
-                     (Cairn__ClientVerifyChunks         *message);
+/* Cairn__ClientScrubChunks methods */
+void   cairn__client_scrub_chunks__init
+                     (Cairn__ClientScrubChunks         *message);
 /* Cairn__ChunkContents methods */
 void   cairn__chunk_contents__init
                      (Cairn__ChunkContents         *message);
@@ -1120,18 +1128,18 @@ void   cairn__client_status__init
 /* Cairn__ClientReport methods */
 void   cairn__client_report__init
                      (Cairn__ClientReport         *message);
-/* Cairn__ClientTransfer methods */
-void   cairn__client_transfer__init
-                     (Cairn__ClientTransfer         *message);
+/* Cairn__ClientTransferLeadership methods */
+void   cairn__client_transfer_leadership__init
+                     (Cairn__ClientTransferLeadership         *message);
 /* Cairn__ClientJoin methods */
 void   cairn__client_join__init
                      (Cairn__ClientJoin         *message);
 /* Cairn__ClientRenew methods */
 void   cairn__client_renew__init
                      (Cairn__ClientRenew         *message);
-/* Cairn__ClientStanding methods */
-void   cairn__client_standing__init
-                     (Cairn__ClientStanding         *message);
+/* Cairn__ClientNodeStateQuery methods */
+void   cairn__client_node_state_query__init
+                     (Cairn__ClientNodeStateQuery         *message);
 /* Cairn__ClientAnswers methods */
 void   cairn__client_answers__init
                      (Cairn__ClientAnswers         *message);
@@ -1162,9 +1170,9 @@ void   cairn__join_accepted__init
 /* Cairn__ClientRenewed methods */
 void   cairn__client_renewed__init
                      (Cairn__ClientRenewed         *message);
-/* Cairn__ClientStood methods */
-void   cairn__client_stood__init
-                     (Cairn__ClientStood         *message);
+/* Cairn__ClientNodeState methods */
+void   cairn__client_node_state__init
+                     (Cairn__ClientNodeState         *message);
 /* Cairn__KnownNode methods */
 void   cairn__known_node__init
                      (Cairn__KnownNode         *message);
@@ -1191,8 +1199,8 @@ typedef void (*Cairn__ClientHello_Closure)
 typedef void (*Cairn__AccountSecret_Closure)
                  (const Cairn__AccountSecret *message,
                   void *closure_data);
-typedef void (*Cairn__ClientWelcome_Closure)
-                 (const Cairn__ClientWelcome *message,
+typedef void (*Cairn__ClientHelloReply_Closure)
+                 (const Cairn__ClientHelloReply *message,
                   void *closure_data);
 typedef void (*Cairn__ClientAccepted_Closure)
                  (const Cairn__ClientAccepted *message,
@@ -1230,14 +1238,14 @@ typedef void (*Cairn__ClientLocate_Closure)
 typedef void (*Cairn__LocatedChunk_Closure)
                  (const Cairn__LocatedChunk *message,
                   void *closure_data);
-typedef void (*Cairn__ChunkCopy_Closure)
-                 (const Cairn__ChunkCopy *message,
+typedef void (*Cairn__ChunkReplica_Closure)
+                 (const Cairn__ChunkReplica *message,
                   void *closure_data);
 typedef void (*Cairn__ClientReadChunks_Closure)
                  (const Cairn__ClientReadChunks *message,
                   void *closure_data);
-typedef void (*Cairn__ClientVerifyChunks_Closure)
-                 (const Cairn__ClientVerifyChunks *message,
+typedef void (*Cairn__ClientScrubChunks_Closure)
+                 (const Cairn__ClientScrubChunks *message,
                   void *closure_data);
 typedef void (*Cairn__ChunkContents_Closure)
                  (const Cairn__ChunkContents *message,
@@ -1266,8 +1274,8 @@ typedef void (*Cairn__ClientStatus_Closure)
 typedef void (*Cairn__ClientReport_Closure)
                  (const Cairn__ClientReport *message,
                   void *closure_data);
-typedef void (*Cairn__ClientTransfer_Closure)
-                 (const Cairn__ClientTransfer *message,
+typedef void (*Cairn__ClientTransferLeadership_Closure)
+                 (const Cairn__ClientTransferLeadership *message,
                   void *closure_data);
 typedef void (*Cairn__ClientJoin_Closure)
                  (const Cairn__ClientJoin *message,
@@ -1275,8 +1283,8 @@ typedef void (*Cairn__ClientJoin_Closure)
 typedef void (*Cairn__ClientRenew_Closure)
                  (const Cairn__ClientRenew *message,
                   void *closure_data);
-typedef void (*Cairn__ClientStanding_Closure)
-                 (const Cairn__ClientStanding *message,
+typedef void (*Cairn__ClientNodeStateQuery_Closure)
+                 (const Cairn__ClientNodeStateQuery *message,
                   void *closure_data);
 typedef void (*Cairn__ClientAnswers_Closure)
                  (const Cairn__ClientAnswers *message,
@@ -1308,8 +1316,8 @@ typedef void (*Cairn__JoinAccepted_Closure)
 typedef void (*Cairn__ClientRenewed_Closure)
                  (const Cairn__ClientRenewed *message,
                   void *closure_data);
-typedef void (*Cairn__ClientStood_Closure)
-                 (const Cairn__ClientStood *message,
+typedef void (*Cairn__ClientNodeState_Closure)
+                 (const Cairn__ClientNodeState *message,
                   void *closure_data);
 typedef void (*Cairn__KnownNode_Closure)
                  (const Cairn__KnownNode *message,
@@ -1339,7 +1347,7 @@ extern const ProtobufCEnumDescriptor    cairn__health_severity__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__group_role__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_hello__descriptor;
 extern const ProtobufCMessageDescriptor cairn__account_secret__descriptor;
-extern const ProtobufCMessageDescriptor cairn__client_welcome__descriptor;
+extern const ProtobufCMessageDescriptor cairn__client_hello_reply__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_accepted__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_requests__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_request__descriptor;
@@ -1352,9 +1360,9 @@ extern const ProtobufCMessageDescriptor cairn__recovery_voter__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_skip_entry__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_locate__descriptor;
 extern const ProtobufCMessageDescriptor cairn__located_chunk__descriptor;
-extern const ProtobufCMessageDescriptor cairn__chunk_copy__descriptor;
+extern const ProtobufCMessageDescriptor cairn__chunk_replica__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_read_chunks__descriptor;
-extern const ProtobufCMessageDescriptor cairn__client_verify_chunks__descriptor;
+extern const ProtobufCMessageDescriptor cairn__client_scrub_chunks__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_contents__descriptor;
 extern const ProtobufCMessageDescriptor cairn__chunk_content__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_open__descriptor;
@@ -1364,10 +1372,10 @@ extern const ProtobufCMessageDescriptor cairn__client_read__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_wait__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_status__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_report__descriptor;
-extern const ProtobufCMessageDescriptor cairn__client_transfer__descriptor;
+extern const ProtobufCMessageDescriptor cairn__client_transfer_leadership__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_join__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_renew__descriptor;
-extern const ProtobufCMessageDescriptor cairn__client_standing__descriptor;
+extern const ProtobufCMessageDescriptor cairn__client_node_state_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_answers__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_marked__descriptor;
@@ -1378,7 +1386,7 @@ extern const ProtobufCMessageDescriptor cairn__client_opened__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_done__descriptor;
 extern const ProtobufCMessageDescriptor cairn__join_accepted__descriptor;
 extern const ProtobufCMessageDescriptor cairn__client_renewed__descriptor;
-extern const ProtobufCMessageDescriptor cairn__client_stood__descriptor;
+extern const ProtobufCMessageDescriptor cairn__client_node_state__descriptor;
 extern const ProtobufCMessageDescriptor cairn__known_node__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_status__descriptor;
 extern const ProtobufCMessageDescriptor cairn__health_problem__descriptor;

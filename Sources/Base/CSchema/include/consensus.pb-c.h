@@ -16,9 +16,9 @@ PROTOBUF_C__BEGIN_DECLS
 
 
 typedef struct Cairn__Round Cairn__Round;
-typedef struct Cairn__ErrandCall Cairn__ErrandCall;
-typedef struct Cairn__ErrandReply Cairn__ErrandReply;
-typedef struct Cairn__GroupNews Cairn__GroupNews;
+typedef struct Cairn__RelayRequest Cairn__RelayRequest;
+typedef struct Cairn__RelayResponse Cairn__RelayResponse;
+typedef struct Cairn__ChangeNotification Cairn__ChangeNotification;
 typedef struct Cairn__GroupMessage Cairn__GroupMessage;
 typedef struct Cairn__VoteRequest Cairn__VoteRequest;
 typedef struct Cairn__VoteAnswer Cairn__VoteAnswer;
@@ -47,32 +47,32 @@ typedef struct Cairn__MembershipTarget Cairn__MembershipTarget;
 typedef struct Cairn__NodeName Cairn__NodeName;
 typedef struct Cairn__GroupHardState Cairn__GroupHardState;
 typedef struct Cairn__AppliedState Cairn__AppliedState;
-typedef struct Cairn__Replacement Cairn__Replacement;
+typedef struct Cairn__StateReplacement Cairn__StateReplacement;
 
 
 /* --- enums --- */
 
 /*
- * What a node's disk is like, now and of late.
+ * The current and recent health of a node's disk.
  */
 typedef enum _Cairn__DiskState {
   CAIRN__DISK_STATE__DISK_STATE_WELL = 1,
   /*
-   * It stalls.
+   * The disk stalls.
    */
   CAIRN__DISK_STATE__DISK_STATE_SLOW = 2,
   /*
-   * It has no room.
+   * The disk is out of space.
    */
   CAIRN__DISK_STATE__DISK_STATE_FULL = 3,
   /*
-   * What was read from it was not what was written.
+   * A read returned different data than was written.
    */
   CAIRN__DISK_STATE__DISK_STATE_DAMAGED = 4
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__DISK_STATE)
 } Cairn__DiskState;
 /*
- * Stored with each entry: never renumbered.
+ * The kind is stored with each entry, so its values must never be renumbered.
  */
 typedef enum _Cairn__LogEntryKind {
   /*
@@ -82,7 +82,7 @@ typedef enum _Cairn__LogEntryKind {
   CAIRN__LOG_ENTRY_KIND__LOG_ENTRY_KIND_COMMAND = 2,
   CAIRN__LOG_ENTRY_KIND__LOG_ENTRY_KIND_MEMBERSHIP = 3,
   /*
-   * A command that its receiver, a witness, is not given.
+   * A command whose payload is withheld, because the receiver is a witness.
    */
   CAIRN__LOG_ENTRY_KIND__LOG_ENTRY_KIND_WITHHELD = 4
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__LOG_ENTRY_KIND)
@@ -99,15 +99,15 @@ typedef enum _Cairn__ProposalRefusal {
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__PROPOSAL_REFUSAL)
 } Cairn__ProposalRefusal;
 /*
- * Stored with the group, for ever.
+ * Why a node has no replica of a group. It is stored with the group permanently.
  */
 typedef enum _Cairn__GroupAbsence {
   /*
-   * The replica was removed. The group's number is not to be used for another group.
+   * The replica was removed. The group's number must not be used for another group.
    */
   CAIRN__GROUP_ABSENCE__GROUP_ABSENCE_REMOVED = 1,
   /*
-   * The replica is being thrown away, to begin anew with nothing.
+   * The replica is being discarded, to be rebuilt from scratch.
    */
   CAIRN__GROUP_ABSENCE__GROUP_ABSENCE_REBUILT = 2
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__GROUP_ABSENCE)
@@ -133,12 +133,12 @@ struct  Cairn__Round
   protobuf_c_boolean has_leader_count;
   uint32_t leader_count;
   /*
-   * Of the sender's disk; well, if it says nothing.
+   * The state of the sender's disk. Absent if the disk is healthy.
    */
   protobuf_c_boolean has_disk;
   Cairn__DiskState disk;
   /*
-   * The last batch of the sender's journal that is durable.
+   * The sequence number of the last durable batch in the sender's journal.
    */
   protobuf_c_boolean has_sequence;
   uint64_t sequence;
@@ -149,15 +149,15 @@ struct  Cairn__Round
 
 
 /*
- * For a group that has no replica at the sender, and perhaps one at the receiver.
+ * A request for a group that has no replica on the sender, but may have one on the receiver.
  */
-struct  Cairn__ErrandCall
+struct  Cairn__RelayRequest
 {
   ProtobufCMessage base;
   uint64_t ticket;
   uint64_t group;
   /*
-   * Otherwise an operation that may be done again.
+   * If false, the body is an operation that is safe to repeat.
    */
   protobuf_c_boolean is_query;
   /*
@@ -165,40 +165,42 @@ struct  Cairn__ErrandCall
    */
   ProtobufCBinaryData body;
   /*
-   * What caused it was done by this time of some group: the operation is not done at an earlier one.
+   * A group time by which the request's cause had been applied. The operation is not applied at an
+   * earlier time.
    */
   protobuf_c_boolean has_after;
   uint64_t after;
 };
-#define CAIRN__ERRAND_CALL__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__errand_call__descriptor) \
+#define CAIRN__RELAY_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__relay_request__descriptor) \
     , 0, 0, 0, {0,NULL}, 0, 0 }
 
 
-struct  Cairn__ErrandReply
+struct  Cairn__RelayResponse
 {
   ProtobufCMessage base;
   uint64_t ticket;
   /*
-   * Absent: it was not done, or nobody knows. At most 2 MiB.
+   * Absent if the request failed or its outcome is unknown. At most 2 MiB.
    */
   protobuf_c_boolean has_answer;
   ProtobufCBinaryData answer;
   /*
-   * What the answer tells of was done by this time of some group.
+   * A group time by which everything that the answer reflects had been applied.
    */
   protobuf_c_boolean has_time;
   uint64_t time;
 };
-#define CAIRN__ERRAND_REPLY__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__errand_reply__descriptor) \
+#define CAIRN__RELAY_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__relay_response__descriptor) \
     , 0, 0, {0,NULL}, 0, 0 }
 
 
 /*
- * From the leader of a group to nodes that don't vote in it, whose clients may wait for changes.
+ * A change notification from a group's leader to nodes that don't vote in the group, whose clients
+ * may be waiting for changes.
  */
-struct  Cairn__GroupNews
+struct  Cairn__ChangeNotification
 {
   ProtobufCMessage base;
   /*
@@ -208,8 +210,8 @@ struct  Cairn__GroupNews
   protobuf_c_boolean has_changed;
   ProtobufCBinaryData changed;
 };
-#define CAIRN__GROUP_NEWS__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__group_news__descriptor) \
+#define CAIRN__CHANGE_NOTIFICATION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__change_notification__descriptor) \
     , 0, {0,NULL} }
 
 
@@ -234,18 +236,19 @@ typedef enum {
 } Cairn__GroupMessage__BodyCase;
 
 /*
- * A message between two members of one group. Sender and receiver are the two nodes of the link.
+ * A message between two members of one group. Sender and receiver are the two nodes of the
+ * connection.
  */
 struct  Cairn__GroupMessage
 {
   ProtobufCMessage base;
   uint64_t group;
   /*
-   * Of the sender's store.
+   * The incarnation of the sender's store.
    */
   uint64_t incarnation;
   /*
-   * The sender's own, whatever the message is about.
+   * The sender's current term, whatever the message is about.
    */
   uint64_t term;
   Cairn__GroupMessage__BodyCase body_case;
@@ -277,11 +280,11 @@ struct  Cairn__VoteRequest
   ProtobufCMessage base;
   protobuf_c_boolean is_pre_vote;
   /*
-   * The term the sender is to lead.
+   * The term that the sender wants to lead.
    */
   uint64_t campaign_term;
   /*
-   * The sender's attempt.
+   * Identifies the sender's election attempt.
    */
   uint64_t round;
   uint64_t last_index;
@@ -310,7 +313,7 @@ struct  Cairn__Append
 {
   ProtobufCMessage base;
   /*
-   * The place before the first entry.
+   * The index and term of the entry that precedes `entries`.
    */
   uint64_t previous_index;
   uint64_t previous_term;
@@ -333,7 +336,7 @@ struct  Cairn__LogEntry
   uint64_t term;
   Cairn__LogEntryKind kind;
   /*
-   * What the kind says it is: nothing, a command, or a GroupMembership. At most 4 MiB.
+   * Depends on the kind: empty, a command, or a GroupMembership. At most 4 MiB.
    */
   ProtobufCBinaryData payload;
 };
@@ -384,7 +387,7 @@ struct  Cairn__Rejection
 
 
 /*
- * Where a log begins, or a snapshot ends.
+ * The position at which a log begins or a snapshot ends.
  */
 struct  Cairn__LogStart
 {
@@ -392,7 +395,7 @@ struct  Cairn__LogStart
   uint64_t index;
   uint64_t term;
   /*
-   * As of `index`.
+   * The membership as of `index`.
    */
   Cairn__GroupMembership *membership;
   uint64_t membership_index;
@@ -420,14 +423,14 @@ struct  Cairn__SnapshotPull
   uint64_t term;
   uint64_t offset;
   /*
-   * The SHA-256 of each of the blocks that the puller would put there itself, in order, 32 bytes
-   * each: those of them that fit need not be sent. At most 2 KiB.
+   * The SHA-256 of each block that the receiver would build from its own state, in order, 32 bytes
+   * each. Matching blocks need not be sent. At most 2 KiB.
    */
   protobuf_c_boolean has_held;
   ProtobufCBinaryData held;
   /*
-   * Only so many blocks, because what follows may be held again. Absent for as much as there is room
-   * for, from any offset.
+   * The limit for the blocks to send, because the receiver may already have the ones after them. If
+   * absent, the sender sends as much as fits, from any offset.
    */
   protobuf_c_boolean has_block_count_max;
   uint64_t block_count_max;
@@ -452,7 +455,7 @@ struct  Cairn__SnapshotPiece
    */
   ProtobufCBinaryData bytes;
   /*
-   * What the puller holds itself, from `offset`; `bytes` come behind it.
+   * The number of bytes from `offset` that the receiver already has. `bytes` follow them.
    */
   protobuf_c_boolean has_held_byte_count;
   uint64_t held_byte_count;
@@ -497,7 +500,7 @@ struct  Cairn__ReadAnswer
   ProtobufCMessage base;
   uint64_t attempt;
   /*
-   * Absent if the sender can't say.
+   * The read index. Absent if the sender can't provide one.
    */
   protobuf_c_boolean has_index;
   uint64_t index;
@@ -558,8 +561,8 @@ struct  Cairn__Appended
 
 
 /*
- * A proposal is only ever refused to a member for these; a change of the membership is proposed at
- * the leader.
+ * The refusal of a proposal that a member has forwarded. Membership changes are proposed only on
+ * the leader, so their refusals have no wire form.
  */
 struct  Cairn__ProposalRefused
 {
@@ -571,7 +574,7 @@ struct  Cairn__ProposalRefused
   protobuf_c_boolean has_node;
   uint64_t node;
   /*
-   * The two figures that the reason names, if it does.
+   * The actual value and the limit, if the reason has them.
    */
   protobuf_c_boolean has_count;
   uint64_t count;
@@ -613,14 +616,14 @@ struct  Cairn__GroupMembership
 {
   ProtobufCMessage base;
   /*
-   * In ascending order of their ids. At most 64 items.
+   * The members, in ascending order of their IDs. At most 64 items.
    */
   size_t n_members;
   Cairn__GroupMember **members;
   Cairn__MembershipTarget *target;
   uint32_t epoch;
   /*
-   * The joint step, if this is one, is left without being told to.
+   * Whether a joint configuration is left automatically.
    */
   protobuf_c_boolean leaves_joint_by_itself;
 };
@@ -634,7 +637,7 @@ struct  Cairn__GroupMember
   ProtobufCMessage base;
   uint64_t id;
   /*
-   * Absent: not named yet.
+   * Absent if the member's incarnation isn't known yet.
    */
   protobuf_c_boolean has_incarnation;
   uint64_t incarnation;
@@ -642,16 +645,16 @@ struct  Cairn__GroupMember
   uint32_t priority;
   protobuf_c_boolean is_newcomer;
   /*
-   * Votes in the majority that holds, or that comes in with a joint step.
+   * Whether the member votes in the current configuration, or in the incoming half of a joint one.
    */
   protobuf_c_boolean is_voter;
   /*
-   * Votes in the majority that goes out with a joint step.
+   * Whether the member votes in the outgoing half of a joint configuration.
    */
   protobuf_c_boolean is_voter_outgoing;
   protobuf_c_boolean is_learner;
   /*
-   * Becomes a learner when the joint step is done.
+   * Whether the member becomes a learner when the group leaves the joint configuration.
    */
   protobuf_c_boolean is_learner_next;
 };
@@ -690,8 +693,8 @@ struct  Cairn__NodeName
 
 
 /*
- * Kept in the journal beside a group's term and vote: the groups of a node are those that its
- * journal has one of.
+ * The data that the journal stores beside a group's term and vote. A node hosts the groups for
+ * which its journal has this record.
  */
 struct  Cairn__GroupHardState
 {
@@ -706,17 +709,17 @@ struct  Cairn__GroupHardState
    */
   uint64_t damaged_through;
   /*
-   * Absent: the node has a replica of the group.
+   * Why the node has no replica of the group. Absent if it has one.
    */
   protobuf_c_boolean has_absence;
   Cairn__GroupAbsence absence;
   /*
-   * Of the entry `damaged_through`, where that is known; absent if other promises may be lost too.
+   * The term of the entry at `damaged_through`, if known. Absent if other promises may be lost too.
    */
   protobuf_c_boolean has_damaged_term;
   uint64_t damaged_term;
   /*
-   * True: the incarnation that the store has now has promised nothing of it.
+   * True if an earlier incarnation lost the entries, so the current one has promised none of them.
    */
   protobuf_c_boolean has_is_damage_of_former_store;
   protobuf_c_boolean is_damage_of_former_store;
@@ -727,19 +730,19 @@ struct  Cairn__GroupHardState
 
 
 /*
- * How far a group's state is applied: stored with the state itself, in the same write, and at the
- * head of each snapshot.
+ * Records how far a group's state is applied. It is stored with the state itself, in the same
+ * write, and at the head of each snapshot.
  */
 struct  Cairn__AppliedState
 {
   ProtobufCMessage base;
   Cairn__LogStart *start;
   /*
-   * The group's time: nanoseconds since 1970 on its leaders' clocks. Never goes back.
+   * The group's time: nanoseconds since 1970 on its leaders' clocks. It never goes back.
    */
   uint64_t time;
   /*
-   * Of all pairs of the state. Exactly 32 bytes.
+   * The digest of all key-value pairs of the state. Exactly 32 bytes.
    */
   ProtobufCBinaryData digest;
 };
@@ -749,33 +752,34 @@ struct  Cairn__AppliedState
 
 
 /*
- * Stored while a group's state is being replaced: until it is gone, what is there is not a state.
+ * A marker that is stored while a group's state is being replaced. As long as it exists, the
+ * group's rows are not a valid state.
  */
-struct  Cairn__Replacement
+struct  Cairn__StateReplacement
 {
   ProtobufCMessage base;
   /*
-   * The snapshot that takes its place; absent if the state is to come from elsewhere.
+   * The snapshot that replaces the state. Absent if the state will come from elsewhere.
    */
   Cairn__SnapshotOffer *snapshot;
 };
-#define CAIRN__REPLACEMENT__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__replacement__descriptor) \
+#define CAIRN__STATE_REPLACEMENT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__state_replacement__descriptor) \
     , NULL }
 
 
 /* Cairn__Round methods */
 void   cairn__round__init
                      (Cairn__Round         *message);
-/* Cairn__ErrandCall methods */
-void   cairn__errand_call__init
-                     (Cairn__ErrandCall         *message);
-/* Cairn__ErrandReply methods */
-void   cairn__errand_reply__init
-                     (Cairn__ErrandReply         *message);
-/* Cairn__GroupNews methods */
-void   cairn__group_news__init
-                     (Cairn__GroupNews         *message);
+/* Cairn__RelayRequest methods */
+void   cairn__relay_request__init
+                     (Cairn__RelayRequest         *message);
+/* Cairn__RelayResponse methods */
+void   cairn__relay_response__init
+                     (Cairn__RelayResponse         *message);
+/* Cairn__ChangeNotification methods */
+void   cairn__change_notification__init
+                     (Cairn__ChangeNotification         *message);
 /* Cairn__GroupMessage methods */
 void   cairn__group_message__init
                      (Cairn__GroupMessage         *message);
@@ -860,22 +864,22 @@ void   cairn__group_hard_state__init
 /* Cairn__AppliedState methods */
 void   cairn__applied_state__init
                      (Cairn__AppliedState         *message);
-/* Cairn__Replacement methods */
-void   cairn__replacement__init
-                     (Cairn__Replacement         *message);
+/* Cairn__StateReplacement methods */
+void   cairn__state_replacement__init
+                     (Cairn__StateReplacement         *message);
 /* --- per-message closures --- */
 
 typedef void (*Cairn__Round_Closure)
                  (const Cairn__Round *message,
                   void *closure_data);
-typedef void (*Cairn__ErrandCall_Closure)
-                 (const Cairn__ErrandCall *message,
+typedef void (*Cairn__RelayRequest_Closure)
+                 (const Cairn__RelayRequest *message,
                   void *closure_data);
-typedef void (*Cairn__ErrandReply_Closure)
-                 (const Cairn__ErrandReply *message,
+typedef void (*Cairn__RelayResponse_Closure)
+                 (const Cairn__RelayResponse *message,
                   void *closure_data);
-typedef void (*Cairn__GroupNews_Closure)
-                 (const Cairn__GroupNews *message,
+typedef void (*Cairn__ChangeNotification_Closure)
+                 (const Cairn__ChangeNotification *message,
                   void *closure_data);
 typedef void (*Cairn__GroupMessage_Closure)
                  (const Cairn__GroupMessage *message,
@@ -961,8 +965,8 @@ typedef void (*Cairn__GroupHardState_Closure)
 typedef void (*Cairn__AppliedState_Closure)
                  (const Cairn__AppliedState *message,
                   void *closure_data);
-typedef void (*Cairn__Replacement_Closure)
-                 (const Cairn__Replacement *message,
+typedef void (*Cairn__StateReplacement_Closure)
+                 (const Cairn__StateReplacement *message,
                   void *closure_data);
 
 /* --- services --- */
@@ -975,9 +979,9 @@ extern const ProtobufCEnumDescriptor    cairn__log_entry_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__proposal_refusal__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__group_absence__descriptor;
 extern const ProtobufCMessageDescriptor cairn__round__descriptor;
-extern const ProtobufCMessageDescriptor cairn__errand_call__descriptor;
-extern const ProtobufCMessageDescriptor cairn__errand_reply__descriptor;
-extern const ProtobufCMessageDescriptor cairn__group_news__descriptor;
+extern const ProtobufCMessageDescriptor cairn__relay_request__descriptor;
+extern const ProtobufCMessageDescriptor cairn__relay_response__descriptor;
+extern const ProtobufCMessageDescriptor cairn__change_notification__descriptor;
 extern const ProtobufCMessageDescriptor cairn__group_message__descriptor;
 extern const ProtobufCMessageDescriptor cairn__vote_request__descriptor;
 extern const ProtobufCMessageDescriptor cairn__vote_answer__descriptor;
@@ -1006,7 +1010,7 @@ extern const ProtobufCMessageDescriptor cairn__membership_target__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_name__descriptor;
 extern const ProtobufCMessageDescriptor cairn__group_hard_state__descriptor;
 extern const ProtobufCMessageDescriptor cairn__applied_state__descriptor;
-extern const ProtobufCMessageDescriptor cairn__replacement__descriptor;
+extern const ProtobufCMessageDescriptor cairn__state_replacement__descriptor;
 
 PROTOBUF_C__END_DECLS
 

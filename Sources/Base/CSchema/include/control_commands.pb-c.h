@@ -230,11 +230,11 @@ struct  Cairn__ControlCommand
 {
   ProtobufCMessage base;
   /*
-   * The account that asks; 0 for the cluster itself: a node, or an operator on its machine.
+   * The requesting account; 0 for the cluster itself (a node, or an operator on its machine).
    */
   uint64_t actor;
   /*
-   * From where, for the audit trail. At most 64 bytes.
+   * The request's source address, for the audit trail. At most 64 bytes.
    */
   char *origin;
   Cairn__ControlRequest *request;
@@ -297,8 +297,8 @@ struct  Cairn__ControlCommand
 
 
 /*
- * A command with the same id gets the first answer for a day, and changes nothing. Only accepted
- * commands are remembered.
+ * An idempotency key. For a day, a command with the same id gets the first answer and changes
+ * nothing. Only accepted commands are remembered.
  */
 struct  Cairn__ControlRequest
 {
@@ -308,8 +308,7 @@ struct  Cairn__ControlRequest
    */
   ProtobufCBinaryData id;
   /*
-   * Identifies what was asked under the id. The same id with another digest is refused. Exactly 32
-   * bytes.
+   * Identifies the request's content. The same id with another digest is refused. Exactly 32 bytes.
    */
   ProtobufCBinaryData digest;
   /*
@@ -325,13 +324,14 @@ struct  Cairn__ControlRequest
 
 
 /*
- * Creates the cluster with one node and one shard with all slots, at the node's highest version.
+ * Creates a cluster with one node and one shard that has all slots. It uses the node's highest
+ * format version.
  */
 struct  Cairn__InitCluster
 {
   ProtobufCMessage base;
   /*
-   * Drawn at random. Exactly 16 bytes.
+   * The random cluster ID. Exactly 16 bytes.
    */
   ProtobufCBinaryData cluster;
   Cairn__NodeIdentity *node;
@@ -348,7 +348,7 @@ struct  Cairn__RestoreCluster
 {
   ProtobufCMessage base;
   /*
-   * Exactly 16 bytes.
+   * The new cluster ID. Exactly 16 bytes.
    */
   ProtobufCBinaryData cluster;
   Cairn__NodeIdentity *node;
@@ -377,7 +377,7 @@ struct  Cairn__PutSetting
   char *name;
   Cairn__SettingValue *value;
   /*
-   * 0: it has its default.
+   * The expected revision; 0 if the setting has its default value.
    */
   protobuf_c_boolean has_revision;
   uint64_t revision;
@@ -403,8 +403,7 @@ struct  Cairn__ResetSetting
 
 
 /*
- * Removes some of what is past its time: tokens, rows of the audit trail. Proposed by the leader as
- * long as something is due.
+ * Removes a batch of expired tokens and audit rows. The leader proposes it while any are due.
  */
 struct  Cairn__SweepControl
 {
@@ -416,7 +415,7 @@ struct  Cairn__SweepControl
 
 
 /*
- * What a node says of itself.
+ * A node's description of itself.
  */
 struct  Cairn__NodeIdentity
 {
@@ -440,7 +439,7 @@ struct  Cairn__NodeIdentity
   uint32_t version_min;
   uint32_t version_max;
   /*
-   * SHA-256 of its public key. Exactly 32 bytes.
+   * SHA-256 of the node's public key. Exactly 32 bytes.
    */
   ProtobufCBinaryData key;
   /*
@@ -454,8 +453,8 @@ struct  Cairn__NodeIdentity
 
 
 /*
- * By a node that holds a token. Asked again, by the same key with the same token, it gets the first
- * answer and uses nothing up.
+ * Registers a node that has a join token. A retry with the same key and token gets the first
+ * answer, and doesn't count as another use of the token.
  */
 struct  Cairn__RegisterNode
 {
@@ -472,7 +471,7 @@ struct  Cairn__RegisterNode
 
 
 /*
- * What is absent stays.
+ * Absent fields are left unchanged.
  */
 struct  Cairn__UpdateNode
 {
@@ -486,12 +485,12 @@ struct  Cairn__UpdateNode
   char *name;
   Cairn__NodeRoles *roles;
   /*
-   * None: they stay. At most 8 items.
+   * An empty list leaves the addresses unchanged. At most 8 items.
    */
   size_t n_addresses;
   Cairn__NodeAddress **addresses;
   /*
-   * Empty: a zone of its own. At most 63 bytes.
+   * An empty string puts the node in a zone of its own. At most 63 bytes.
    */
   char *zone;
   protobuf_c_boolean has_weight;
@@ -503,7 +502,7 @@ struct  Cairn__UpdateNode
 
 
 /*
- * By the node itself, when it starts.
+ * A node sends this command when it starts.
  */
 struct  Cairn__ReportNode
 {
@@ -515,7 +514,7 @@ struct  Cairn__ReportNode
   uint32_t version_min;
   uint32_t version_max;
   /*
-   * None: they stay. At most 8 items.
+   * An empty list leaves the addresses unchanged. At most 8 items.
    */
   size_t n_addresses;
   Cairn__NodeAddress **addresses;
@@ -622,7 +621,7 @@ struct  Cairn__PutZone
    */
   char *notes;
   /*
-   * 0: it is not there yet.
+   * The expected revision; 0 if the zone doesn't exist yet.
    */
   protobuf_c_boolean has_revision;
   uint64_t revision;
@@ -686,7 +685,7 @@ struct  Cairn__SetShardMembers
   size_t n_members;
   Cairn__ShardMember **members;
   /*
-   * In the group's own log.
+   * The index of this membership in the group's own log.
    */
   protobuf_c_boolean has_membership_index;
   uint64_t membership_index;
@@ -697,7 +696,7 @@ struct  Cairn__SetShardMembers
 
 
 /*
- * Chooses nodes for a shard's replicas, to which they then move. None: the cluster chooses.
+ * Pins a shard's replicas to nodes, to which they then move. With no nodes, the cluster chooses.
  */
 struct  Cairn__PlaceShard
 {
@@ -769,7 +768,7 @@ struct  Cairn__SplitShard
 
 
 /*
- * Says how far a move is. What it has passed already, or is over, changes nothing.
+ * Reports a move's progress. Has no effect if the move has passed that state or is finished.
  */
 struct  Cairn__AdvanceMove
 {
@@ -793,13 +792,13 @@ struct  Cairn__AbortMove
 
 
 /*
- * Replaces the next placement, if a change is under way.
+ * Begins a placement change. Replaces the pending placement if a change is in progress.
  */
 struct  Cairn__BeginPlacement
 {
   ProtobufCMessage base;
   /*
-   * The latest one, current or next. Refused if there is a newer one.
+   * The latest epoch, current or pending. The command is refused if there is a newer epoch.
    */
   uint64_t epoch;
   /*
@@ -819,7 +818,7 @@ struct  Cairn__BeginPlacement
 
 
 /*
- * A node has the chunks of partitions that the next placement gives it.
+ * Confirms that a node has the chunks of partitions that the next placement assigns to it.
  */
 struct  Cairn__ConfirmPartitions
 {
@@ -827,7 +826,7 @@ struct  Cairn__ConfirmPartitions
   uint64_t epoch;
   uint64_t node;
   /*
-   * A bit for each, the lowest of the first byte first. At most 512 bytes.
+   * A bitmap of partitions, starting with the lowest bit of the first byte. At most 512 bytes.
    */
   ProtobufCBinaryData partitions;
 };
@@ -872,7 +871,7 @@ struct  Cairn__CreateAccount
 
 
 /*
- * What is absent stays.
+ * Absent fields are left unchanged.
  */
 struct  Cairn__UpdateAccount
 {
@@ -889,7 +888,7 @@ struct  Cairn__UpdateAccount
    */
   char *display_name;
   /*
-   * Empty: none. At most 254 bytes.
+   * An empty string removes the address. At most 254 bytes.
    */
   char *email;
   protobuf_c_boolean has_is_administrator;
@@ -897,7 +896,7 @@ struct  Cairn__UpdateAccount
   protobuf_c_boolean has_byte_count_max;
   uint64_t byte_count_max;
   /*
-   * As the settings say, from now on.
+   * Resets the quota to the cluster's default.
    */
   protobuf_c_boolean has_has_default_quota;
   protobuf_c_boolean has_default_quota;
@@ -951,7 +950,7 @@ struct  Cairn__ForgetAccount
 
 
 /*
- * Ends all sessions but one, and a lock.
+ * Also unlocks the account, and ends all of its sessions except `session`.
  */
 struct  Cairn__SetPassword
 {
@@ -960,11 +959,11 @@ struct  Cairn__SetPassword
   protobuf_c_boolean has_revision;
   uint64_t revision;
   /*
-   * Absent: nobody gets in by password.
+   * If absent, password login is disabled.
    */
   Cairn__PasswordVerifier *password;
   /*
-   * The session that stays.
+   * The session to keep.
    */
   protobuf_c_boolean has_session;
   uint64_t session;
@@ -988,7 +987,7 @@ struct  Cairn__CreateAccountToken
    */
   char *name;
   /*
-   * Absent: a session expires as the settings say, any other token doesn't.
+   * If absent, a session expires according to the settings, and other tokens never expire.
    */
   protobuf_c_boolean has_expires;
   uint64_t expires;
@@ -1017,7 +1016,7 @@ struct  Cairn__SetSecondFactor
   protobuf_c_boolean has_revision;
   uint64_t revision;
   /*
-   * Absent: it is taken away.
+   * If absent, two-factor authentication is turned off.
    */
   Cairn__SecondFactor *second_factor;
   /*
@@ -1032,14 +1031,14 @@ struct  Cairn__SetSecondFactor
 
 
 /*
- * A one-time password that was right. Each counts once.
+ * Records the use of a valid one-time code. Each code can be used once.
  */
 struct  Cairn__UseSecondFactor
 {
   ProtobufCMessage base;
   uint64_t account;
   /*
-   * The time step that it was made for.
+   * The code's time step.
    */
   uint64_t step;
 };
@@ -1063,7 +1062,7 @@ struct  Cairn__UseRecoveryCode
 
 
 /*
- * Also ends the tokens of programs. An administrator's tokens are revoked one by one.
+ * Also revokes API tokens. Administrator tokens have to be revoked individually.
  */
 struct  Cairn__RevokeSessions
 {
@@ -1076,7 +1075,7 @@ struct  Cairn__RevokeSessions
 
 
 /*
- * How a log-in ended. One that succeeded counts only if this is not refused.
+ * Records the result of a login. A login succeeds only if this command is accepted.
  */
 struct  Cairn__RecordLogin
 {
@@ -1107,7 +1106,7 @@ struct  Cairn__CreateGroup
 
 
 /*
- * What is absent stays.
+ * Absent fields are left unchanged.
  */
 struct  Cairn__UpdateGroup
 {
@@ -1152,7 +1151,7 @@ struct  Cairn__AccountNumber
 
 
 /*
- * Those that are in it already stay.
+ * Accounts that are already members are ignored.
  */
 struct  Cairn__AddMembers
 {
@@ -1170,7 +1169,7 @@ struct  Cairn__AddMembers
 
 
 /*
- * Those that are not in it don't matter.
+ * Accounts that aren't members are ignored.
  */
 struct  Cairn__RemoveMembers
 {
@@ -1199,7 +1198,7 @@ struct  Cairn__PutDomain
    */
   char *notes;
   /*
-   * 0: it is not there yet.
+   * The expected revision; 0 if the domain doesn't exist yet.
    */
   protobuf_c_boolean has_revision;
   uint64_t revision;
@@ -1228,36 +1227,36 @@ struct  Cairn__ControlAnswer
 {
   ProtobufCMessage base;
   /*
-   * Nothing was done.
+   * Set if the command was refused and had no effect.
    */
   Cairn__ControlError *refused;
   /*
-   * What was made: a node, a token, a shard, the first of the moves, an account, a group.
+   * The number of the new node, token, shard, account or group, or of the first planned move.
    */
   protobuf_c_boolean has_number;
   uint64_t number;
   /*
-   * Of what was changed; absent if nothing had to be.
+   * The revision of the changed row; absent if no change was needed.
    */
   protobuf_c_boolean has_revision;
   uint64_t revision;
   /*
-   * Where a move is now.
+   * The move's current state.
    */
   protobuf_c_boolean has_move_state;
   Cairn__MoveState move_state;
   /*
-   * Of the slot table or of the placement.
+   * The epoch of the slot table or of the placement.
    */
   protobuf_c_boolean has_epoch;
   uint64_t epoch;
   /*
-   * After too many failures.
+   * Set if the account is locked after too many failed logins.
    */
   protobuf_c_boolean has_locked_until;
   uint64_t locked_until;
   /*
-   * Of moves that were planned, or members that came or went.
+   * The number of planned moves, or of added or removed members.
    */
   protobuf_c_boolean has_count;
   uint32_t count;
@@ -1280,17 +1279,17 @@ struct  Cairn__ControlError
   ProtobufCMessage base;
   Cairn__ControlErrorCode code;
   /*
-   * The number of what it is about.
+   * The number of the node, shard, account or other object that the error concerns.
    */
   protobuf_c_boolean has_subject;
   uint64_t subject;
   /*
-   * What was found, needed or asked for.
+   * The actual, required or requested value.
    */
   protobuf_c_boolean has_value;
   uint64_t value;
   /*
-   * What is allowed, or was expected.
+   * The allowed or expected value.
    */
   protobuf_c_boolean has_limit;
   uint64_t limit;

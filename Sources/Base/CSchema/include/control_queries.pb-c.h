@@ -27,48 +27,48 @@ typedef struct Cairn__ClusterAnswer Cairn__ClusterAnswer;
 typedef struct Cairn__NodesQuery Cairn__NodesQuery;
 typedef struct Cairn__NodeQuery Cairn__NodeQuery;
 typedef struct Cairn__NodesAnswer Cairn__NodesAnswer;
-typedef struct Cairn__ClusterNodeItem Cairn__ClusterNodeItem;
+typedef struct Cairn__ClusterNodeInfo Cairn__ClusterNodeInfo;
 typedef struct Cairn__TokensQuery Cairn__TokensQuery;
 typedef struct Cairn__TokensAnswer Cairn__TokensAnswer;
-typedef struct Cairn__TokenItem Cairn__TokenItem;
+typedef struct Cairn__JoinTokenInfo Cairn__JoinTokenInfo;
 typedef struct Cairn__ZonesQuery Cairn__ZonesQuery;
 typedef struct Cairn__ZonesAnswer Cairn__ZonesAnswer;
-typedef struct Cairn__ZoneItem Cairn__ZoneItem;
+typedef struct Cairn__ZoneInfo Cairn__ZoneInfo;
 typedef struct Cairn__ShardsQuery Cairn__ShardsQuery;
 typedef struct Cairn__ShardsAnswer Cairn__ShardsAnswer;
-typedef struct Cairn__ShardItem Cairn__ShardItem;
+typedef struct Cairn__ShardInfo Cairn__ShardInfo;
 typedef struct Cairn__SlotsQuery Cairn__SlotsQuery;
 typedef struct Cairn__SlotsAnswer Cairn__SlotsAnswer;
 typedef struct Cairn__MovesQuery Cairn__MovesQuery;
 typedef struct Cairn__MovesAnswer Cairn__MovesAnswer;
-typedef struct Cairn__MoveItem Cairn__MoveItem;
+typedef struct Cairn__SlotMoveInfo Cairn__SlotMoveInfo;
 typedef struct Cairn__PlacementQuery Cairn__PlacementQuery;
 typedef struct Cairn__PlacementAnswer Cairn__PlacementAnswer;
 typedef struct Cairn__AccountsQuery Cairn__AccountsQuery;
 typedef struct Cairn__AccountsAnswer Cairn__AccountsAnswer;
-typedef struct Cairn__AccountItem Cairn__AccountItem;
+typedef struct Cairn__AccountInfo Cairn__AccountInfo;
 typedef struct Cairn__AccountQuery Cairn__AccountQuery;
 typedef struct Cairn__AccountAnswer Cairn__AccountAnswer;
 typedef struct Cairn__AccountTokensQuery Cairn__AccountTokensQuery;
 typedef struct Cairn__AccountTokensAnswer Cairn__AccountTokensAnswer;
-typedef struct Cairn__AccountTokenItem Cairn__AccountTokenItem;
+typedef struct Cairn__AccountTokenInfo Cairn__AccountTokenInfo;
 typedef struct Cairn__GroupNumber Cairn__GroupNumber;
 typedef struct Cairn__CredentialsQuery Cairn__CredentialsQuery;
 typedef struct Cairn__CredentialsAnswer Cairn__CredentialsAnswer;
 typedef struct Cairn__GroupsQuery Cairn__GroupsQuery;
 typedef struct Cairn__GroupQuery Cairn__GroupQuery;
 typedef struct Cairn__GroupsAnswer Cairn__GroupsAnswer;
-typedef struct Cairn__GroupItem Cairn__GroupItem;
+typedef struct Cairn__AccountGroupInfo Cairn__AccountGroupInfo;
 typedef struct Cairn__MembersQuery Cairn__MembersQuery;
 typedef struct Cairn__DomainsQuery Cairn__DomainsQuery;
 typedef struct Cairn__DomainsAnswer Cairn__DomainsAnswer;
-typedef struct Cairn__DomainItem Cairn__DomainItem;
+typedef struct Cairn__DomainInfo Cairn__DomainInfo;
 typedef struct Cairn__SettingsQuery Cairn__SettingsQuery;
 typedef struct Cairn__SettingsAnswer Cairn__SettingsAnswer;
-typedef struct Cairn__SettingItem Cairn__SettingItem;
+typedef struct Cairn__SettingInfo Cairn__SettingInfo;
 typedef struct Cairn__AuditQuery Cairn__AuditQuery;
 typedef struct Cairn__AuditAnswer Cairn__AuditAnswer;
-typedef struct Cairn__AuditItem Cairn__AuditItem;
+typedef struct Cairn__AuditRowInfo Cairn__AuditRowInfo;
 typedef struct Cairn__ControlDueQuery Cairn__ControlDueQuery;
 typedef struct Cairn__ControlDueAnswer Cairn__ControlDueAnswer;
 
@@ -106,14 +106,14 @@ typedef enum {
 } Cairn__ControlQuery__QuestionCase;
 
 /*
- * A read of the control group. Lists go by pages: each names the last that the caller has, and ends
- * where a page says that no more follow.
+ * A query to the control group. Lists are paginated: a query names the last entry that the caller
+ * has, and each page says whether more follow.
  */
 struct  Cairn__ControlQuery
 {
   ProtobufCMessage base;
   /*
-   * The account that asks; 0 for the cluster itself.
+   * The requesting account; 0 for the cluster itself.
    */
   uint64_t actor;
   Cairn__ControlQuery__QuestionCase question_case;
@@ -205,7 +205,7 @@ struct  Cairn__ControlQueryAnswer
 
 
 /*
- * Asks how a command with this request was answered. `time` is in nanoseconds since 1970.
+ * Looks up the stored answer to a request. `time` is in nanoseconds since 1970.
  */
 struct  Cairn__ControlRequestQuery
 {
@@ -232,8 +232,8 @@ struct  Cairn__ControlRequestAnswer
 
 
 /*
- * How a command would be answered at `time`, in nanoseconds since 1970. It changes nothing, and its
- * actor is who asks.
+ * A dry run: returns the answer that a command would get at `time`, in nanoseconds since 1970. It
+ * changes nothing, and uses the query's actor.
  */
 struct  Cairn__TrialQuery
 {
@@ -266,7 +266,7 @@ struct  Cairn__ClusterAnswer
 
 
 /*
- * In the order of their numbers, as all lists of what has numbers.
+ * Lists nodes by number. Other numbered objects are listed in the same order.
  */
 struct  Cairn__NodesQuery
 {
@@ -280,7 +280,7 @@ struct  Cairn__NodesQuery
 
 
 /*
- * By exactly one of these.
+ * Looks up a node. Exactly one field must be set.
  */
 struct  Cairn__NodeQuery
 {
@@ -292,12 +292,12 @@ struct  Cairn__NodeQuery
    */
   char *name;
   /*
-   * Of its public key. Exactly 32 bytes.
+   * The hash of the node's public key. Exactly 32 bytes.
    */
   protobuf_c_boolean has_key;
   ProtobufCBinaryData key;
   /*
-   * Of one of its certificates. Exactly 32 bytes.
+   * The fingerprint of one of the node's certificates. Exactly 32 bytes.
    */
   protobuf_c_boolean has_certificate;
   ProtobufCBinaryData certificate;
@@ -314,7 +314,7 @@ struct  Cairn__NodesAnswer
    * At most 1000 items.
    */
   size_t n_nodes;
-  Cairn__ClusterNodeItem **nodes;
+  Cairn__ClusterNodeInfo **nodes;
   protobuf_c_boolean has_more;
 };
 #define CAIRN__NODES_ANSWER__INIT \
@@ -322,14 +322,14 @@ struct  Cairn__NodesAnswer
     , 0,NULL, 0 }
 
 
-struct  Cairn__ClusterNodeItem
+struct  Cairn__ClusterNodeInfo
 {
   ProtobufCMessage base;
   uint64_t node;
   Cairn__ClusterNodeRow *row;
 };
-#define CAIRN__CLUSTER_NODE_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__cluster_node_item__descriptor) \
+#define CAIRN__CLUSTER_NODE_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__cluster_node_info__descriptor) \
     , 0, NULL }
 
 
@@ -351,7 +351,7 @@ struct  Cairn__TokensAnswer
    * At most 1000 items.
    */
   size_t n_tokens;
-  Cairn__TokenItem **tokens;
+  Cairn__JoinTokenInfo **tokens;
   protobuf_c_boolean has_more;
 };
 #define CAIRN__TOKENS_ANSWER__INIT \
@@ -360,9 +360,9 @@ struct  Cairn__TokensAnswer
 
 
 /*
- * Without its hash.
+ * A join token, without its hash.
  */
-struct  Cairn__TokenItem
+struct  Cairn__JoinTokenInfo
 {
   ProtobufCMessage base;
   uint64_t token;
@@ -378,8 +378,8 @@ struct  Cairn__TokenItem
   uint64_t created;
   uint64_t revision;
 };
-#define CAIRN__TOKEN_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__token_item__descriptor) \
+#define CAIRN__JOIN_TOKEN_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__join_token_info__descriptor) \
     , 0, NULL, 0, 0, 0, NULL, 0, 0, 0 }
 
 
@@ -404,7 +404,7 @@ struct  Cairn__ZonesAnswer
    * At most 1000 items.
    */
   size_t n_zones;
-  Cairn__ZoneItem **zones;
+  Cairn__ZoneInfo **zones;
   protobuf_c_boolean has_more;
 };
 #define CAIRN__ZONES_ANSWER__INIT \
@@ -412,7 +412,7 @@ struct  Cairn__ZonesAnswer
     , 0,NULL, 0 }
 
 
-struct  Cairn__ZoneItem
+struct  Cairn__ZoneInfo
 {
   ProtobufCMessage base;
   /*
@@ -421,8 +421,8 @@ struct  Cairn__ZoneItem
   char *name;
   Cairn__ZoneRow *row;
 };
-#define CAIRN__ZONE_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__zone_item__descriptor) \
+#define CAIRN__ZONE_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__zone_info__descriptor) \
     , NULL, NULL }
 
 
@@ -430,13 +430,13 @@ struct  Cairn__ShardsQuery
 {
   ProtobufCMessage base;
   /*
-   * Absent: from the first on, the control group.
+   * If absent, the list starts with the control group.
    */
   protobuf_c_boolean has_after;
   uint64_t after;
   uint32_t count_max;
   /*
-   * Only those with a member there.
+   * Lists only shards with a member on this node.
    */
   protobuf_c_boolean has_node;
   uint64_t node;
@@ -453,7 +453,7 @@ struct  Cairn__ShardsAnswer
    * At most 1000 items.
    */
   size_t n_shards;
-  Cairn__ShardItem **shards;
+  Cairn__ShardInfo **shards;
   protobuf_c_boolean has_more;
 };
 #define CAIRN__SHARDS_ANSWER__INIT \
@@ -461,14 +461,14 @@ struct  Cairn__ShardsAnswer
     , 0,NULL, 0 }
 
 
-struct  Cairn__ShardItem
+struct  Cairn__ShardInfo
 {
   ProtobufCMessage base;
   uint64_t shard;
   Cairn__ShardRow *row;
 };
-#define CAIRN__SHARD_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__shard_item__descriptor) \
+#define CAIRN__SHARD_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__shard_info__descriptor) \
     , 0, NULL }
 
 
@@ -492,7 +492,7 @@ struct  Cairn__SlotsAnswer
   ProtobufCMessage base;
   uint64_t epoch;
   /*
-   * The whole table; none where changes say all. At most 4096 items.
+   * The whole table; empty if `changes` is sufficient. At most 4096 items.
    */
   size_t n_runs;
   Cairn__SlotRun **runs;
@@ -513,7 +513,7 @@ struct  Cairn__MovesQuery
   uint64_t after;
   uint32_t count_max;
   /*
-   * Only those that have begun.
+   * Lists only moves that have begun.
    */
   protobuf_c_boolean is_active;
 };
@@ -529,7 +529,7 @@ struct  Cairn__MovesAnswer
    * At most 1000 items.
    */
   size_t n_moves;
-  Cairn__MoveItem **moves;
+  Cairn__SlotMoveInfo **moves;
   protobuf_c_boolean has_more;
 };
 #define CAIRN__MOVES_ANSWER__INIT \
@@ -537,14 +537,14 @@ struct  Cairn__MovesAnswer
     , 0,NULL, 0 }
 
 
-struct  Cairn__MoveItem
+struct  Cairn__SlotMoveInfo
 {
   ProtobufCMessage base;
   uint64_t move;
   Cairn__SlotMoveRow *row;
 };
-#define CAIRN__MOVE_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__move_item__descriptor) \
+#define CAIRN__SLOT_MOVE_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__slot_move_info__descriptor) \
     , 0, NULL }
 
 
@@ -561,12 +561,12 @@ struct  Cairn__PlacementAnswer
 {
   ProtobufCMessage base;
   /*
-   * 0 as long as there is none.
+   * The current epoch; 0 if there is no placement yet.
    */
   uint64_t epoch;
   Cairn__PlacementRow *current;
   /*
-   * There while it changes.
+   * The next epoch, while the placement is changing.
    */
   protobuf_c_boolean has_epoch_next;
   uint64_t epoch_next;
@@ -584,7 +584,7 @@ struct  Cairn__AccountsQuery
   uint64_t after;
   uint32_t count_max;
   /*
-   * Only those with an address there. At most 1 KiB.
+   * Lists only accounts with an email address in this domain. At most 1 KiB.
    */
   char *domain;
 };
@@ -600,7 +600,7 @@ struct  Cairn__AccountsAnswer
    * At most 1000 items.
    */
   size_t n_accounts;
-  Cairn__AccountItem **accounts;
+  Cairn__AccountInfo **accounts;
   protobuf_c_boolean has_more;
 };
 #define CAIRN__ACCOUNTS_ANSWER__INIT \
@@ -608,19 +608,19 @@ struct  Cairn__AccountsAnswer
     , 0,NULL, 0 }
 
 
-struct  Cairn__AccountItem
+struct  Cairn__AccountInfo
 {
   ProtobufCMessage base;
   uint64_t account;
   Cairn__AccountRow *row;
 };
-#define CAIRN__ACCOUNT_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__account_item__descriptor) \
+#define CAIRN__ACCOUNT_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__account_info__descriptor) \
     , 0, NULL }
 
 
 /*
- * By exactly one of these.
+ * Looks up an account. Exactly one field must be set.
  */
 struct  Cairn__AccountQuery
 {
@@ -636,7 +636,7 @@ struct  Cairn__AccountQuery
    */
   char *email;
   /*
-   * SHA-256 of one of its tokens that hasn't expired. Exactly 32 bytes.
+   * SHA-256 of one of the account's unexpired tokens. Exactly 32 bytes.
    */
   protobuf_c_boolean has_token;
   ProtobufCBinaryData token;
@@ -647,32 +647,32 @@ struct  Cairn__AccountQuery
 
 
 /*
- * An account, with everything that decides about its access.
+ * An account, with everything that determines its access.
  */
 struct  Cairn__AccountAnswer
 {
   ProtobufCMessage base;
-  Cairn__AccountItem *account;
+  Cairn__AccountInfo *account;
   /*
    * At most 256 items.
    */
   size_t n_groups;
   Cairn__GroupNumber **groups;
   /*
-   * Of its address, if the cluster knows that. At most 253 bytes.
+   * The domain of the account's email address, if that domain is registered. At most 253 bytes.
    */
   char *domain;
   /*
-   * Of its drive, in bytes.
+   * The quota of the account's drive, in bytes.
    */
   uint64_t byte_count_max;
   /*
-   * Nobody gets in before.
+   * Logins are refused until this time.
    */
   protobuf_c_boolean has_locked_until;
   uint64_t locked_until;
   /*
-   * Its own, which whoever needs it first makes.
+   * The account's own drive, which is created on first use.
    */
   uint64_t drive;
   /*
@@ -683,9 +683,9 @@ struct  Cairn__AccountAnswer
   /*
    * The token by which the account was found.
    */
-  Cairn__AccountTokenItem *token;
+  Cairn__AccountTokenInfo *token;
   /*
-   * The cluster wants everybody to have a second factor, and there is none.
+   * The cluster requires two-factor authentication, and the account hasn't set it up.
    */
   protobuf_c_boolean has_needs_second_factor;
   protobuf_c_boolean needs_second_factor;
@@ -712,21 +712,21 @@ struct  Cairn__AccountTokensAnswer
    * At most 1000 items.
    */
   size_t n_tokens;
-  Cairn__AccountTokenItem **tokens;
+  Cairn__AccountTokenInfo **tokens;
 };
 #define CAIRN__ACCOUNT_TOKENS_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__account_tokens_answer__descriptor) \
     , 0,NULL }
 
 
-struct  Cairn__AccountTokenItem
+struct  Cairn__AccountTokenInfo
 {
   ProtobufCMessage base;
   uint64_t token;
   Cairn__AccountTokenRow *row;
 };
-#define CAIRN__ACCOUNT_TOKEN_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__account_token_item__descriptor) \
+#define CAIRN__ACCOUNT_TOKEN_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__account_token_info__descriptor) \
     , 0, NULL }
 
 
@@ -735,7 +735,7 @@ struct  Cairn__GroupNumber
   ProtobufCMessage base;
   uint64_t group;
   /*
-   * The one that lists what is shared with the group.
+   * The drive that lists the items shared with the group.
    */
   uint64_t drive;
 };
@@ -745,7 +745,7 @@ struct  Cairn__GroupNumber
 
 
 /*
- * What a log-in is checked with. For the cluster itself only.
+ * Reads the credentials for checking a login. Only the cluster itself may send this query.
  */
 struct  Cairn__CredentialsQuery
 {
@@ -760,7 +760,7 @@ struct  Cairn__CredentialsQuery
 struct  Cairn__CredentialsAnswer
 {
   ProtobufCMessage base;
-  Cairn__AccountItem *account;
+  Cairn__AccountInfo *account;
   Cairn__CredentialsRow *credentials;
   Cairn__LoginRow *login;
 };
@@ -781,7 +781,7 @@ struct  Cairn__GroupsQuery
 
 
 /*
- * By exactly one of these.
+ * Looks up a group. Exactly one field must be set.
  */
 struct  Cairn__GroupQuery
 {
@@ -805,7 +805,7 @@ struct  Cairn__GroupsAnswer
    * At most 1000 items.
    */
   size_t n_groups;
-  Cairn__GroupItem **groups;
+  Cairn__AccountGroupInfo **groups;
   protobuf_c_boolean has_more;
 };
 #define CAIRN__GROUPS_ANSWER__INIT \
@@ -813,14 +813,14 @@ struct  Cairn__GroupsAnswer
     , 0,NULL, 0 }
 
 
-struct  Cairn__GroupItem
+struct  Cairn__AccountGroupInfo
 {
   ProtobufCMessage base;
   uint64_t group;
   Cairn__AccountGroupRow *row;
 };
-#define CAIRN__GROUP_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__group_item__descriptor) \
+#define CAIRN__ACCOUNT_GROUP_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__account_group_info__descriptor) \
     , 0, NULL }
 
 
@@ -857,7 +857,7 @@ struct  Cairn__DomainsAnswer
    * At most 1000 items.
    */
   size_t n_domains;
-  Cairn__DomainItem **domains;
+  Cairn__DomainInfo **domains;
   protobuf_c_boolean has_more;
 };
 #define CAIRN__DOMAINS_ANSWER__INIT \
@@ -865,7 +865,7 @@ struct  Cairn__DomainsAnswer
     , 0,NULL, 0 }
 
 
-struct  Cairn__DomainItem
+struct  Cairn__DomainInfo
 {
   ProtobufCMessage base;
   /*
@@ -874,8 +874,8 @@ struct  Cairn__DomainItem
   char *name;
   Cairn__DomainRow *row;
 };
-#define CAIRN__DOMAIN_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__domain_item__descriptor) \
+#define CAIRN__DOMAIN_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__domain_info__descriptor) \
     , NULL, NULL }
 
 
@@ -892,17 +892,17 @@ struct  Cairn__SettingsAnswer
 {
   ProtobufCMessage base;
   /*
-   * All that this version of the cluster has. At most 256 items.
+   * All settings of the cluster's format version. At most 256 items.
    */
   size_t n_settings;
-  Cairn__SettingItem **settings;
+  Cairn__SettingInfo **settings;
 };
 #define CAIRN__SETTINGS_ANSWER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__settings_answer__descriptor) \
     , 0,NULL }
 
 
-struct  Cairn__SettingItem
+struct  Cairn__SettingInfo
 {
   ProtobufCMessage base;
   /*
@@ -910,27 +910,27 @@ struct  Cairn__SettingItem
    */
   char *name;
   /*
-   * What counts.
+   * The effective value.
    */
   Cairn__SettingValue *value;
   /*
-   * Absent: it has its default.
+   * Absent if the setting has its default value.
    */
   Cairn__SettingRow *row;
 };
-#define CAIRN__SETTING_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__setting_item__descriptor) \
+#define CAIRN__SETTING_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__setting_info__descriptor) \
     , NULL, NULL, NULL }
 
 
 /*
- * The latest first.
+ * Lists the audit trail, newest first.
  */
 struct  Cairn__AuditQuery
 {
   ProtobufCMessage base;
   /*
-   * Only those before it.
+   * Lists only rows before this sequence.
    */
   protobuf_c_boolean has_before;
   uint64_t before;
@@ -948,7 +948,7 @@ struct  Cairn__AuditAnswer
    * At most 1000 items.
    */
   size_t n_changes;
-  Cairn__AuditItem **changes;
+  Cairn__AuditRowInfo **changes;
   protobuf_c_boolean has_more;
 };
 #define CAIRN__AUDIT_ANSWER__INIT \
@@ -956,14 +956,14 @@ struct  Cairn__AuditAnswer
     , 0,NULL, 0 }
 
 
-struct  Cairn__AuditItem
+struct  Cairn__AuditRowInfo
 {
   ProtobufCMessage base;
   uint64_t sequence;
   Cairn__AuditRow *row;
 };
-#define CAIRN__AUDIT_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__audit_item__descriptor) \
+#define CAIRN__AUDIT_ROW_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__audit_row_info__descriptor) \
     , 0, NULL }
 
 
@@ -983,7 +983,7 @@ struct  Cairn__ControlDueAnswer
 {
   ProtobufCMessage base;
   /*
-   * The first time at which something is; absent if nothing ever is.
+   * The earliest time at which a sweep is due; absent if none is scheduled.
    */
   protobuf_c_boolean has_due;
   uint64_t due;
@@ -1023,36 +1023,36 @@ void   cairn__node_query__init
 /* Cairn__NodesAnswer methods */
 void   cairn__nodes_answer__init
                      (Cairn__NodesAnswer         *message);
-/* Cairn__ClusterNodeItem methods */
-void   cairn__cluster_node_item__init
-                     (Cairn__ClusterNodeItem         *message);
+/* Cairn__ClusterNodeInfo methods */
+void   cairn__cluster_node_info__init
+                     (Cairn__ClusterNodeInfo         *message);
 /* Cairn__TokensQuery methods */
 void   cairn__tokens_query__init
                      (Cairn__TokensQuery         *message);
 /* Cairn__TokensAnswer methods */
 void   cairn__tokens_answer__init
                      (Cairn__TokensAnswer         *message);
-/* Cairn__TokenItem methods */
-void   cairn__token_item__init
-                     (Cairn__TokenItem         *message);
+/* Cairn__JoinTokenInfo methods */
+void   cairn__join_token_info__init
+                     (Cairn__JoinTokenInfo         *message);
 /* Cairn__ZonesQuery methods */
 void   cairn__zones_query__init
                      (Cairn__ZonesQuery         *message);
 /* Cairn__ZonesAnswer methods */
 void   cairn__zones_answer__init
                      (Cairn__ZonesAnswer         *message);
-/* Cairn__ZoneItem methods */
-void   cairn__zone_item__init
-                     (Cairn__ZoneItem         *message);
+/* Cairn__ZoneInfo methods */
+void   cairn__zone_info__init
+                     (Cairn__ZoneInfo         *message);
 /* Cairn__ShardsQuery methods */
 void   cairn__shards_query__init
                      (Cairn__ShardsQuery         *message);
 /* Cairn__ShardsAnswer methods */
 void   cairn__shards_answer__init
                      (Cairn__ShardsAnswer         *message);
-/* Cairn__ShardItem methods */
-void   cairn__shard_item__init
-                     (Cairn__ShardItem         *message);
+/* Cairn__ShardInfo methods */
+void   cairn__shard_info__init
+                     (Cairn__ShardInfo         *message);
 /* Cairn__SlotsQuery methods */
 void   cairn__slots_query__init
                      (Cairn__SlotsQuery         *message);
@@ -1065,9 +1065,9 @@ void   cairn__moves_query__init
 /* Cairn__MovesAnswer methods */
 void   cairn__moves_answer__init
                      (Cairn__MovesAnswer         *message);
-/* Cairn__MoveItem methods */
-void   cairn__move_item__init
-                     (Cairn__MoveItem         *message);
+/* Cairn__SlotMoveInfo methods */
+void   cairn__slot_move_info__init
+                     (Cairn__SlotMoveInfo         *message);
 /* Cairn__PlacementQuery methods */
 void   cairn__placement_query__init
                      (Cairn__PlacementQuery         *message);
@@ -1080,9 +1080,9 @@ void   cairn__accounts_query__init
 /* Cairn__AccountsAnswer methods */
 void   cairn__accounts_answer__init
                      (Cairn__AccountsAnswer         *message);
-/* Cairn__AccountItem methods */
-void   cairn__account_item__init
-                     (Cairn__AccountItem         *message);
+/* Cairn__AccountInfo methods */
+void   cairn__account_info__init
+                     (Cairn__AccountInfo         *message);
 /* Cairn__AccountQuery methods */
 void   cairn__account_query__init
                      (Cairn__AccountQuery         *message);
@@ -1095,9 +1095,9 @@ void   cairn__account_tokens_query__init
 /* Cairn__AccountTokensAnswer methods */
 void   cairn__account_tokens_answer__init
                      (Cairn__AccountTokensAnswer         *message);
-/* Cairn__AccountTokenItem methods */
-void   cairn__account_token_item__init
-                     (Cairn__AccountTokenItem         *message);
+/* Cairn__AccountTokenInfo methods */
+void   cairn__account_token_info__init
+                     (Cairn__AccountTokenInfo         *message);
 /* Cairn__GroupNumber methods */
 void   cairn__group_number__init
                      (Cairn__GroupNumber         *message);
@@ -1116,9 +1116,9 @@ void   cairn__group_query__init
 /* Cairn__GroupsAnswer methods */
 void   cairn__groups_answer__init
                      (Cairn__GroupsAnswer         *message);
-/* Cairn__GroupItem methods */
-void   cairn__group_item__init
-                     (Cairn__GroupItem         *message);
+/* Cairn__AccountGroupInfo methods */
+void   cairn__account_group_info__init
+                     (Cairn__AccountGroupInfo         *message);
 /* Cairn__MembersQuery methods */
 void   cairn__members_query__init
                      (Cairn__MembersQuery         *message);
@@ -1128,27 +1128,27 @@ void   cairn__domains_query__init
 /* Cairn__DomainsAnswer methods */
 void   cairn__domains_answer__init
                      (Cairn__DomainsAnswer         *message);
-/* Cairn__DomainItem methods */
-void   cairn__domain_item__init
-                     (Cairn__DomainItem         *message);
+/* Cairn__DomainInfo methods */
+void   cairn__domain_info__init
+                     (Cairn__DomainInfo         *message);
 /* Cairn__SettingsQuery methods */
 void   cairn__settings_query__init
                      (Cairn__SettingsQuery         *message);
 /* Cairn__SettingsAnswer methods */
 void   cairn__settings_answer__init
                      (Cairn__SettingsAnswer         *message);
-/* Cairn__SettingItem methods */
-void   cairn__setting_item__init
-                     (Cairn__SettingItem         *message);
+/* Cairn__SettingInfo methods */
+void   cairn__setting_info__init
+                     (Cairn__SettingInfo         *message);
 /* Cairn__AuditQuery methods */
 void   cairn__audit_query__init
                      (Cairn__AuditQuery         *message);
 /* Cairn__AuditAnswer methods */
 void   cairn__audit_answer__init
                      (Cairn__AuditAnswer         *message);
-/* Cairn__AuditItem methods */
-void   cairn__audit_item__init
-                     (Cairn__AuditItem         *message);
+/* Cairn__AuditRowInfo methods */
+void   cairn__audit_row_info__init
+                     (Cairn__AuditRowInfo         *message);
 /* Cairn__ControlDueQuery methods */
 void   cairn__control_due_query__init
                      (Cairn__ControlDueQuery         *message);
@@ -1187,8 +1187,8 @@ typedef void (*Cairn__NodeQuery_Closure)
 typedef void (*Cairn__NodesAnswer_Closure)
                  (const Cairn__NodesAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__ClusterNodeItem_Closure)
-                 (const Cairn__ClusterNodeItem *message,
+typedef void (*Cairn__ClusterNodeInfo_Closure)
+                 (const Cairn__ClusterNodeInfo *message,
                   void *closure_data);
 typedef void (*Cairn__TokensQuery_Closure)
                  (const Cairn__TokensQuery *message,
@@ -1196,8 +1196,8 @@ typedef void (*Cairn__TokensQuery_Closure)
 typedef void (*Cairn__TokensAnswer_Closure)
                  (const Cairn__TokensAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__TokenItem_Closure)
-                 (const Cairn__TokenItem *message,
+typedef void (*Cairn__JoinTokenInfo_Closure)
+                 (const Cairn__JoinTokenInfo *message,
                   void *closure_data);
 typedef void (*Cairn__ZonesQuery_Closure)
                  (const Cairn__ZonesQuery *message,
@@ -1205,8 +1205,8 @@ typedef void (*Cairn__ZonesQuery_Closure)
 typedef void (*Cairn__ZonesAnswer_Closure)
                  (const Cairn__ZonesAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__ZoneItem_Closure)
-                 (const Cairn__ZoneItem *message,
+typedef void (*Cairn__ZoneInfo_Closure)
+                 (const Cairn__ZoneInfo *message,
                   void *closure_data);
 typedef void (*Cairn__ShardsQuery_Closure)
                  (const Cairn__ShardsQuery *message,
@@ -1214,8 +1214,8 @@ typedef void (*Cairn__ShardsQuery_Closure)
 typedef void (*Cairn__ShardsAnswer_Closure)
                  (const Cairn__ShardsAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__ShardItem_Closure)
-                 (const Cairn__ShardItem *message,
+typedef void (*Cairn__ShardInfo_Closure)
+                 (const Cairn__ShardInfo *message,
                   void *closure_data);
 typedef void (*Cairn__SlotsQuery_Closure)
                  (const Cairn__SlotsQuery *message,
@@ -1229,8 +1229,8 @@ typedef void (*Cairn__MovesQuery_Closure)
 typedef void (*Cairn__MovesAnswer_Closure)
                  (const Cairn__MovesAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__MoveItem_Closure)
-                 (const Cairn__MoveItem *message,
+typedef void (*Cairn__SlotMoveInfo_Closure)
+                 (const Cairn__SlotMoveInfo *message,
                   void *closure_data);
 typedef void (*Cairn__PlacementQuery_Closure)
                  (const Cairn__PlacementQuery *message,
@@ -1244,8 +1244,8 @@ typedef void (*Cairn__AccountsQuery_Closure)
 typedef void (*Cairn__AccountsAnswer_Closure)
                  (const Cairn__AccountsAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__AccountItem_Closure)
-                 (const Cairn__AccountItem *message,
+typedef void (*Cairn__AccountInfo_Closure)
+                 (const Cairn__AccountInfo *message,
                   void *closure_data);
 typedef void (*Cairn__AccountQuery_Closure)
                  (const Cairn__AccountQuery *message,
@@ -1259,8 +1259,8 @@ typedef void (*Cairn__AccountTokensQuery_Closure)
 typedef void (*Cairn__AccountTokensAnswer_Closure)
                  (const Cairn__AccountTokensAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__AccountTokenItem_Closure)
-                 (const Cairn__AccountTokenItem *message,
+typedef void (*Cairn__AccountTokenInfo_Closure)
+                 (const Cairn__AccountTokenInfo *message,
                   void *closure_data);
 typedef void (*Cairn__GroupNumber_Closure)
                  (const Cairn__GroupNumber *message,
@@ -1280,8 +1280,8 @@ typedef void (*Cairn__GroupQuery_Closure)
 typedef void (*Cairn__GroupsAnswer_Closure)
                  (const Cairn__GroupsAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__GroupItem_Closure)
-                 (const Cairn__GroupItem *message,
+typedef void (*Cairn__AccountGroupInfo_Closure)
+                 (const Cairn__AccountGroupInfo *message,
                   void *closure_data);
 typedef void (*Cairn__MembersQuery_Closure)
                  (const Cairn__MembersQuery *message,
@@ -1292,8 +1292,8 @@ typedef void (*Cairn__DomainsQuery_Closure)
 typedef void (*Cairn__DomainsAnswer_Closure)
                  (const Cairn__DomainsAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__DomainItem_Closure)
-                 (const Cairn__DomainItem *message,
+typedef void (*Cairn__DomainInfo_Closure)
+                 (const Cairn__DomainInfo *message,
                   void *closure_data);
 typedef void (*Cairn__SettingsQuery_Closure)
                  (const Cairn__SettingsQuery *message,
@@ -1301,8 +1301,8 @@ typedef void (*Cairn__SettingsQuery_Closure)
 typedef void (*Cairn__SettingsAnswer_Closure)
                  (const Cairn__SettingsAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__SettingItem_Closure)
-                 (const Cairn__SettingItem *message,
+typedef void (*Cairn__SettingInfo_Closure)
+                 (const Cairn__SettingInfo *message,
                   void *closure_data);
 typedef void (*Cairn__AuditQuery_Closure)
                  (const Cairn__AuditQuery *message,
@@ -1310,8 +1310,8 @@ typedef void (*Cairn__AuditQuery_Closure)
 typedef void (*Cairn__AuditAnswer_Closure)
                  (const Cairn__AuditAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__AuditItem_Closure)
-                 (const Cairn__AuditItem *message,
+typedef void (*Cairn__AuditRowInfo_Closure)
+                 (const Cairn__AuditRowInfo *message,
                   void *closure_data);
 typedef void (*Cairn__ControlDueQuery_Closure)
                  (const Cairn__ControlDueQuery *message,
@@ -1335,48 +1335,48 @@ extern const ProtobufCMessageDescriptor cairn__cluster_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__nodes_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__node_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__nodes_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__cluster_node_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__cluster_node_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__tokens_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__tokens_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__token_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__join_token_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__zones_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__zones_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__zone_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__zone_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__shards_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__shards_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__shard_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__shard_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__slots_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__slots_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__moves_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__moves_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__move_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__slot_move_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__placement_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__placement_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__accounts_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__accounts_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__account_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__account_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__account_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__account_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__account_tokens_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__account_tokens_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__account_token_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__account_token_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__group_number__descriptor;
 extern const ProtobufCMessageDescriptor cairn__credentials_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__credentials_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__groups_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__group_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__groups_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__group_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__account_group_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__members_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__domains_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__domains_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__domain_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__domain_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__settings_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__settings_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__setting_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__setting_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__audit_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__audit_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__audit_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__audit_row_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__control_due_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__control_due_answer__descriptor;
 

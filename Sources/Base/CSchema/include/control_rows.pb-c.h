@@ -50,20 +50,20 @@ typedef struct Cairn__AuditRow Cairn__AuditRow;
 
 typedef enum _Cairn__NodeState {
   /*
-   * Known, and trusted with nothing yet.
+   * The node is registered, but holds no data yet.
    */
   CAIRN__NODE_STATE__NODE_STATE_JOINING = 1,
   CAIRN__NODE_STATE__NODE_STATE_ACTIVE = 2,
   /*
-   * Gets nothing new, and is to lose what it has.
+   * The node gets no new data, and its data is being moved away.
    */
   CAIRN__NODE_STATE__NODE_STATE_DRAINING = 3,
   /*
-   * Holds nothing.
+   * The node holds no data.
    */
   CAIRN__NODE_STATE__NODE_STATE_DRAINED = 4,
   /*
-   * Not one of the cluster any more. Its key is never let in again.
+   * The node has left the cluster. Its key is refused from now on.
    */
   CAIRN__NODE_STATE__NODE_STATE_REMOVED = 5
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__NODE_STATE)
@@ -79,29 +79,29 @@ typedef enum _Cairn__MemberRole {
 } Cairn__MemberRole;
 typedef enum _Cairn__ShardState {
   /*
-   * Its replicas are being made.
+   * The shard's replicas are being created.
    */
   CAIRN__SHARD_STATE__SHARD_STATE_STARTING = 1,
   CAIRN__SHARD_STATE__SHARD_STATE_SERVING = 2,
   /*
-   * No slot may move to it.
+   * No slot may move to the shard.
    */
   CAIRN__SHARD_STATE__SHARD_STATE_EMPTYING = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__SHARD_STATE)
 } Cairn__ShardState;
 /*
- * A move goes through the first six in order, or turns off before the switch and is aborted. What
- * each says is done. A row is gone once its move is over.
+ * A move passes through the first six states in order, or is aborted before the switch. Each state
+ * names a completed step. A finished move's row is removed.
  */
 typedef enum _Cairn__MoveState {
   CAIRN__MOVE_STATE__MOVE_STATE_PLANNED = 1,
   CAIRN__MOVE_STATE__MOVE_STATE_BEGUN = 2,
   /*
-   * The source takes no writes any more.
+   * The source no longer accepts writes.
    */
   CAIRN__MOVE_STATE__MOVE_STATE_FROZEN = 3,
   /*
-   * The destination has all.
+   * The destination has all rows.
    */
   CAIRN__MOVE_STATE__MOVE_STATE_COPIED = 4,
   /*
@@ -109,11 +109,11 @@ typedef enum _Cairn__MoveState {
    */
   CAIRN__MOVE_STATE__MOVE_STATE_SWITCHED = 5,
   /*
-   * The source has nothing left.
+   * The source has removed its rows.
    */
   CAIRN__MOVE_STATE__MOVE_STATE_DONE = 6,
   /*
-   * The source is to take writes again, and the destination to drop what it has.
+   * The source must accept writes again, and the destination must drop its copy.
    */
   CAIRN__MOVE_STATE__MOVE_STATE_ABORTING = 7,
   CAIRN__MOVE_STATE__MOVE_STATE_ABORTED = 8
@@ -122,7 +122,7 @@ typedef enum _Cairn__MoveState {
 typedef enum _Cairn__AccountStatus {
   CAIRN__ACCOUNT_STATUS__ACCOUNT_STATUS_ACTIVE = 1,
   /*
-   * May not log in.
+   * The account can't log in.
    */
   CAIRN__ACCOUNT_STATUS__ACCOUNT_STATUS_DISABLED = 2,
   /*
@@ -133,15 +133,15 @@ typedef enum _Cairn__AccountStatus {
 } Cairn__AccountStatus;
 typedef enum _Cairn__AccountTokenKind {
   /*
-   * Made by a log-in.
+   * A session, created by a login.
    */
   CAIRN__ACCOUNT_TOKEN_KIND__ACCOUNT_TOKEN_KIND_SESSION = 1,
   /*
-   * For a program that can't log in by itself.
+   * An API token, for a script that can't log in.
    */
   CAIRN__ACCOUNT_TOKEN_KIND__ACCOUNT_TOKEN_KIND_PROGRAM = 2,
   /*
-   * For `cairn admin`.
+   * A token for `cairn admin`.
    */
   CAIRN__ACCOUNT_TOKEN_KIND__ACCOUNT_TOKEN_KIND_ADMINISTRATOR = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__ACCOUNT_TOKEN_KIND)
@@ -202,12 +202,12 @@ struct  Cairn__ClusterRow
 {
   ProtobufCMessage base;
   /*
-   * Drawn at random when the cluster was made. Exactly 16 bytes.
+   * The cluster ID, chosen at random when the cluster was created. Exactly 16 bytes.
    */
   ProtobufCBinaryData cluster;
   uint64_t created;
   /*
-   * What all formats on disk and wire keep to. Never falls.
+   * The version of all disk and wire formats. It never decreases.
    */
   uint32_t format_version;
   /*
@@ -216,7 +216,7 @@ struct  Cairn__ClusterRow
   uint64_t change_next;
   uint64_t change_first;
   /*
-   * What the next of each kind is called. Numbers are never given twice.
+   * The next number for each kind of object. Numbers are never reused.
    */
   uint64_t node_next;
   uint64_t token_next;
@@ -225,42 +225,42 @@ struct  Cairn__ClusterRow
   uint64_t account_next;
   uint64_t group_next;
   /*
-   * Rows of each kind. Those of nodes that were removed and of accounts that were deleted count.
+   * The number of rows of each kind, including removed nodes and deleted accounts.
    */
   uint32_t node_count;
   uint32_t token_count;
   uint32_t zone_count;
   /*
-   * The control group itself counts.
+   * This count includes the control group.
    */
   uint32_t shard_count;
   uint64_t account_count;
   uint32_t group_count;
   uint32_t domain_count;
   /*
-   * Of active accounts.
+   * The number of active administrators.
    */
   uint32_t administrator_count;
   /*
-   * Slot moves that have begun and are not over.
+   * The number of slot moves in progress.
    */
   uint32_t move_active_count;
   /*
-   * Of the slot table; and of the oldest of its changes that is kept.
+   * The slot table's current epoch, and the epoch of its oldest stored change.
    */
   uint64_t slot_epoch;
   uint64_t slot_epoch_first;
   /*
-   * The placement that counts; 0 as long as there is none.
+   * The current placement's epoch; 0 if there is no placement yet.
    */
   uint64_t placement_epoch;
   /*
-   * The one that it is changing to.
+   * The next placement's epoch, during a change.
    */
   protobuf_c_boolean has_placement_next;
   uint64_t placement_next;
   /*
-   * Above the numbers of all account tokens.
+   * A number greater than those of all account tokens.
    */
   protobuf_c_boolean has_account_token_next;
   uint64_t account_token_next;
@@ -297,7 +297,7 @@ struct  Cairn__ControlRequestRow
 
 
 /*
- * The roles of a node. One at least.
+ * The roles of a node. Each node has at least one.
  */
 struct  Cairn__NodeRoles
 {
@@ -335,7 +335,7 @@ struct  Cairn__NodeAddress
 
 
 /*
- * What a node has to show to talk to others.
+ * A certificate with which a node authenticates to its peers.
  */
 struct  Cairn__NodeCertificate
 {
@@ -355,44 +355,45 @@ struct  Cairn__ClusterNodeRow
 {
   ProtobufCMessage base;
   /*
-   * Unique, in lower case. At most 63 bytes.
+   * The unique, lowercase name. At most 63 bytes.
    */
   char *name;
   Cairn__NodeState state;
   Cairn__NodeRoles *roles;
   /*
-   * Where others reach it. At most 8 items.
+   * The addresses at which peers reach the node. At most 8 items.
    */
   size_t n_addresses;
   Cairn__NodeAddress **addresses;
   /*
-   * A zone's name; absent: the node is a zone of its own. At most 63 bytes.
+   * The zone's name. If absent, the node is a zone of its own. At most 63 bytes.
    */
   char *zone;
   /*
-   * Its share of the chunks, in proportion to others; 0: none.
+   * The node's relative share of the chunks; 0 for none.
    */
   uint32_t weight;
   /*
-   * Of its store, when it was heard of last.
+   * The incarnation of the node's store, as last reported.
    */
   uint64_t incarnation;
   /*
-   * The format versions that it speaks.
+   * The range of format versions that the node supports.
    */
   uint32_t version_min;
   uint32_t version_max;
   /*
-   * SHA-256 of its public key: what stays when certificates change. Exactly 32 bytes.
+   * SHA-256 of the node's public key, which stays the same when certificates change.
+   * Exactly 32 bytes.
    */
   ProtobufCBinaryData key;
   /*
-   * More than one while they change. At most 4 items.
+   * A node has several certificates during a rotation. At most 4 items.
    */
   size_t n_certificates;
   Cairn__NodeCertificate **certificates;
   /*
-   * Hash of the token that it joined by; absent for the founder. Exactly 32 bytes.
+   * The hash of the node's join token; absent for the first node. Exactly 32 bytes.
    */
   protobuf_c_boolean has_token;
   ProtobufCBinaryData token;
@@ -412,7 +413,7 @@ struct  Cairn__ZoneRow
    */
   char *notes;
   /*
-   * Nodes in it.
+   * The number of nodes in the zone.
    */
   uint32_t node_count;
   uint64_t revision;
@@ -426,16 +427,16 @@ struct  Cairn__JoinTokenRow
 {
   ProtobufCMessage base;
   /*
-   * SHA-256 of the token, which nobody keeps. Exactly 32 bytes.
+   * SHA-256 of the token. The token itself isn't stored. Exactly 32 bytes.
    */
   ProtobufCBinaryData hash;
   /*
-   * What nodes may have at most.
+   * The roles that a joining node may have.
    */
   Cairn__NodeRoles *roles;
   uint32_t use_count_left;
   /*
-   * When it is no good any more, and removed.
+   * The time at which the token expires and is removed.
    */
   uint64_t expires;
   protobuf_c_boolean is_revoked;
@@ -484,25 +485,25 @@ struct  Cairn__ShardRow
   ProtobufCMessage base;
   Cairn__ShardState state;
   /*
-   * In the order of their nodes. At most 9 items.
+   * The members, sorted by node. At most 9 items.
    */
   size_t n_members;
   Cairn__ShardMember **members;
   uint32_t slot_count;
   uint64_t revision;
   /*
-   * The store that the first replica is made in: another would make a second group of that number.
-   * Absent: there is a first replica.
+   * The store in which the first replica is created. Creating it in another store would start a
+   * second group with the same number. Absent once the first replica exists.
    */
   protobuf_c_boolean has_founder;
   uint64_t founder;
   /*
-   * Nodes that an operator has chosen for its replicas, in their order. At most 9 items.
+   * The nodes that an operator has chosen for the shard's replicas, in order. At most 9 items.
    */
   size_t n_homes;
   Cairn__ChosenNode **homes;
   /*
-   * Where the group's own log has the membership that `members` names. Absent before the first record.
+   * The index of `members` in the group's own log. Absent until a membership is first recorded.
    */
   protobuf_c_boolean has_membership_index;
   uint64_t membership_index;
@@ -513,7 +514,7 @@ struct  Cairn__ShardRow
 
 
 /*
- * Slots that follow on each other in one shard.
+ * A run of consecutive slots that belong to one shard.
  */
 struct  Cairn__SlotRun
 {
@@ -530,7 +531,7 @@ struct  Cairn__SlotTableRow
 {
   ProtobufCMessage base;
   /*
-   * All 4096 slots, in order; neighbours differ. At most 4096 items.
+   * All 4096 slots, in order. Adjacent runs have different shards. At most 4096 items.
    */
   size_t n_runs;
   Cairn__SlotRun **runs;
@@ -569,7 +570,7 @@ struct  Cairn__SlotMoveRow
 
 
 /*
- * As a node was when an epoch was computed.
+ * A node's zone and weight at the time when an epoch was computed.
  */
 struct  Cairn__PlacementMember
 {
@@ -593,13 +594,13 @@ struct  Cairn__PlacementRow
 {
   ProtobufCMessage base;
   /*
-   * In the order of their nodes. At most 1000 items.
+   * The members, sorted by node. At most 1000 items.
    */
   size_t n_members;
   Cairn__PlacementMember **members;
   uint64_t created;
   /*
-   * Three places in `members` for each partition (`PlacementTable`). At most 24576 bytes.
+   * Three indexes into `members` for each partition (`PlacementTable`). At most 24576 bytes.
    */
   ProtobufCBinaryData table;
 };
@@ -609,14 +610,14 @@ struct  Cairn__PlacementRow
 
 
 /*
- * How far the change to the next epoch is.
+ * The progress of the change to the next epoch.
  */
 struct  Cairn__PlacementChangeRow
 {
   ProtobufCMessage base;
   /*
-   * A bit for each place in the table, the lowest of the first byte first: that node has the chunks
-   * of the partition. At most 1536 bytes.
+   * One bit per table entry, starting with the lowest bit of the first byte. A set bit means that
+   * the node has the partition's chunks. At most 1536 bytes.
    */
   ProtobufCBinaryData places;
   uint32_t place_count;
@@ -630,7 +631,7 @@ struct  Cairn__AccountRow
 {
   ProtobufCMessage base;
   /*
-   * Unique, in lower case. At most 63 bytes.
+   * The unique, lowercase name. At most 63 bytes.
    */
   char *name;
   /*
@@ -638,13 +639,13 @@ struct  Cairn__AccountRow
    */
   char *display_name;
   /*
-   * Unique without regard to case. At most 254 bytes.
+   * Email addresses are unique, ignoring case. At most 254 bytes.
    */
   char *email;
   Cairn__AccountStatus status;
   protobuf_c_boolean is_administrator;
   /*
-   * Of its drive, in bytes; absent: as the settings say.
+   * The quota of the account's drive, in bytes. If absent, the cluster's default applies.
    */
   protobuf_c_boolean has_byte_count_max;
   uint64_t byte_count_max;
@@ -658,7 +659,7 @@ struct  Cairn__AccountRow
 
 
 /*
- * A secret by which a program acts for an account.
+ * A secret with which a client acts for an account.
  */
 struct  Cairn__AccountTokenRow
 {
@@ -669,21 +670,21 @@ struct  Cairn__AccountTokenRow
    */
   ProtobufCBinaryData hash;
   /*
-   * The program or device, for people. At most 255 bytes.
+   * A display name for the application or device. At most 255 bytes.
    */
   char *name;
   uint64_t created;
   /*
-   * Absent: it doesn't expire.
+   * Absent if the token never expires.
    */
   protobuf_c_boolean has_expires;
   uint64_t expires;
   /*
-   * It may read and not change anything.
+   * The token allows only reads.
    */
   protobuf_c_boolean is_read_only;
   /*
-   * Where it was requested from. At most 64 bytes.
+   * The address from which the token was requested. At most 64 bytes.
    */
   char *origin;
 };
@@ -693,7 +694,7 @@ struct  Cairn__AccountTokenRow
 
 
 /*
- * What a password is compared with, made outside.
+ * A password hash, computed outside the state machine.
  */
 struct  Cairn__PasswordVerifier
 {
@@ -707,7 +708,7 @@ struct  Cairn__PasswordVerifier
    */
   ProtobufCBinaryData verifier;
   /*
-   * Somebody else has chosen it, so the owner has to change it at the first log-in.
+   * Another user chose the password, so the owner must change it at the first login.
    */
   protobuf_c_boolean has_is_temporary;
   protobuf_c_boolean is_temporary;
@@ -721,11 +722,11 @@ struct  Cairn__SecondFactor
 {
   ProtobufCMessage base;
   /*
-   * Sealed outside. At most 512 bytes.
+   * The shared secret, encrypted outside the state machine. At most 512 bytes.
    */
   ProtobufCBinaryData secret;
   /*
-   * SHA-256 of each code that was not used yet, 32 bytes for each. At most 640 bytes.
+   * SHA-256 of each unused recovery code, 32 bytes each. At most 640 bytes.
    */
   ProtobufCBinaryData recovery_codes;
 };
@@ -735,7 +736,7 @@ struct  Cairn__SecondFactor
 
 
 /*
- * What only the check of a log-in reads.
+ * An account's credentials. Only the login check reads them.
  */
 struct  Cairn__CredentialsRow
 {
@@ -749,23 +750,23 @@ struct  Cairn__CredentialsRow
 
 
 /*
- * What log-ins leave behind. There is no row while there is nothing to remember.
+ * An account's login state. The row exists only while there is something to record.
  */
 struct  Cairn__LoginRow
 {
   ProtobufCMessage base;
   /*
-   * Since the last that succeeded, and none of them long ago.
+   * The number of recent failures since the last successful login.
    */
   uint32_t failure_count;
   uint64_t failed;
   /*
-   * Nobody gets in before.
+   * Logins are refused until this time.
    */
   protobuf_c_boolean has_locked_until;
   uint64_t locked_until;
   /*
-   * The step of the last one-time password. That one and earlier ones are refused.
+   * The time step of the last one-time code. Codes of this step and earlier steps are refused.
    */
   protobuf_c_boolean has_second_factor_step;
   uint64_t second_factor_step;
@@ -779,7 +780,7 @@ struct  Cairn__AccountGroupRow
 {
   ProtobufCMessage base;
   /*
-   * Unique, in lower case. At most 63 bytes.
+   * The unique, lowercase name. At most 63 bytes.
    */
   char *name;
   /*
@@ -810,7 +811,7 @@ struct  Cairn__DomainRow
 
 
 /*
- * One of the three, as the setting's kind asks.
+ * Exactly one field is set, depending on the setting's kind.
  */
 struct  Cairn__SettingValue
 {
@@ -858,20 +859,20 @@ struct  Cairn__AuditRow
    */
   uint64_t actor;
   /*
-   * From where, as the gateway says. At most 64 bytes.
+   * The request's source address, as the gateway reports it. At most 64 bytes.
    */
   char *origin;
   /*
-   * The number of what was changed.
+   * The number of the changed object.
    */
   protobuf_c_boolean has_subject;
   uint64_t subject;
   /*
-   * Its name, where it has one. At most 253 bytes.
+   * The name of the changed object, if it has one. At most 253 bytes.
    */
   char *name;
   /*
-   * What it came to: a state, a version, a count.
+   * The resulting state, version or count.
    */
   protobuf_c_boolean has_value;
   uint64_t value;

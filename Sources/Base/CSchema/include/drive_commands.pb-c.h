@@ -33,14 +33,14 @@ typedef struct Cairn__ActorLink Cairn__ActorLink;
 typedef struct Cairn__ActorGroup Cairn__ActorGroup;
 typedef struct Cairn__DriveOperation Cairn__DriveOperation;
 typedef struct Cairn__Expectation Cairn__Expectation;
-typedef struct Cairn__NodeReference Cairn__NodeReference;
-typedef struct Cairn__CreateNode Cairn__CreateNode;
+typedef struct Cairn__ItemReference Cairn__ItemReference;
+typedef struct Cairn__CreateItem Cairn__CreateItem;
 typedef struct Cairn__Content Cairn__Content;
 typedef struct Cairn__SmallContent Cairn__SmallContent;
 typedef struct Cairn__ShortContent Cairn__ShortContent;
 typedef struct Cairn__UploadReference Cairn__UploadReference;
-typedef struct Cairn__MoveNode Cairn__MoveNode;
-typedef struct Cairn__CopyNode Cairn__CopyNode;
+typedef struct Cairn__MoveItem Cairn__MoveItem;
+typedef struct Cairn__CopyItem Cairn__CopyItem;
 typedef struct Cairn__SetDetails Cairn__SetDetails;
 typedef struct Cairn__SetBlurHash Cairn__SetBlurHash;
 typedef struct Cairn__SetStar Cairn__SetStar;
@@ -53,9 +53,9 @@ typedef struct Cairn__WriteFile Cairn__WriteFile;
 typedef struct Cairn__RestoreVersion Cairn__RestoreVersion;
 typedef struct Cairn__KeepVersion Cairn__KeepVersion;
 typedef struct Cairn__DeleteVersion Cairn__DeleteVersion;
-typedef struct Cairn__TrashNode Cairn__TrashNode;
-typedef struct Cairn__RestoreNode Cairn__RestoreNode;
-typedef struct Cairn__DeleteNode Cairn__DeleteNode;
+typedef struct Cairn__TrashItem Cairn__TrashItem;
+typedef struct Cairn__RestoreItem Cairn__RestoreItem;
+typedef struct Cairn__DeleteItem Cairn__DeleteItem;
 typedef struct Cairn__EmptyTrash Cairn__EmptyTrash;
 typedef struct Cairn__GrantAccess Cairn__GrantAccess;
 typedef struct Cairn__RevokeAccess Cairn__RevokeAccess;
@@ -78,7 +78,7 @@ typedef struct Cairn__DriveError Cairn__DriveError;
 
 typedef enum _Cairn__SlotStep {
   /*
-   * At the source.
+   * Steps at the source.
    */
   CAIRN__SLOT_STEP__SLOT_STEP_LEAVE = 1,
   CAIRN__SLOT_STEP__SLOT_STEP_FREEZE = 2,
@@ -87,20 +87,20 @@ typedef enum _Cairn__SlotStep {
    */
   CAIRN__SLOT_STEP__SLOT_STEP_HAND_OVER = 3,
   /*
-   * The move is given up: it serves on.
+   * The move is aborted, and the source continues to serve the slot.
    */
   CAIRN__SLOT_STEP__SLOT_STEP_KEEP = 4,
   /*
-   * At the destination.
+   * Steps at the destination.
    */
   CAIRN__SLOT_STEP__SLOT_STEP_TAKE_IN = 5,
   CAIRN__SLOT_STEP__SLOT_STEP_SERVE = 6,
   /*
-   * The move is given up.
+   * The move is aborted.
    */
   CAIRN__SLOT_STEP__SLOT_STEP_GIVE_UP = 7,
   /*
-   * At both: some of what nobody needs any more.
+   * At either shard: removes a batch of rows that are no longer needed.
    */
   CAIRN__SLOT_STEP__SLOT_STEP_CLEAR = 8
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__SLOT_STEP)
@@ -111,7 +111,7 @@ typedef enum _Cairn__OnClash {
    */
   CAIRN__ON_CLASH__ON_CLASH_REFUSE = 1,
   /*
-   * Becomes "name (1).txt".
+   * Chooses a free name, such as "name (1).txt".
    */
   CAIRN__ON_CLASH__ON_CLASH_RENAME = 2
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__ON_CLASH)
@@ -120,7 +120,7 @@ typedef enum _Cairn__DriveErrorCode {
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_MALFORMED = 1,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_DRIVE = 2,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_DRIVE_EXISTS = 3,
-  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_NODE = 4,
+  CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_ITEM = 4,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NO_REFERENCE = 5,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NOT_A_FOLDER = 6,
   CAIRN__DRIVE_ERROR_CODE__DRIVE_ERROR_CODE_NOT_A_FILE = 7,
@@ -199,7 +199,7 @@ typedef enum {
 } Cairn__DriveCommand__BodyCase;
 
 /*
- * What a shard's log asks of its state machine.
+ * A log entry of a shard.
  */
 struct  Cairn__DriveCommand
 {
@@ -224,15 +224,15 @@ struct  Cairn__DriveCommand
 
 
 /*
- * Makes an empty drive. The id of an account's own follows from the account; any other is drawn at
- * random by who asks. The upper 12 bits are its slot.
+ * Creates an empty drive. The id of an account's own drive is derived from the account; the caller
+ * chooses other ids at random. The upper 12 bits of the id are the drive's slot.
  */
 struct  Cairn__CreateDrive
 {
   ProtobufCMessage base;
   uint64_t drive;
   /*
-   * The account.
+   * The owner's account.
    */
   uint64_t owner;
   /*
@@ -250,7 +250,7 @@ struct  Cairn__SetQuota
   ProtobufCMessage base;
   uint64_t drive;
   /*
-   * In bytes of content. May be less than is used: then nothing more goes in.
+   * The quota, in bytes of content. If it is below the current usage, no content can be added.
    */
   uint64_t byte_count_max;
 };
@@ -260,7 +260,7 @@ struct  Cairn__SetQuota
 
 
 /*
- * For good, with everything in it.
+ * Permanently deletes a drive with all its contents.
  */
 struct  Cairn__DeleteDrive
 {
@@ -273,7 +273,7 @@ struct  Cairn__DeleteDrive
 
 
 /*
- * Brings what one drive tells another there. Done once, however often it comes.
+ * Delivers a message from one drive to another. Duplicates have no effect.
  */
 struct  Cairn__DeliverToDrive
 {
@@ -281,16 +281,17 @@ struct  Cairn__DeliverToDrive
   uint64_t source;
   uint64_t drive;
   /*
-   * Of the two drives.
+   * The sequence number, counted per pair of drives.
    */
   uint64_t sequence;
   Cairn__DeliveryRow *delivery;
   /*
-   * Within which the sequence names one delivery only: that of a shard in an epoch.
+   * Identifies one shard in one epoch. A sequence is unique only within its series.
    */
   uint64_t series;
   /*
-   * What the target had taken last, as it said itself: this one comes next, whatever its sequence.
+   * The last delivery that the target reported as accepted. This delivery follows it, whatever its
+   * sequence.
    */
   Cairn__DeliveryPlace *after;
 };
@@ -300,7 +301,7 @@ struct  Cairn__DeliverToDrive
 
 
 /*
- * The last that one drive has taken from another; zeros for nothing.
+ * The last delivery that one drive has accepted from another; all zeros if there is none.
  */
 struct  Cairn__DeliveryPlace
 {
@@ -314,13 +315,13 @@ struct  Cairn__DeliveryPlace
 
 
 /*
- * It was delivered.
+ * Removes a delivery from the outbox after it has arrived.
  */
 struct  Cairn__ClearDelivery
 {
   ProtobufCMessage base;
   /*
-   * Where it comes from.
+   * The source drive.
    */
   uint64_t drive;
   uint64_t target;
@@ -332,7 +333,7 @@ struct  Cairn__ClearDelivery
 
 
 /*
- * The slots that a shard has from the start. Changes nothing where it has, or had, any.
+ * Assigns a shard its initial slots. Has no effect if the shard has, or ever had, slots.
  */
 struct  Cairn__OpenSlots
 {
@@ -346,8 +347,8 @@ struct  Cairn__OpenSlots
 
 
 /*
- * One step of a move. What does not fit the slot's state changes nothing; the answer says how the
- * slot is after it.
+ * One step of a move. A step that doesn't fit the slot's state has no effect. The answer contains
+ * the slot's state after the step.
  */
 struct  Cairn__StepSlot
 {
@@ -360,7 +361,7 @@ struct  Cairn__StepSlot
    */
   uint64_t other;
   /*
-   * With `clear`: notes up to this one are copied.
+   * For `clear`: the last note that was copied.
    */
   protobuf_c_boolean has_note;
   uint64_t note;
@@ -371,7 +372,8 @@ struct  Cairn__StepSlot
 
 
 /*
- * Rows of a slot that comes in. Changes nothing unless `from` is how far it is.
+ * A batch of rows for an incoming slot. Has no effect unless `from` is the import's current
+ * position.
  */
 struct  Cairn__ImportRows
 {
@@ -392,8 +394,8 @@ struct  Cairn__ImportRows
 
 
 /*
- * Some of what is due: what was deleted goes, the trash and uploads expire. Proposed by the leader
- * as long as something is.
+ * Runs a batch of background cleanup: removes deleted items, and expires trash and uploads. The
+ * leader proposes it while any cleanup is due.
  */
 struct  Cairn__SweepDrives
 {
@@ -418,14 +420,16 @@ struct  Cairn__DriveTransaction
   size_t n_operations;
   Cairn__DriveOperation **operations;
   /*
-   * The same id always gets the first answer, for a day: a retry through another gateway finds no name
-   * taken by itself. Only accepted requests are remembered. Exactly 16 bytes.
+   * An idempotency key. For a day, the same id gets the first answer, so a retry through another
+   * gateway doesn't conflict with its first attempt. Only accepted requests are remembered.
+   * Exactly 16 bytes.
    */
   protobuf_c_boolean has_request;
   ProtobufCBinaryData request;
   /*
-   * When the gateway began to check that the chunks of short contents are stored. Refused without it,
-   * or if that is half an hour ago: by then they may be collected.
+   * The time at which the gateway began to check that the chunks of short contents are stored. The
+   * command is refused if this time is missing or half an hour old, because the chunks may have
+   * been garbage collected.
    */
   protobuf_c_boolean has_checked;
   uint64_t checked;
@@ -435,8 +439,7 @@ struct  Cairn__DriveTransaction
   protobuf_c_boolean has_is_independent;
   protobuf_c_boolean is_independent;
   /*
-   * Identifies what was asked under the id. The same id with another digest is refused. Exactly 32
-   * bytes.
+   * Identifies the request's content. The same id with another digest is refused. Exactly 32 bytes.
    */
   protobuf_c_boolean has_request_digest;
   ProtobufCBinaryData request_digest;
@@ -453,13 +456,13 @@ struct  Cairn__DriveTransaction
 
 
 /*
- * For whom a request is: what the gateway has made sure of.
+ * The identity behind a request, as authenticated by the gateway.
  */
 struct  Cairn__Actor
 {
   ProtobufCMessage base;
   /*
-   * The account; 0 for nobody, who comes with a link.
+   * The account; 0 for a guest who uses a link.
    */
   uint64_t user;
   protobuf_c_boolean has_device;
@@ -470,7 +473,7 @@ struct  Cairn__Actor
   size_t n_groups;
   Cairn__ActorGroup **groups;
   /*
-   * Of the account's address. At most 253 bytes.
+   * The domain of the account's email address. At most 253 bytes.
    */
   char *domain;
   Cairn__ActorLink *link;
@@ -479,8 +482,8 @@ struct  Cairn__Actor
    */
   char *address;
   /*
-   * As the account's own drive knows the device, for the names of conflicted copies. At most 64
-   * bytes.
+   * The device's name in the account's own drive. It appears in the names of conflicted copies.
+   * At most 64 bytes.
    */
   char *device_name;
 };
@@ -502,13 +505,13 @@ struct  Cairn__ActorLink
   protobuf_c_boolean has_password;
   ProtobufCBinaryData password;
   /*
-   * Of the account that made the link: an editor's link ends with the editor's own access. At most 256
-   * items.
+   * The groups of the link's creator. An editor's link stops working when the editor loses access.
+   * At most 256 items.
    */
   size_t n_groups;
   Cairn__ActorGroup **groups;
   /*
-   * Likewise. At most 253 bytes.
+   * The domain of the link's creator. At most 253 bytes.
    */
   char *domain;
 };
@@ -543,7 +546,7 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_DELETE_VERSION = 13,
   CAIRN__DRIVE_OPERATION__ACTION_TRASH = 14,
   CAIRN__DRIVE_OPERATION__ACTION_RESTORE = 15,
-  CAIRN__DRIVE_OPERATION__ACTION_DELETE_NODE = 16,
+  CAIRN__DRIVE_OPERATION__ACTION_DELETE_ITEM = 16,
   CAIRN__DRIVE_OPERATION__ACTION_EMPTY_TRASH = 17,
   CAIRN__DRIVE_OPERATION__ACTION_GRANT_ACCESS = 18,
   CAIRN__DRIVE_OPERATION__ACTION_REVOKE_ACCESS = 19,
@@ -571,15 +574,15 @@ struct  Cairn__DriveOperation
   size_t n_expectations;
   Cairn__Expectation **expectations;
   /*
-   * The result is to have an `outcome`.
+   * Requests an `outcome` in the result.
    */
   protobuf_c_boolean has_wants_outcome;
   protobuf_c_boolean wants_outcome;
   Cairn__DriveOperation__ActionCase action_case;
   union {
-    Cairn__CreateNode *create;
-    Cairn__MoveNode *move;
-    Cairn__CopyNode *copy;
+    Cairn__CreateItem *create;
+    Cairn__MoveItem *move;
+    Cairn__CopyItem *copy;
     Cairn__SetDetails *set_details;
     Cairn__SetStar *set_star;
     Cairn__BeginUpload *begin_upload;
@@ -589,9 +592,9 @@ struct  Cairn__DriveOperation
     Cairn__RestoreVersion *restore_version;
     Cairn__KeepVersion *keep_version;
     Cairn__DeleteVersion *delete_version;
-    Cairn__TrashNode *trash;
-    Cairn__RestoreNode *restore;
-    Cairn__DeleteNode *delete_node;
+    Cairn__TrashItem *trash;
+    Cairn__RestoreItem *restore;
+    Cairn__DeleteItem *delete_item;
     Cairn__EmptyTrash *empty_trash;
     Cairn__GrantAccess *grant_access;
     Cairn__RevokeAccess *revoke_access;
@@ -615,19 +618,19 @@ struct  Cairn__DriveOperation
 
 
 /*
- * The transaction is refused unless the node is as the caller believes it to be.
+ * A precondition. The transaction is refused unless the item is in the expected state.
  */
 struct  Cairn__Expectation
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   /*
-   * Nothing about the node has changed since.
+   * The item must be unchanged since this revision.
    */
   protobuf_c_boolean has_revision;
   uint64_t revision;
   /*
-   * Its current version; 0 for none.
+   * The expected current version; 0 for none.
    */
   protobuf_c_boolean has_version;
   uint64_t version;
@@ -643,33 +646,34 @@ struct  Cairn__Expectation
 
 
 /*
- * A node by its number, or as what an earlier operation of the same transaction made.
+ * Refers to an item by its number, or to the item that an earlier operation of the same transaction
+ * created.
  */
-struct  Cairn__NodeReference
+struct  Cairn__ItemReference
 {
   ProtobufCMessage base;
   protobuf_c_boolean has_number;
   uint64_t number;
   /*
-   * Counted from 0.
+   * The operation's index, counted from 0.
    */
   protobuf_c_boolean has_operation;
   uint32_t operation;
 };
-#define CAIRN__NODE_REFERENCE__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__node_reference__descriptor) \
+#define CAIRN__ITEM_REFERENCE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__item_reference__descriptor) \
     , 0, 0, 0, 0 }
 
 
-struct  Cairn__CreateNode
+struct  Cairn__CreateItem
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *parent;
+  Cairn__ItemReference *parent;
   /*
    * At most 1 KiB.
    */
   char *name;
-  Cairn__NodeKind kind;
+  Cairn__ItemKind kind;
   Cairn__OnClash on_clash;
   protobuf_c_boolean has_modified;
   uint64_t modified;
@@ -678,7 +682,7 @@ struct  Cairn__CreateNode
    */
   char *type;
   /*
-   * Of a file; absent: it has no version yet.
+   * A file's content. If absent, the file has no version yet.
    */
   Cairn__Content *content;
   /*
@@ -687,9 +691,9 @@ struct  Cairn__CreateNode
   protobuf_c_boolean has_mode;
   uint32_t mode;
 };
-#define CAIRN__CREATE_NODE__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__create_node__descriptor) \
-    , NULL, NULL, CAIRN__NODE_KIND__NODE_KIND_FOLDER, CAIRN__ON_CLASH__ON_CLASH_REFUSE, 0, 0, NULL, NULL, 0, 0 }
+#define CAIRN__CREATE_ITEM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__create_item__descriptor) \
+    , NULL, NULL, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, CAIRN__ON_CLASH__ON_CLASH_REFUSE, 0, 0, NULL, NULL, 0, 0 }
 
 
 typedef enum {
@@ -701,13 +705,13 @@ typedef enum {
 } Cairn__Content__SourceCase;
 
 /*
- * What a file is to hold. Its chunks are stored already.
+ * The content of a file. Its chunks must already be stored.
  */
 struct  Cairn__Content
 {
   ProtobufCMessage base;
   /*
-   * SHA-256 of the whole. Exactly 32 bytes.
+   * SHA-256 of the whole content. Exactly 32 bytes.
    */
   protobuf_c_boolean has_checksum;
   ProtobufCBinaryData checksum;
@@ -753,7 +757,7 @@ struct  Cairn__ShortContent
 
 
 /*
- * The upload is complete with that, and gone.
+ * Uses an upload as the content. This completes and removes the upload.
  */
 struct  Cairn__UploadReference
 {
@@ -765,58 +769,58 @@ struct  Cairn__UploadReference
     , 0 }
 
 
-struct  Cairn__MoveNode
+struct  Cairn__MoveItem
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   /*
-   * Absent: it stays where it is.
+   * If absent, the item stays in its folder.
    */
-  Cairn__NodeReference *parent;
+  Cairn__ItemReference *parent;
   /*
-   * Absent: it keeps its name. At most 1 KiB.
+   * If absent, the item keeps its name. At most 1 KiB.
    */
   char *name;
   Cairn__OnClash on_clash;
 };
-#define CAIRN__MOVE_NODE__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__move_node__descriptor) \
+#define CAIRN__MOVE_ITEM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__move_item__descriptor) \
     , NULL, NULL, NULL, CAIRN__ON_CLASH__ON_CLASH_REFUSE }
 
 
 /*
- * The contents are shared with the original; nothing that is said about it comes along but its
- * type and times, and who is kept out of it.
+ * Copies an item. The copy shares the original's content, and inherits only its type, times and
+ * denials.
  */
-struct  Cairn__CopyNode
+struct  Cairn__CopyItem
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
-  Cairn__NodeReference *parent;
+  Cairn__ItemReference *item;
+  Cairn__ItemReference *parent;
   /*
-   * Absent: the original's. At most 1 KiB.
+   * If absent, the copy gets the original's name. At most 1 KiB.
    */
   char *name;
   Cairn__OnClash on_clash;
 };
-#define CAIRN__COPY_NODE__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__copy_node__descriptor) \
+#define CAIRN__COPY_ITEM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__copy_item__descriptor) \
     , NULL, NULL, NULL, CAIRN__ON_CLASH__ON_CLASH_REFUSE }
 
 
 /*
- * What is absent stays as it is.
+ * Absent fields are left unchanged.
  */
 struct  Cairn__SetDetails
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   /*
-   * Empty: there is none any more. At most 4 KiB.
+   * An empty string removes the description. At most 4 KiB.
    */
   char *description;
   /*
-   * Added, or given another value. At most 64 items.
+   * The properties to add or update. At most 64 items.
    */
   size_t n_properties;
   Cairn__Property **properties;
@@ -853,12 +857,13 @@ struct  Cairn__SetDetails
 
 
 /*
- * Of a picture that a server has drawn for somebody. A version keeps the first one.
+ * Stores the BlurHash of an image, which a server computes with a thumbnail. A version keeps its
+ * first hash.
  */
 struct  Cairn__SetBlurHash
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   /*
    * Nothing happens unless this is the current version.
    */
@@ -874,12 +879,12 @@ struct  Cairn__SetBlurHash
 
 
 /*
- * Of the actor's own.
+ * Adds or removes the actor's star on an item.
  */
 struct  Cairn__SetStar
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   protobuf_c_boolean is_starred;
 };
 #define CAIRN__SET_STAR__INIT \
@@ -888,26 +893,26 @@ struct  Cairn__SetStar
 
 
 /*
- * Reserves room, so that what was begun can be finished.
+ * Begins an upload, and reserves space so that the upload can finish.
  */
 struct  Cairn__BeginUpload
 {
   ProtobufCMessage base;
   /*
-   * Absent if the size isn't known: then each page of chunks reserves its own room.
+   * Absent if the size is unknown. Each page of chunks then reserves its own space.
    */
   protobuf_c_boolean has_byte_count;
   uint64_t byte_count;
   /*
-   * The folder or the file that it is for.
+   * The upload's target folder or file.
    */
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   /*
-   * By which a client finds its upload after a crash. At most 255 bytes.
+   * A label by which a client finds its upload after a crash. At most 255 bytes.
    */
   char *label;
   /*
-   * Kept until then for whoever completes it.
+   * The file's metadata, stored until the upload is completed.
    */
   Cairn__FileDraft *draft;
 };
@@ -917,15 +922,15 @@ struct  Cairn__BeginUpload
 
 
 /*
- * Protects chunks from collection. After that, a client may rely on the answer which of them are
- * stored.
+ * Adds a page of chunks to an upload, which protects them from garbage collection. After that, a
+ * client may rely on a check of which chunks are stored.
  */
 struct  Cairn__AddChunks
 {
   ProtobufCMessage base;
   uint64_t upload;
   /*
-   * Counted from 0; pages come in order.
+   * The page's index, counted from 0. Pages must arrive in order.
    */
   uint32_t page;
   /*
@@ -945,8 +950,8 @@ struct  Cairn__AddChunks
 
 
 /*
- * A missing chunk of an upload is stored now. Only who has sent the bytes of a file, or has them in
- * the same drive, can complete it: knowing their hashes isn't enough.
+ * Reports that a missing chunk of an upload is now stored. To complete an upload, a user must send
+ * the bytes or have them in the same drive; knowing their hashes isn't enough.
  */
 struct  Cairn__ReceiveChunk
 {
@@ -954,7 +959,7 @@ struct  Cairn__ReceiveChunk
   uint64_t upload;
   uint32_t page;
   /*
-   * In the page, counted from 0.
+   * The chunk's index in the page, counted from 0.
    */
   uint32_t place;
 };
@@ -964,7 +969,7 @@ struct  Cairn__ReceiveChunk
 
 
 /*
- * One's own; or, for the owner of the drive, anybody's.
+ * Cancels one of the actor's uploads. The drive's owner may cancel any upload.
  */
 struct  Cairn__CancelUpload
 {
@@ -977,13 +982,13 @@ struct  Cairn__CancelUpload
 
 
 /*
- * A new version of a file. If it is based on another than the current one, both survive: this one
- * becomes "name (conflicted copy, device, date)".
+ * Saves a new version of a file. If the base version isn't current, both contents survive: the new
+ * content is saved as "name (conflicted copy, device, date)".
  */
 struct  Cairn__SaveFile
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   /*
    * The version that was changed; 0 for none.
    */
@@ -1007,7 +1012,7 @@ struct  Cairn__WriteFile
   /*
    * The folder if there is a name, and otherwise the file.
    */
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   /*
    * At most 1 KiB.
    */
@@ -1045,12 +1050,12 @@ struct  Cairn__WriteFile
 
 
 /*
- * An older content becomes a new version.
+ * Restores an older version's content as a new version.
  */
 struct  Cairn__RestoreVersion
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   uint64_t version;
 };
 #define CAIRN__RESTORE_VERSION__INIT \
@@ -1061,10 +1066,10 @@ struct  Cairn__RestoreVersion
 struct  Cairn__KeepVersion
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   uint64_t version;
   /*
-   * False: retention may remove it again.
+   * If false, the retention policy may remove the version again.
    */
   protobuf_c_boolean is_kept;
 };
@@ -1074,12 +1079,12 @@ struct  Cairn__KeepVersion
 
 
 /*
- * Not the current one.
+ * Deletes a version other than the current one.
  */
 struct  Cairn__DeleteVersion
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   uint64_t version;
 };
 #define CAIRN__DELETE_VERSION__INIT \
@@ -1087,46 +1092,46 @@ struct  Cairn__DeleteVersion
     , NULL, 0 }
 
 
-struct  Cairn__TrashNode
+struct  Cairn__TrashItem
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
 };
-#define CAIRN__TRASH_NODE__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__trash_node__descriptor) \
+#define CAIRN__TRASH_ITEM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__trash_item__descriptor) \
     , NULL }
 
 
 /*
- * Back to the folder that it was in, to the root if that is gone, or to where the caller says. A
- * clash gives it another name.
+ * Restores an item to `parent`, or else to its former folder, or to the root if that is gone. The
+ * item is renamed if its name is taken.
  */
-struct  Cairn__RestoreNode
+struct  Cairn__RestoreItem
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
-  Cairn__NodeReference *parent;
+  Cairn__ItemReference *item;
+  Cairn__ItemReference *parent;
 };
-#define CAIRN__RESTORE_NODE__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__restore_node__descriptor) \
+#define CAIRN__RESTORE_ITEM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__restore_item__descriptor) \
     , NULL, NULL }
 
 
 /*
- * For good, out of the trash. What is below it goes in the background.
+ * Permanently deletes an item from the trash. Its descendants are removed in the background.
  */
-struct  Cairn__DeleteNode
+struct  Cairn__DeleteItem
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
 };
-#define CAIRN__DELETE_NODE__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__delete_node__descriptor) \
+#define CAIRN__DELETE_ITEM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__delete_item__descriptor) \
     , NULL }
 
 
 /*
- * As many as one operation may, oldest first; `count` of the result says how many are left.
+ * Deletes a batch of items from the trash, oldest first. The result's `count` says how many remain.
  */
 struct  Cairn__EmptyTrash
 {
@@ -1138,12 +1143,12 @@ struct  Cairn__EmptyTrash
 
 
 /*
- * Takes the place of what the principal was granted on this very node.
+ * Grants access, replacing the principal's existing grant on this item.
  */
 struct  Cairn__GrantAccess
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   Cairn__Principal *principal;
   Cairn__AccessRole role;
   protobuf_c_boolean has_expires;
@@ -1164,7 +1169,7 @@ struct  Cairn__GrantAccess
 struct  Cairn__RevokeAccess
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   Cairn__Principal *principal;
 };
 #define CAIRN__REVOKE_ACCESS__INIT \
@@ -1173,12 +1178,12 @@ struct  Cairn__RevokeAccess
 
 
 /*
- * Makes a link, or changes all of one but its count.
+ * Creates a link, or updates all of its fields except the download count.
  */
 struct  Cairn__PutLink
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   /*
    * SHA-256 of the token. Exactly 32 bytes.
    */
@@ -1195,7 +1200,7 @@ struct  Cairn__PutLink
   uint64_t download_count_max;
   protobuf_c_boolean is_disabled;
   /*
-   * To a folder: shows nothing, and takes new files.
+   * For a folder link: guests can upload files, but can't see any.
    */
   protobuf_c_boolean has_is_upload_only;
   protobuf_c_boolean is_upload_only;
@@ -1219,7 +1224,7 @@ struct  Cairn__RemoveLink
 
 
 /*
- * One more download through the actor's link, if it has any left.
+ * Counts a download through the actor's link, unless the link's download limit is reached.
  */
 struct  Cairn__CountDownload
 {
@@ -1233,14 +1238,14 @@ struct  Cairn__CountDownload
 struct  Cairn__PutComment
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   /*
-   * The one to change; absent: a new one.
+   * The comment to edit; absent for a new comment.
    */
   protobuf_c_boolean has_comment;
   uint64_t comment;
   /*
-   * Of a new one.
+   * The comment that a new comment replies to.
    */
   protobuf_c_boolean has_reply_to;
   uint64_t reply_to;
@@ -1257,7 +1262,7 @@ struct  Cairn__PutComment
 struct  Cairn__RemoveComment
 {
   ProtobufCMessage base;
-  Cairn__NodeReference *node;
+  Cairn__ItemReference *item;
   uint64_t comment;
 };
 #define CAIRN__REMOVE_COMMENT__INIT \
@@ -1266,7 +1271,7 @@ struct  Cairn__RemoveComment
 
 
 /*
- * Makes the actor's device known to its drive, or says that it was seen.
+ * Registers the actor's device with the drive, or updates the time when it was last seen.
  */
 struct  Cairn__PutDevice
 {
@@ -1301,12 +1306,13 @@ struct  Cairn__RemoveDevice
 
 
 /*
- * Tells the owner that the actor wants access. The answer never shows whether the node exists.
+ * Notifies the owner that the actor requests access. The answer never reveals whether the item
+ * exists.
  */
 struct  Cairn__RequestAccess
 {
   ProtobufCMessage base;
-  uint64_t node;
+  uint64_t item;
 };
 #define CAIRN__REQUEST_ACCESS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__request_access__descriptor) \
@@ -1314,14 +1320,14 @@ struct  Cairn__RequestAccess
 
 
 /*
- * The owner has seen them, up to that one.
+ * Marks the owner's notifications as seen, up to the given sequence.
  */
 struct  Cairn__SeeNotices
 {
   ProtobufCMessage base;
   uint64_t last;
   /*
-   * The time of that notice. If the drive has another, it is `rewound`.
+   * The time of that notification. If the stored time differs, the error is `rewound`.
    */
   protobuf_c_boolean has_time;
   uint64_t time;
@@ -1335,11 +1341,11 @@ struct  Cairn__DriveAnswer
 {
   ProtobufCMessage base;
   /*
-   * Nothing was done.
+   * Set if the command was refused and had no effect.
    */
   Cairn__DriveError *refused;
   /*
-   * One for each operation. At most 256 items.
+   * One result per operation. At most 256 items.
    */
   size_t n_results;
   Cairn__DriveResult **results;
@@ -1349,7 +1355,7 @@ struct  Cairn__DriveAnswer
   protobuf_c_boolean has_change_last;
   uint64_t change_last;
   /*
-   * The slot that the command was about, as it is now.
+   * The state of the affected slot after the command.
    */
   Cairn__SlotRow *slot;
   /*
@@ -1367,12 +1373,12 @@ struct  Cairn__DriveResult
 {
   ProtobufCMessage base;
   /*
-   * What was made or changed.
+   * The created or changed item.
    */
-  protobuf_c_boolean has_node;
-  uint64_t node;
+  protobuf_c_boolean has_item;
+  uint64_t item;
   /*
-   * As it came to be. At most 255 bytes.
+   * The item's final name. At most 255 bytes.
    */
   char *name;
   protobuf_c_boolean has_revision;
@@ -1380,7 +1386,7 @@ struct  Cairn__DriveResult
   protobuf_c_boolean has_version;
   uint64_t version;
   /*
-   * Another had saved first: `node` is the conflicted copy.
+   * Another save came first, and `item` is the conflicted copy.
    */
   protobuf_c_boolean has_is_conflict;
   protobuf_c_boolean is_conflict;
@@ -1394,7 +1400,7 @@ struct  Cairn__DriveResult
   protobuf_c_boolean has_comment;
   uint64_t comment;
   /*
-   * A `DriveQueryAnswer` that shows the share or the node right after the operation. Absent if the
+   * A `DriveQueryAnswer` that shows the share or the item right after the operation. Absent if the
    * actor may not see it. At most 65536 bytes.
    */
   protobuf_c_boolean has_outcome;
@@ -1411,7 +1417,7 @@ struct  Cairn__DriveResult
 
 
 /*
- * The file as a `WriteFile` has left it. A later query might already see another person's save.
+ * The file as a `WriteFile` has left it. A later query might already see another user's save.
  */
 struct  Cairn__WrittenFile
 {
@@ -1449,19 +1455,19 @@ struct  Cairn__DriveError
   ProtobufCMessage base;
   Cairn__DriveErrorCode code;
   /*
-   * Of a transaction, counted from 0.
+   * The index of the refused operation in its transaction.
    */
   protobuf_c_boolean has_operation;
   uint32_t operation;
-  protobuf_c_boolean has_node;
-  uint64_t node;
+  protobuf_c_boolean has_item;
+  uint64_t item;
   /*
-   * What was found, needed or asked for.
+   * The actual, required or requested value.
    */
   protobuf_c_boolean has_value;
   uint64_t value;
   /*
-   * What is allowed, expected or free.
+   * The allowed, expected or available value.
    */
   protobuf_c_boolean has_limit;
   uint64_t limit;
@@ -1526,12 +1532,12 @@ void   cairn__drive_operation__init
 /* Cairn__Expectation methods */
 void   cairn__expectation__init
                      (Cairn__Expectation         *message);
-/* Cairn__NodeReference methods */
-void   cairn__node_reference__init
-                     (Cairn__NodeReference         *message);
-/* Cairn__CreateNode methods */
-void   cairn__create_node__init
-                     (Cairn__CreateNode         *message);
+/* Cairn__ItemReference methods */
+void   cairn__item_reference__init
+                     (Cairn__ItemReference         *message);
+/* Cairn__CreateItem methods */
+void   cairn__create_item__init
+                     (Cairn__CreateItem         *message);
 /* Cairn__Content methods */
 void   cairn__content__init
                      (Cairn__Content         *message);
@@ -1544,12 +1550,12 @@ void   cairn__short_content__init
 /* Cairn__UploadReference methods */
 void   cairn__upload_reference__init
                      (Cairn__UploadReference         *message);
-/* Cairn__MoveNode methods */
-void   cairn__move_node__init
-                     (Cairn__MoveNode         *message);
-/* Cairn__CopyNode methods */
-void   cairn__copy_node__init
-                     (Cairn__CopyNode         *message);
+/* Cairn__MoveItem methods */
+void   cairn__move_item__init
+                     (Cairn__MoveItem         *message);
+/* Cairn__CopyItem methods */
+void   cairn__copy_item__init
+                     (Cairn__CopyItem         *message);
 /* Cairn__SetDetails methods */
 void   cairn__set_details__init
                      (Cairn__SetDetails         *message);
@@ -1586,15 +1592,15 @@ void   cairn__keep_version__init
 /* Cairn__DeleteVersion methods */
 void   cairn__delete_version__init
                      (Cairn__DeleteVersion         *message);
-/* Cairn__TrashNode methods */
-void   cairn__trash_node__init
-                     (Cairn__TrashNode         *message);
-/* Cairn__RestoreNode methods */
-void   cairn__restore_node__init
-                     (Cairn__RestoreNode         *message);
-/* Cairn__DeleteNode methods */
-void   cairn__delete_node__init
-                     (Cairn__DeleteNode         *message);
+/* Cairn__TrashItem methods */
+void   cairn__trash_item__init
+                     (Cairn__TrashItem         *message);
+/* Cairn__RestoreItem methods */
+void   cairn__restore_item__init
+                     (Cairn__RestoreItem         *message);
+/* Cairn__DeleteItem methods */
+void   cairn__delete_item__init
+                     (Cairn__DeleteItem         *message);
 /* Cairn__EmptyTrash methods */
 void   cairn__empty_trash__init
                      (Cairn__EmptyTrash         *message);
@@ -1696,11 +1702,11 @@ typedef void (*Cairn__DriveOperation_Closure)
 typedef void (*Cairn__Expectation_Closure)
                  (const Cairn__Expectation *message,
                   void *closure_data);
-typedef void (*Cairn__NodeReference_Closure)
-                 (const Cairn__NodeReference *message,
+typedef void (*Cairn__ItemReference_Closure)
+                 (const Cairn__ItemReference *message,
                   void *closure_data);
-typedef void (*Cairn__CreateNode_Closure)
-                 (const Cairn__CreateNode *message,
+typedef void (*Cairn__CreateItem_Closure)
+                 (const Cairn__CreateItem *message,
                   void *closure_data);
 typedef void (*Cairn__Content_Closure)
                  (const Cairn__Content *message,
@@ -1714,11 +1720,11 @@ typedef void (*Cairn__ShortContent_Closure)
 typedef void (*Cairn__UploadReference_Closure)
                  (const Cairn__UploadReference *message,
                   void *closure_data);
-typedef void (*Cairn__MoveNode_Closure)
-                 (const Cairn__MoveNode *message,
+typedef void (*Cairn__MoveItem_Closure)
+                 (const Cairn__MoveItem *message,
                   void *closure_data);
-typedef void (*Cairn__CopyNode_Closure)
-                 (const Cairn__CopyNode *message,
+typedef void (*Cairn__CopyItem_Closure)
+                 (const Cairn__CopyItem *message,
                   void *closure_data);
 typedef void (*Cairn__SetDetails_Closure)
                  (const Cairn__SetDetails *message,
@@ -1756,14 +1762,14 @@ typedef void (*Cairn__KeepVersion_Closure)
 typedef void (*Cairn__DeleteVersion_Closure)
                  (const Cairn__DeleteVersion *message,
                   void *closure_data);
-typedef void (*Cairn__TrashNode_Closure)
-                 (const Cairn__TrashNode *message,
+typedef void (*Cairn__TrashItem_Closure)
+                 (const Cairn__TrashItem *message,
                   void *closure_data);
-typedef void (*Cairn__RestoreNode_Closure)
-                 (const Cairn__RestoreNode *message,
+typedef void (*Cairn__RestoreItem_Closure)
+                 (const Cairn__RestoreItem *message,
                   void *closure_data);
-typedef void (*Cairn__DeleteNode_Closure)
-                 (const Cairn__DeleteNode *message,
+typedef void (*Cairn__DeleteItem_Closure)
+                 (const Cairn__DeleteItem *message,
                   void *closure_data);
 typedef void (*Cairn__EmptyTrash_Closure)
                  (const Cairn__EmptyTrash *message,
@@ -1839,14 +1845,14 @@ extern const ProtobufCMessageDescriptor cairn__actor_link__descriptor;
 extern const ProtobufCMessageDescriptor cairn__actor_group__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_operation__descriptor;
 extern const ProtobufCMessageDescriptor cairn__expectation__descriptor;
-extern const ProtobufCMessageDescriptor cairn__node_reference__descriptor;
-extern const ProtobufCMessageDescriptor cairn__create_node__descriptor;
+extern const ProtobufCMessageDescriptor cairn__item_reference__descriptor;
+extern const ProtobufCMessageDescriptor cairn__create_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__content__descriptor;
 extern const ProtobufCMessageDescriptor cairn__small_content__descriptor;
 extern const ProtobufCMessageDescriptor cairn__short_content__descriptor;
 extern const ProtobufCMessageDescriptor cairn__upload_reference__descriptor;
-extern const ProtobufCMessageDescriptor cairn__move_node__descriptor;
-extern const ProtobufCMessageDescriptor cairn__copy_node__descriptor;
+extern const ProtobufCMessageDescriptor cairn__move_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__copy_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_details__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_blur_hash__descriptor;
 extern const ProtobufCMessageDescriptor cairn__set_star__descriptor;
@@ -1859,9 +1865,9 @@ extern const ProtobufCMessageDescriptor cairn__write_file__descriptor;
 extern const ProtobufCMessageDescriptor cairn__restore_version__descriptor;
 extern const ProtobufCMessageDescriptor cairn__keep_version__descriptor;
 extern const ProtobufCMessageDescriptor cairn__delete_version__descriptor;
-extern const ProtobufCMessageDescriptor cairn__trash_node__descriptor;
-extern const ProtobufCMessageDescriptor cairn__restore_node__descriptor;
-extern const ProtobufCMessageDescriptor cairn__delete_node__descriptor;
+extern const ProtobufCMessageDescriptor cairn__trash_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__restore_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__delete_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__empty_trash__descriptor;
 extern const ProtobufCMessageDescriptor cairn__grant_access__descriptor;
 extern const ProtobufCMessageDescriptor cairn__revoke_access__descriptor;

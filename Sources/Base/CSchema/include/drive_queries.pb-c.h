@@ -36,7 +36,7 @@ typedef struct Cairn__RequestQuery Cairn__RequestQuery;
 typedef struct Cairn__RequestAnswer Cairn__RequestAnswer;
 typedef struct Cairn__StatQuery Cairn__StatQuery;
 typedef struct Cairn__StatAnswer Cairn__StatAnswer;
-typedef struct Cairn__Item Cairn__Item;
+typedef struct Cairn__ItemInfo Cairn__ItemInfo;
 typedef struct Cairn__ListQuery Cairn__ListQuery;
 typedef struct Cairn__ListAnswer Cairn__ListAnswer;
 typedef struct Cairn__ChangesQuery Cairn__ChangesQuery;
@@ -55,11 +55,11 @@ typedef struct Cairn__KnownChunksQuery Cairn__KnownChunksQuery;
 typedef struct Cairn__KnownChunksAnswer Cairn__KnownChunksAnswer;
 typedef struct Cairn__UploadsQuery Cairn__UploadsQuery;
 typedef struct Cairn__UploadsAnswer Cairn__UploadsAnswer;
-typedef struct Cairn__UploadItem Cairn__UploadItem;
+typedef struct Cairn__UploadInfo Cairn__UploadInfo;
 typedef struct Cairn__AccessQuery Cairn__AccessQuery;
 typedef struct Cairn__AccessAnswer Cairn__AccessAnswer;
-typedef struct Cairn__AccessItem Cairn__AccessItem;
-typedef struct Cairn__LinkItem Cairn__LinkItem;
+typedef struct Cairn__GrantInfo Cairn__GrantInfo;
+typedef struct Cairn__ShareLinkInfo Cairn__ShareLinkInfo;
 typedef struct Cairn__LinkQuery Cairn__LinkQuery;
 typedef struct Cairn__LinkAnswer Cairn__LinkAnswer;
 typedef struct Cairn__CommentsQuery Cairn__CommentsQuery;
@@ -76,12 +76,12 @@ typedef struct Cairn__SharedAnswer Cairn__SharedAnswer;
 typedef struct Cairn__SharedItem Cairn__SharedItem;
 typedef struct Cairn__SharesQuery Cairn__SharesQuery;
 typedef struct Cairn__SharesAnswer Cairn__SharesAnswer;
-typedef struct Cairn__SharedNode Cairn__SharedNode;
+typedef struct Cairn__ItemShares Cairn__ItemShares;
 typedef struct Cairn__ActivityQuery Cairn__ActivityQuery;
 typedef struct Cairn__ActivityAnswer Cairn__ActivityAnswer;
 typedef struct Cairn__DriveAuditQuery Cairn__DriveAuditQuery;
 typedef struct Cairn__DriveAuditAnswer Cairn__DriveAuditAnswer;
-typedef struct Cairn__DriveAuditItem Cairn__DriveAuditItem;
+typedef struct Cairn__DriveAuditRowInfo Cairn__DriveAuditRowInfo;
 typedef struct Cairn__NoticesQuery Cairn__NoticesQuery;
 typedef struct Cairn__NoticesAnswer Cairn__NoticesAnswer;
 typedef struct Cairn__Notice Cairn__Notice;
@@ -91,13 +91,13 @@ typedef struct Cairn__Notice Cairn__Notice;
 
 typedef enum _Cairn__ListOrder {
   /*
-   * By letters first, by case second.
+   * Sorts by name, using case only to break ties.
    */
   CAIRN__LIST_ORDER__LIST_ORDER_NAME = 1,
   CAIRN__LIST_ORDER__LIST_ORDER_SIZE = 2,
   CAIRN__LIST_ORDER__LIST_ORDER_TIME = 3,
   /*
-   * By media type; folders, which have none, come first.
+   * Sorts by media type. Folders have none, and come first.
    */
   CAIRN__LIST_ORDER__LIST_ORDER_TYPE = 4
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__LIST_ORDER)
@@ -117,7 +117,7 @@ typedef enum {
 } Cairn__ShardQuery__QuestionCase;
 
 /*
- * A read of a shard.
+ * A query to a shard.
  */
 struct  Cairn__ShardQuery
 {
@@ -169,7 +169,7 @@ struct  Cairn__ShardQueryAnswer
 
 
 /*
- * Which of these chunks may not be collected: because a version or an upload refers to them.
+ * Asks which chunks a version or an upload refers to. Those chunks must not be garbage collected.
  */
 struct  Cairn__ReferencesQuery
 {
@@ -179,7 +179,7 @@ struct  Cairn__ReferencesQuery
    */
   ProtobufCBinaryData chunks;
   /*
-   * Uploads under way don't count.
+   * Ignores references from uploads in progress.
    */
   protobuf_c_boolean has_is_of_files;
   protobuf_c_boolean is_of_files;
@@ -203,13 +203,13 @@ struct  Cairn__ReferencesAnswer
 
 
 /*
- * Names of chunks that versions or uploads refer to, in their order.
+ * Lists the hashes of the chunks that versions or uploads refer to, in ascending order.
  */
 struct  Cairn__ReferencedChunksQuery
 {
   ProtobufCMessage base;
   /*
-   * The last name that the caller knows. Exactly 32 bytes.
+   * The last hash of the previous page. Exactly 32 bytes.
    */
   protobuf_c_boolean has_after;
   ProtobufCBinaryData after;
@@ -223,7 +223,7 @@ struct  Cairn__ReferencedChunksAnswer
 {
   ProtobufCMessage base;
   /*
-   * 32 bytes for each chunk; none at the end. At most 65536 bytes.
+   * 32 bytes per chunk; empty at the end of the list. At most 65536 bytes.
    */
   ProtobufCBinaryData chunks;
 };
@@ -248,12 +248,12 @@ struct  Cairn__DueAnswer
 {
   ProtobufCMessage base;
   /*
-   * The first time at which something is; absent if nothing ever is.
+   * The earliest time at which a sweep is due; absent if none is scheduled.
    */
   protobuf_c_boolean has_due;
   uint64_t due;
   /*
-   * The drive that is swept then.
+   * The drive whose sweep is due first.
    */
   protobuf_c_boolean has_drive;
   uint64_t drive;
@@ -264,14 +264,15 @@ struct  Cairn__DueAnswer
 
 
 /*
- * What drives of the shard tell others: of two drives in the order in which it is to be delivered.
+ * Lists the pending deliveries of the shard's drives. Those between two drives are listed in
+ * delivery order.
  */
 struct  Cairn__DeliveriesQuery
 {
   ProtobufCMessage base;
   uint32_t count_max;
   /*
-   * Where the last page ended. At most 32 bytes.
+   * The cursor from the previous page. At most 32 bytes.
    */
   protobuf_c_boolean has_cursor;
   ProtobufCBinaryData cursor;
@@ -290,7 +291,7 @@ struct  Cairn__DeliveriesAnswer
   size_t n_deliveries;
   Cairn__Delivery **deliveries;
   /*
-   * There if more follow. At most 32 bytes.
+   * Set if more pages follow. At most 32 bytes.
    */
   protobuf_c_boolean has_cursor;
   ProtobufCBinaryData cursor;
@@ -314,7 +315,7 @@ struct  Cairn__Delivery
 
 
 /*
- * What comes next of a slot that leaves, for its destination.
+ * Reads the next batch of an outgoing slot's rows, for the destination shard.
  */
 struct  Cairn__ExportQuery
 {
@@ -322,11 +323,11 @@ struct  Cairn__ExportQuery
   uint32_t slot;
   uint64_t move;
   /*
-   * How far the destination is.
+   * The destination's current position.
    */
   Cairn__SlotPosition *from;
   /*
-   * Of keys and values; one row comes in any case.
+   * The size limit for keys and values. At least one row is returned regardless.
    */
   uint32_t byte_count_max;
 };
@@ -339,7 +340,8 @@ struct  Cairn__ExportAnswer
 {
   ProtobufCMessage base;
   /*
-   * As it is here. The rest is empty unless it leaves, or is frozen, in that very move.
+   * The slot's row in this shard. The other fields are empty unless the slot is leaving or frozen
+   * in the requested move.
    */
   Cairn__SlotRow *slot;
   Cairn__SlotPosition *to;
@@ -349,7 +351,7 @@ struct  Cairn__ExportAnswer
   size_t n_rows;
   Cairn__SlotPair **rows;
   /*
-   * Notes that are left behind `to`.
+   * The number of notes that remain after `to`.
    */
   uint64_t note_count_left;
 };
@@ -385,7 +387,7 @@ typedef enum {
 } Cairn__DriveQuery__QuestionCase;
 
 /*
- * A read of one drive, for one actor.
+ * A query to one drive, on behalf of one actor.
  */
 struct  Cairn__DriveQuery
 {
@@ -393,7 +395,8 @@ struct  Cairn__DriveQuery
   uint64_t drive;
   Cairn__Actor *actor;
   /*
-   * The cluster's date, as the asking node agrees on it with the others: by it grants and links expire.
+   * The cluster time, as the querying server has agreed it with its peers. Grants and links expire
+   * by this time.
    */
   uint64_t time;
   Cairn__DriveQuery__QuestionCase question_case;
@@ -486,7 +489,7 @@ struct  Cairn__DriveQueryAnswer
 
 
 /*
- * Asks how a transaction of the same actor was answered.
+ * Looks up the stored answer to a transaction of the same actor.
  */
 struct  Cairn__RequestQuery
 {
@@ -523,16 +526,16 @@ struct  Cairn__StatQuery
 {
   ProtobufCMessage base;
   /*
-   * The root where absent.
+   * If absent, the root is used.
    */
-  protobuf_c_boolean has_node;
-  uint64_t node;
+  protobuf_c_boolean has_item;
+  uint64_t item;
   /*
-   * From there on, names with slashes between. At most 32 KiB.
+   * A slash-separated path, relative to `item`. At most 32 KiB.
    */
   char *path;
   /*
-   * Folders in the answer have `change_last` as it is now.
+   * Requests an up-to-date `change_last` for the folders in the answer.
    */
   protobuf_c_boolean has_wants_changes;
   protobuf_c_boolean wants_changes;
@@ -545,11 +548,11 @@ struct  Cairn__StatQuery
 struct  Cairn__StatAnswer
 {
   ProtobufCMessage base;
-  Cairn__Item *item;
+  Cairn__ItemInfo *info;
   Cairn__DetailsRow *details;
   protobuf_c_boolean is_starred;
   /*
-   * What the actor may do.
+   * The actor's role on the item.
    */
   Cairn__AccessRole role;
 };
@@ -559,9 +562,9 @@ struct  Cairn__StatAnswer
 
 
 /*
- * A node as its folder lists it.
+ * An item as it appears in a folder listing.
  */
-struct  Cairn__Item
+struct  Cairn__ItemInfo
 {
   ProtobufCMessage base;
   uint64_t parent;
@@ -571,17 +574,17 @@ struct  Cairn__Item
   char *name;
   Cairn__EntryRow *entry;
   /*
-   * There if the node lies in the trash itself.
+   * Set if the item is directly in the trash.
    */
   Cairn__TrashMark *trashed;
   /*
-   * Of what was searched for: the folders above it that the actor sees, with slashes between. At most 32
-   * KiB.
+   * In search results: the slash-separated path of the ancestors that the actor may see.
+   * At most 32 KiB.
    */
   char *path;
 };
-#define CAIRN__ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__item__descriptor) \
+#define CAIRN__ITEM_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__item_info__descriptor) \
     , 0, NULL, NULL, NULL, NULL }
 
 
@@ -592,16 +595,16 @@ struct  Cairn__ListQuery
   Cairn__ListOrder order;
   protobuf_c_boolean is_descending;
   /*
-   * Of items.
+   * The page size, in items.
    */
   uint32_t count_max;
   /*
-   * Where the last page ended. At most 1 KiB.
+   * The cursor from the previous page. At most 1 KiB.
    */
   protobuf_c_boolean has_cursor;
   ProtobufCBinaryData cursor;
   /*
-   * Folders in the answer have `change_last` as it is now.
+   * Requests an up-to-date `change_last` for the folders in the answer.
    */
   protobuf_c_boolean has_wants_changes;
   protobuf_c_boolean wants_changes;
@@ -624,14 +627,14 @@ struct  Cairn__ListAnswer
    * At most 1000 items.
    */
   size_t n_items;
-  Cairn__Item **items;
+  Cairn__ItemInfo **items;
   /*
-   * There if more follow. At most 1 KiB.
+   * Set if more pages follow. At most 1 KiB.
    */
   protobuf_c_boolean has_cursor;
   ProtobufCBinaryData cursor;
   /*
-   * All of the folder's.
+   * The total number of children in the folder.
    */
   uint32_t child_count;
 };
@@ -649,7 +652,8 @@ struct  Cairn__ChangesQuery
   uint64_t after;
   uint32_t count_max;
   /*
-   * The `time_seen` that came with that sequence. If the drive has another, it is `rewound`.
+   * The `time_seen` that came with that sequence. If the stored time differs, the error is
+   * `rewound`.
    */
   protobuf_c_boolean has_time_seen;
   uint64_t time_seen;
@@ -668,11 +672,11 @@ struct  Cairn__ChangesAnswer
   size_t n_changes;
   Cairn__Change **changes;
   /*
-   * How far these go: the next cursor.
+   * The last sequence that this page covers, which is the next cursor.
    */
   uint64_t sequence_seen;
   /*
-   * The drive's last: more follow if it is higher.
+   * The drive's latest sequence. More changes follow if it exceeds `sequence_seen`.
    */
   uint64_t sequence_last;
   /*
@@ -687,8 +691,9 @@ struct  Cairn__ChangesAnswer
 
 
 /*
- * The owner gets the row as it was written. Others get the node's name and folder of now, so a
- * folder may be named before the change that made it; and not whose access was changed.
+ * A change in the feed. The owner gets the row as it was written. Other actors get the item's
+ * current name and folder, so a folder may appear before the change that created it. They don't
+ * learn whose access was changed.
  */
 struct  Cairn__Change
 {
@@ -721,14 +726,14 @@ struct  Cairn__DriveStatAnswer
 
 
 /*
- * The latest first; for editors.
+ * Lists a file's versions, newest first. Requires the editor role.
  */
 struct  Cairn__VersionsQuery
 {
   ProtobufCMessage base;
-  uint64_t node;
+  uint64_t item;
   /*
-   * Only those before it; absent: from the current one on.
+   * Lists only versions before this number. If absent, the list starts with the current version.
    */
   protobuf_c_boolean has_before;
   uint64_t before;
@@ -760,7 +765,7 @@ struct  Cairn__Version
   uint64_t number;
   Cairn__VersionRow *version;
   /*
-   * Retention leaves it alone.
+   * The retention policy never removes this version.
    */
   protobuf_c_boolean is_kept;
 };
@@ -770,24 +775,24 @@ struct  Cairn__Version
 
 
 /*
- * What a version is made of, a page at a time. Who may only look sees the current one: a download
- * that was overtaken by a save begins anew.
+ * Reads one page of a version's chunk list. Viewers can read only the current version, so their
+ * download restarts if the file is saved meanwhile.
  */
 struct  Cairn__ManifestQuery
 {
   ProtobufCMessage base;
-  uint64_t node;
+  uint64_t item;
   /*
-   * Absent: the current one.
+   * If absent, the current version is used.
    */
   protobuf_c_boolean has_version;
   uint64_t version;
   /*
-   * Counted from 0.
+   * The page's index, counted from 0.
    */
   uint32_t page;
   /*
-   * The page with this byte of the file, instead of `page`.
+   * Selects the page that contains this byte offset, instead of `page`.
    */
   protobuf_c_boolean has_offset;
   uint64_t offset;
@@ -808,7 +813,7 @@ struct  Cairn__ManifestAnswer
   ProtobufCBinaryData chunks;
   uint32_t page_count;
   /*
-   * Which page it is, and where its first chunk begins in the file.
+   * The page's index, and the offset of its first chunk in the file.
    */
   uint32_t page;
   uint64_t start;
@@ -818,9 +823,9 @@ struct  Cairn__ManifestAnswer
   protobuf_c_boolean has_data;
   ProtobufCBinaryData data;
   /*
-   * The file itself, for whoever begins to read it: with page 0.
+   * The file's metadata, which is returned with page 0.
    */
-  Cairn__Item *item;
+  Cairn__ItemInfo *info;
   /*
    * The version's checksum, if it is known. Exactly 32 bytes.
    */
@@ -873,8 +878,8 @@ struct  Cairn__UploadAnswer
 
 
 /*
- * Which chunks saved files of the drive have, so that the owner needn't send them again. Others get
- * false for each: they may not read all files.
+ * Asks which chunks the drive's saved files already contain, so that the owner needn't upload them
+ * again. Other actors get false forevery chunk, because they may not read all files.
  */
 struct  Cairn__KnownChunksQuery
 {
@@ -903,14 +908,14 @@ struct  Cairn__KnownChunksAnswer
 
 
 /*
- * Uploads under way, those that expire first in front: the actor's, and for the owner all.
+ * Lists the actor's uploads in progress, by earliest expiry. The owner sees all uploads.
  */
 struct  Cairn__UploadsQuery
 {
   ProtobufCMessage base;
   uint32_t count_max;
   /*
-   * Where the last page ended. At most 32 bytes.
+   * The cursor from the previous page. At most 32 bytes.
    */
   protobuf_c_boolean has_cursor;
   ProtobufCBinaryData cursor;
@@ -927,9 +932,9 @@ struct  Cairn__UploadsAnswer
    * At most 1000 items.
    */
   size_t n_uploads;
-  Cairn__UploadItem **uploads;
+  Cairn__UploadInfo **uploads;
   /*
-   * There if more may follow. At most 32 bytes.
+   * Set if more pages may follow. At most 32 bytes.
    */
   protobuf_c_boolean has_cursor;
   ProtobufCBinaryData cursor;
@@ -939,24 +944,24 @@ struct  Cairn__UploadsAnswer
     , 0,NULL, 0, {0,NULL} }
 
 
-struct  Cairn__UploadItem
+struct  Cairn__UploadInfo
 {
   ProtobufCMessage base;
   uint64_t number;
   Cairn__ManifestRow *upload;
 };
-#define CAIRN__UPLOAD_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__upload_item__descriptor) \
+#define CAIRN__UPLOAD_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__upload_info__descriptor) \
     , 0, NULL }
 
 
 /*
- * Who can see a node, and why.
+ * Asks who has access to an item, and through which grants and links.
  */
 struct  Cairn__AccessQuery
 {
   ProtobufCMessage base;
-  uint64_t node;
+  uint64_t item;
 };
 #define CAIRN__ACCESS_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__access_query__descriptor) \
@@ -967,21 +972,21 @@ struct  Cairn__AccessAnswer
 {
   ProtobufCMessage base;
   /*
-   * May do everything.
+   * The drive's owner, who has full access.
    */
   uint64_t owner;
   /*
-   * From the node up. At most 1000 items.
+   * The grants on the item and its ancestors, nearest first. At most 1000 items.
    */
   size_t n_grants;
-  Cairn__AccessItem **grants;
+  Cairn__GrantInfo **grants;
   /*
-   * Those of the node and of what is above it. At most 1000 items.
+   * The links on the item and its ancestors. At most 1000 items.
    */
   size_t n_links;
-  Cairn__LinkItem **links;
+  Cairn__ShareLinkInfo **links;
   /*
-   * There are more than fit.
+   * The lists were truncated.
    */
   protobuf_c_boolean is_cut;
 };
@@ -990,27 +995,27 @@ struct  Cairn__AccessAnswer
     , 0, 0,NULL, 0,NULL, 0 }
 
 
-struct  Cairn__AccessItem
+struct  Cairn__GrantInfo
 {
   ProtobufCMessage base;
   /*
-   * Where it was granted.
+   * The item that has the grant.
    */
-  uint64_t node;
+  uint64_t item;
   Cairn__GrantRow *grant;
   /*
-   * What the principal may do with the node that was asked for, by all that was granted to it; absent
-   * if nothing. An account may have more by its groups and its domain.
+   * The principal's role on the requested item, from all of its grants; absent if it has no access.
+   * An account may have a higher role through its groups and its domain.
    */
   protobuf_c_boolean has_role;
   Cairn__AccessRole role;
 };
-#define CAIRN__ACCESS_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__access_item__descriptor) \
+#define CAIRN__GRANT_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__grant_info__descriptor) \
     , 0, NULL, 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED }
 
 
-struct  Cairn__LinkItem
+struct  Cairn__ShareLinkInfo
 {
   ProtobufCMessage base;
   /*
@@ -1019,19 +1024,19 @@ struct  Cairn__LinkItem
   ProtobufCBinaryData token;
   Cairn__LinkRow *link;
   /*
-   * The role that the link gives on the requested node, with its password. Absent if none.
+   * The role that the link gives on the requested item, with its password. Absent if none.
    */
   protobuf_c_boolean has_role;
   Cairn__AccessRole role;
 };
-#define CAIRN__LINK_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__link_item__descriptor) \
+#define CAIRN__SHARE_LINK_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__share_link_info__descriptor) \
     , {0,NULL}, NULL, 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED }
 
 
 /*
- * What a link leads to, for whoever has its token; only to a node if all is well, else the password
- * that is asked for, or a refusal.
+ * Looks up a link by its token. The answer has the link's item only if the link is usable.
+ * Otherwise it has the password hash to check, or a refusal.
  */
 struct  Cairn__LinkQuery
 {
@@ -1057,14 +1062,14 @@ struct  Cairn__LinkAnswer
 
 
 /*
- * The oldest first.
+ * Lists an item's comments, oldest first.
  */
 struct  Cairn__CommentsQuery
 {
   ProtobufCMessage base;
-  uint64_t node;
+  uint64_t item;
   /*
-   * The last one that the caller knows.
+   * The last comment of the previous page.
    */
   protobuf_c_boolean has_after;
   uint64_t after;
@@ -1136,8 +1141,8 @@ struct  Cairn__Device
 
 
 /*
- * Finds nodes with words that begin with each of these, and that match all filters. Without words
- * and tags, the newest come first.
+ * Finds items that match all filters and whose names have a word starting with each search term.
+ * Without terms and tags, the newest items come first.
  */
 struct  Cairn__SearchQuery
 {
@@ -1151,13 +1156,13 @@ struct  Cairn__SearchQuery
    */
   char *tag;
   protobuf_c_boolean has_kind;
-  Cairn__NodeKind kind;
+  Cairn__ItemKind kind;
   /*
-   * What the media type begins with. At most 127 bytes.
+   * A prefix of the media type. At most 127 bytes.
    */
   char *type;
   /*
-   * Who changed it last.
+   * The user who last changed the item.
    */
   protobuf_c_boolean has_user;
   uint64_t user;
@@ -1171,33 +1176,33 @@ struct  Cairn__SearchQuery
   uint64_t byte_count_max;
   uint32_t count_max;
   /*
-   * Where the last page ended. At most 1 KiB.
+   * The cursor from the previous page. At most 1 KiB.
    */
   protobuf_c_boolean has_cursor;
   ProtobufCBinaryData cursor;
   /*
-   * Somewhere below this one.
+   * Searches only below this folder.
    */
   protobuf_c_boolean has_folder;
   uint64_t folder;
   /*
-   * Without one, as it comes: by word, or the latest made first.
+   * If absent, results come in index order: by word, or newest first.
    */
   protobuf_c_boolean has_order;
   Cairn__ListOrder order;
   /*
-   * Of that order.
+   * Reverses `order`.
    */
   protobuf_c_boolean has_is_descending;
   protobuf_c_boolean is_descending;
 };
 #define CAIRN__SEARCH_QUERY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__search_query__descriptor) \
-    , NULL, NULL, 0, CAIRN__NODE_KIND__NODE_KIND_FOLDER, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, 0, CAIRN__LIST_ORDER__LIST_ORDER_NAME, 0, 0 }
+    , NULL, NULL, 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, 0, CAIRN__LIST_ORDER__LIST_ORDER_NAME, 0, 0 }
 
 
 /*
- * The actor's own.
+ * Lists the actor's starred items.
  */
 struct  Cairn__StarsQuery
 {
@@ -1215,7 +1220,7 @@ struct  Cairn__StarsQuery
 
 
 /*
- * A page can be shorter than asked for, or empty; the last one is that without a cursor.
+ * A page can be shorter than requested, or empty. The last page has no cursor.
  */
 struct  Cairn__SearchAnswer
 {
@@ -1224,14 +1229,15 @@ struct  Cairn__SearchAnswer
    * At most 1000 items.
    */
   size_t n_items;
-  Cairn__Item **items;
+  Cairn__ItemInfo **items;
   /*
    * At most 1 KiB.
    */
   protobuf_c_boolean has_cursor;
   ProtobufCBinaryData cursor;
   /*
-   * There is more than can be put in order, and some of it is left out: ask for less.
+   * There were too many results to sort, and some were left out. The caller should narrow the
+   * search.
    */
   protobuf_c_boolean has_is_cut;
   protobuf_c_boolean is_cut;
@@ -1250,7 +1256,7 @@ struct  Cairn__SharedQuery
   ProtobufCMessage base;
   uint32_t count_max;
   /*
-   * Where the last page ended. At most 32 bytes.
+   * The cursor from the previous page. At most 32 bytes.
    */
   protobuf_c_boolean has_cursor;
   ProtobufCBinaryData cursor;
@@ -1261,7 +1267,7 @@ struct  Cairn__SharedQuery
 
 
 /*
- * A page can be shorter than asked for, or empty; the last one is that without a cursor.
+ * A page can be shorter than requested, or empty. The last page has no cursor.
  */
 struct  Cairn__SharedAnswer
 {
@@ -1286,7 +1292,7 @@ struct  Cairn__SharedItem
 {
   ProtobufCMessage base;
   uint64_t drive;
-  uint64_t node;
+  uint64_t item;
   Cairn__SharedRow *shared;
 };
 #define CAIRN__SHARED_ITEM__INIT \
@@ -1295,18 +1301,18 @@ struct  Cairn__SharedItem
 
 
 /*
- * Everything that the drive shares, for its owner: the nodes that were made last come first.
+ * Lists the drive's shared items for its owner, most recently created first.
  */
 struct  Cairn__SharesQuery
 {
   ProtobufCMessage base;
   /*
-   * Only nodes with lower numbers: where the last page ended.
+   * The cursor from the previous page. Only items with lower numbers are listed.
    */
   protobuf_c_boolean has_before;
   uint64_t before;
   /*
-   * Of grants and links. The last node is told with all of its own.
+   * The page size, in grants and links. The last item is always returned with all of its own.
    */
   uint32_t count_max;
 };
@@ -1316,7 +1322,7 @@ struct  Cairn__SharesQuery
 
 
 /*
- * A page can be shorter than asked for, or empty; the last one is that without `before`.
+ * A page can be shorter than requested, or empty. The last page has no `before`.
  */
 struct  Cairn__SharesAnswer
 {
@@ -1324,8 +1330,8 @@ struct  Cairn__SharesAnswer
   /*
    * At most 1000 items.
    */
-  size_t n_nodes;
-  Cairn__SharedNode **nodes;
+  size_t n_items;
+  Cairn__ItemShares **items;
   protobuf_c_boolean has_before;
   uint64_t before;
 };
@@ -1334,44 +1340,44 @@ struct  Cairn__SharesAnswer
     , 0,NULL, 0, 0 }
 
 
-struct  Cairn__SharedNode
+struct  Cairn__ItemShares
 {
   ProtobufCMessage base;
-  Cairn__Item *item;
+  Cairn__ItemInfo *info;
   /*
-   * Without denials. At most 1000 items.
+   * The item's grants, excluding denials. At most 1000 items.
    */
   size_t n_grants;
-  Cairn__AccessItem **grants;
+  Cairn__GrantInfo **grants;
   /*
    * At most 1000 items.
    */
   size_t n_links;
-  Cairn__LinkItem **links;
+  Cairn__ShareLinkInfo **links;
 };
-#define CAIRN__SHARED_NODE__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__shared_node__descriptor) \
+#define CAIRN__ITEM_SHARES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__item_shares__descriptor) \
     , NULL, 0,NULL, 0,NULL }
 
 
 /*
- * What happened, the latest first: as far back as the feed goes.
+ * Lists recent activity, newest first, as far back as the change feed reaches.
  */
 struct  Cairn__ActivityQuery
 {
   ProtobufCMessage base;
   /*
-   * To this node, or in this folder.
+   * Lists only changes to this item, or in this folder.
    */
-  protobuf_c_boolean has_node;
-  uint64_t node;
+  protobuf_c_boolean has_item;
+  uint64_t item;
   /*
-   * By this account.
+   * Lists only changes by this account.
    */
   protobuf_c_boolean has_user;
   uint64_t user;
   /*
-   * Only what came before it: where the last page ended.
+   * The cursor from the previous page. Only earlier changes are listed.
    */
   protobuf_c_boolean has_before;
   uint64_t before;
@@ -1383,7 +1389,7 @@ struct  Cairn__ActivityQuery
 
 
 /*
- * A page can be shorter than asked for, or empty; the last one is that without `before`.
+ * A page can be shorter than requested, or empty. The last page has no `before`.
  */
 struct  Cairn__ActivityAnswer
 {
@@ -1402,7 +1408,7 @@ struct  Cairn__ActivityAnswer
 
 
 /*
- * The latest first; for the owner.
+ * Lists the drive's audit trail for its owner, newest first.
  */
 struct  Cairn__DriveAuditQuery
 {
@@ -1411,7 +1417,7 @@ struct  Cairn__DriveAuditQuery
   uint64_t before;
   uint32_t count_max;
   /*
-   * Downloads by links; absent: all else.
+   * Selects downloads through links. If absent, all other events are listed.
    */
   protobuf_c_boolean has_is_about_downloads;
   protobuf_c_boolean is_about_downloads;
@@ -1428,7 +1434,7 @@ struct  Cairn__DriveAuditAnswer
    * At most 1000 items.
    */
   size_t n_items;
-  Cairn__DriveAuditItem **items;
+  Cairn__DriveAuditRowInfo **items;
   protobuf_c_boolean has_more;
 };
 #define CAIRN__DRIVE_AUDIT_ANSWER__INIT \
@@ -1436,25 +1442,25 @@ struct  Cairn__DriveAuditAnswer
     , 0,NULL, 0 }
 
 
-struct  Cairn__DriveAuditItem
+struct  Cairn__DriveAuditRowInfo
 {
   ProtobufCMessage base;
   uint64_t sequence;
   Cairn__DriveAuditRow *row;
 };
-#define CAIRN__DRIVE_AUDIT_ITEM__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_audit_item__descriptor) \
+#define CAIRN__DRIVE_AUDIT_ROW_INFO__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__drive_audit_row_info__descriptor) \
     , 0, NULL }
 
 
 /*
- * The oldest first; for the owner.
+ * Lists the owner's notifications, oldest first.
  */
 struct  Cairn__NoticesQuery
 {
   ProtobufCMessage base;
   /*
-   * The last one that the caller knows.
+   * The last notification that the caller knows.
    */
   uint64_t after;
   uint32_t count_max;
@@ -1473,7 +1479,7 @@ struct  Cairn__NoticesAnswer
   size_t n_notices;
   Cairn__Notice **notices;
   /*
-   * The last that the owner has seen, and the last that there is.
+   * The last notification that the owner has seen, and the latest notification.
    */
   uint64_t seen;
   uint64_t last;
@@ -1551,9 +1557,9 @@ void   cairn__stat_query__init
 /* Cairn__StatAnswer methods */
 void   cairn__stat_answer__init
                      (Cairn__StatAnswer         *message);
-/* Cairn__Item methods */
-void   cairn__item__init
-                     (Cairn__Item         *message);
+/* Cairn__ItemInfo methods */
+void   cairn__item_info__init
+                     (Cairn__ItemInfo         *message);
 /* Cairn__ListQuery methods */
 void   cairn__list_query__init
                      (Cairn__ListQuery         *message);
@@ -1608,21 +1614,21 @@ void   cairn__uploads_query__init
 /* Cairn__UploadsAnswer methods */
 void   cairn__uploads_answer__init
                      (Cairn__UploadsAnswer         *message);
-/* Cairn__UploadItem methods */
-void   cairn__upload_item__init
-                     (Cairn__UploadItem         *message);
+/* Cairn__UploadInfo methods */
+void   cairn__upload_info__init
+                     (Cairn__UploadInfo         *message);
 /* Cairn__AccessQuery methods */
 void   cairn__access_query__init
                      (Cairn__AccessQuery         *message);
 /* Cairn__AccessAnswer methods */
 void   cairn__access_answer__init
                      (Cairn__AccessAnswer         *message);
-/* Cairn__AccessItem methods */
-void   cairn__access_item__init
-                     (Cairn__AccessItem         *message);
-/* Cairn__LinkItem methods */
-void   cairn__link_item__init
-                     (Cairn__LinkItem         *message);
+/* Cairn__GrantInfo methods */
+void   cairn__grant_info__init
+                     (Cairn__GrantInfo         *message);
+/* Cairn__ShareLinkInfo methods */
+void   cairn__share_link_info__init
+                     (Cairn__ShareLinkInfo         *message);
 /* Cairn__LinkQuery methods */
 void   cairn__link_query__init
                      (Cairn__LinkQuery         *message);
@@ -1671,9 +1677,9 @@ void   cairn__shares_query__init
 /* Cairn__SharesAnswer methods */
 void   cairn__shares_answer__init
                      (Cairn__SharesAnswer         *message);
-/* Cairn__SharedNode methods */
-void   cairn__shared_node__init
-                     (Cairn__SharedNode         *message);
+/* Cairn__ItemShares methods */
+void   cairn__item_shares__init
+                     (Cairn__ItemShares         *message);
 /* Cairn__ActivityQuery methods */
 void   cairn__activity_query__init
                      (Cairn__ActivityQuery         *message);
@@ -1686,9 +1692,9 @@ void   cairn__drive_audit_query__init
 /* Cairn__DriveAuditAnswer methods */
 void   cairn__drive_audit_answer__init
                      (Cairn__DriveAuditAnswer         *message);
-/* Cairn__DriveAuditItem methods */
-void   cairn__drive_audit_item__init
-                     (Cairn__DriveAuditItem         *message);
+/* Cairn__DriveAuditRowInfo methods */
+void   cairn__drive_audit_row_info__init
+                     (Cairn__DriveAuditRowInfo         *message);
 /* Cairn__NoticesQuery methods */
 void   cairn__notices_query__init
                      (Cairn__NoticesQuery         *message);
@@ -1757,8 +1763,8 @@ typedef void (*Cairn__StatQuery_Closure)
 typedef void (*Cairn__StatAnswer_Closure)
                  (const Cairn__StatAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__Item_Closure)
-                 (const Cairn__Item *message,
+typedef void (*Cairn__ItemInfo_Closure)
+                 (const Cairn__ItemInfo *message,
                   void *closure_data);
 typedef void (*Cairn__ListQuery_Closure)
                  (const Cairn__ListQuery *message,
@@ -1814,8 +1820,8 @@ typedef void (*Cairn__UploadsQuery_Closure)
 typedef void (*Cairn__UploadsAnswer_Closure)
                  (const Cairn__UploadsAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__UploadItem_Closure)
-                 (const Cairn__UploadItem *message,
+typedef void (*Cairn__UploadInfo_Closure)
+                 (const Cairn__UploadInfo *message,
                   void *closure_data);
 typedef void (*Cairn__AccessQuery_Closure)
                  (const Cairn__AccessQuery *message,
@@ -1823,11 +1829,11 @@ typedef void (*Cairn__AccessQuery_Closure)
 typedef void (*Cairn__AccessAnswer_Closure)
                  (const Cairn__AccessAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__AccessItem_Closure)
-                 (const Cairn__AccessItem *message,
+typedef void (*Cairn__GrantInfo_Closure)
+                 (const Cairn__GrantInfo *message,
                   void *closure_data);
-typedef void (*Cairn__LinkItem_Closure)
-                 (const Cairn__LinkItem *message,
+typedef void (*Cairn__ShareLinkInfo_Closure)
+                 (const Cairn__ShareLinkInfo *message,
                   void *closure_data);
 typedef void (*Cairn__LinkQuery_Closure)
                  (const Cairn__LinkQuery *message,
@@ -1877,8 +1883,8 @@ typedef void (*Cairn__SharesQuery_Closure)
 typedef void (*Cairn__SharesAnswer_Closure)
                  (const Cairn__SharesAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__SharedNode_Closure)
-                 (const Cairn__SharedNode *message,
+typedef void (*Cairn__ItemShares_Closure)
+                 (const Cairn__ItemShares *message,
                   void *closure_data);
 typedef void (*Cairn__ActivityQuery_Closure)
                  (const Cairn__ActivityQuery *message,
@@ -1892,8 +1898,8 @@ typedef void (*Cairn__DriveAuditQuery_Closure)
 typedef void (*Cairn__DriveAuditAnswer_Closure)
                  (const Cairn__DriveAuditAnswer *message,
                   void *closure_data);
-typedef void (*Cairn__DriveAuditItem_Closure)
-                 (const Cairn__DriveAuditItem *message,
+typedef void (*Cairn__DriveAuditRowInfo_Closure)
+                 (const Cairn__DriveAuditRowInfo *message,
                   void *closure_data);
 typedef void (*Cairn__NoticesQuery_Closure)
                  (const Cairn__NoticesQuery *message,
@@ -1930,7 +1936,7 @@ extern const ProtobufCMessageDescriptor cairn__request_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__request_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__stat_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__stat_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__item_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__list_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__list_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__changes_query__descriptor;
@@ -1949,11 +1955,11 @@ extern const ProtobufCMessageDescriptor cairn__known_chunks_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__known_chunks_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__uploads_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__uploads_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__upload_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__upload_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__access_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__access_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__access_item__descriptor;
-extern const ProtobufCMessageDescriptor cairn__link_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__grant_info__descriptor;
+extern const ProtobufCMessageDescriptor cairn__share_link_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__link_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__link_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__comments_query__descriptor;
@@ -1970,12 +1976,12 @@ extern const ProtobufCMessageDescriptor cairn__shared_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__shared_item__descriptor;
 extern const ProtobufCMessageDescriptor cairn__shares_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__shares_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__shared_node__descriptor;
+extern const ProtobufCMessageDescriptor cairn__item_shares__descriptor;
 extern const ProtobufCMessageDescriptor cairn__activity_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__activity_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_audit_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_audit_answer__descriptor;
-extern const ProtobufCMessageDescriptor cairn__drive_audit_item__descriptor;
+extern const ProtobufCMessageDescriptor cairn__drive_audit_row_info__descriptor;
 extern const ProtobufCMessageDescriptor cairn__notices_query__descriptor;
 extern const ProtobufCMessageDescriptor cairn__notices_answer__descriptor;
 extern const ProtobufCMessageDescriptor cairn__notice__descriptor;

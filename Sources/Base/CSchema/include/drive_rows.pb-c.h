@@ -16,7 +16,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 
 typedef struct Cairn__DriveRow Cairn__DriveRow;
-typedef struct Cairn__NodeRow Cairn__NodeRow;
+typedef struct Cairn__ItemRow Cairn__ItemRow;
 typedef struct Cairn__TrashMark Cairn__TrashMark;
 typedef struct Cairn__EntryRow Cairn__EntryRow;
 typedef struct Cairn__FolderShape Cairn__FolderShape;
@@ -47,30 +47,30 @@ typedef struct Cairn__NoticeRow Cairn__NoticeRow;
 
 /* --- enums --- */
 
-typedef enum _Cairn__NodeKind {
-  CAIRN__NODE_KIND__NODE_KIND_FOLDER = 1,
-  CAIRN__NODE_KIND__NODE_KIND_FILE = 2
-    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__NODE_KIND)
-} Cairn__NodeKind;
+typedef enum _Cairn__ItemKind {
+  CAIRN__ITEM_KIND__ITEM_KIND_FOLDER = 1,
+  CAIRN__ITEM_KIND__ITEM_KIND_FILE = 2
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__ITEM_KIND)
+} Cairn__ItemKind;
 typedef enum _Cairn__ChangeKind {
   CAIRN__CHANGE_KIND__CHANGE_KIND_CREATED = 1,
   /*
-   * Another parent, another name, or both.
+   * The item was moved, renamed, or both.
    */
   CAIRN__CHANGE_KIND__CHANGE_KIND_MOVED = 2,
   CAIRN__CHANGE_KIND__CHANGE_KIND_CONTENT = 3,
   CAIRN__CHANGE_KIND__CHANGE_KIND_DETAILS = 4,
   CAIRN__CHANGE_KIND__CHANGE_KIND_TRASHED = 5,
   /*
-   * From the trash.
+   * The item was restored from the trash.
    */
   CAIRN__CHANGE_KIND__CHANGE_KIND_RESTORED = 6,
   /*
-   * For good.
+   * The item was permanently deleted.
    */
   CAIRN__CHANGE_KIND__CHANGE_KIND_DELETED = 7,
   /*
-   * A grant or a link.
+   * A grant or a link was changed.
    */
   CAIRN__CHANGE_KIND__CHANGE_KIND_ACCESS = 8,
   CAIRN__CHANGE_KIND__CHANGE_KIND_COMMENTED = 9
@@ -84,14 +84,14 @@ typedef enum _Cairn__PrincipalKind {
    */
   CAIRN__PRINCIPAL_KIND__PRINCIPAL_KIND_DOMAIN = 3,
   /*
-   * Whoever comes with a link.
+   * Any guest who uses a link.
    */
   CAIRN__PRINCIPAL_KIND__PRINCIPAL_KIND_LINK = 4
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__PRINCIPAL_KIND)
 } Cairn__PrincipalKind;
 typedef enum _Cairn__AccessRole {
   /*
-   * Closed, whatever is granted above.
+   * Access is denied, regardless of grants on ancestors.
    */
   CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED = 1,
   CAIRN__ACCESS_ROLE__ACCESS_ROLE_VIEWER = 2,
@@ -103,15 +103,15 @@ typedef enum _Cairn__AccessRole {
 typedef enum _Cairn__SlotState {
   CAIRN__SLOT_STATE__SLOT_STATE_SERVING = 1,
   /*
-   * Serving, while its rows are copied to another shard; what changes meanwhile is noted.
+   * The slot is served while its rows are copied to another shard. Changed rows get notes.
    */
   CAIRN__SLOT_STATE__SLOT_STATE_LEAVING = 2,
   /*
-   * Nobody is served until the move goes on or is given up.
+   * No requests are served until the move continues or is aborted.
    */
   CAIRN__SLOT_STATE__SLOT_STATE_FROZEN = 3,
   /*
-   * Its rows come in from another shard.
+   * The slot's rows are being imported from another shard.
    */
   CAIRN__SLOT_STATE__SLOT_STATE_IMPORTING = 4,
   /*
@@ -128,16 +128,16 @@ typedef enum _Cairn__DriveAuditKind {
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_GRANTED = 1,
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_REVOKED = 2,
   /*
-   * Made, or changed.
+   * A link was created or changed.
    */
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_LINK_PUT = 3,
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_LINK_REMOVED = 4,
   /*
-   * Kept apart from the others.
+   * These events have a separate trail.
    */
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_LINK_USED = 5,
   /*
-   * For good.
+   * An item was permanently deleted.
    */
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_DELETED = 6,
   CAIRN__DRIVE_AUDIT_KIND__DRIVE_AUDIT_KIND_VERSION_DELETED = 7,
@@ -147,23 +147,23 @@ typedef enum _Cairn__DriveAuditKind {
 } Cairn__DriveAuditKind;
 typedef enum _Cairn__NoticeKind {
   /*
-   * Something of another drive.
+   * An item of another drive was shared with the owner.
    */
   CAIRN__NOTICE_KIND__NOTICE_KIND_SHARED = 1,
   /*
-   * By somebody else.
+   * Another user commented on an item.
    */
   CAIRN__NOTICE_KIND__NOTICE_KIND_COMMENTED = 2,
   /*
-   * Two saved the same version: `node` is the copy.
+   * Two saves were based on the same version, and `item` is the conflicted copy.
    */
   CAIRN__NOTICE_KIND__NOTICE_KIND_CONFLICT = 3,
   /*
-   * Nine tenths of it are used.
+   * 90% of the quota is used.
    */
   CAIRN__NOTICE_KIND__NOTICE_KIND_QUOTA = 4,
   /*
-   * `user` asks for access to `node`.
+   * `user` requests access to `item`.
    */
   CAIRN__NOTICE_KIND__NOTICE_KIND_ACCESS_REQUESTED = 5
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__NOTICE_KIND)
@@ -178,12 +178,12 @@ struct  Cairn__DriveRow
 {
   ProtobufCMessage base;
   /*
-   * The account.
+   * The owner's account.
    */
   uint64_t owner;
   uint64_t created;
   /*
-   * Above the numbers of all nodes, uploads and comments. They share one counter.
+   * The next number for an item, upload or comment. They share one counter.
    */
   uint64_t number_next;
   /*
@@ -196,38 +196,38 @@ struct  Cairn__DriveRow
    */
   uint64_t byte_count_max;
   /*
-   * By all versions that are kept, those in the trash too.
+   * The bytes used by all stored versions, including those in the trash.
    */
   uint64_t byte_count_used;
   /*
-   * Promised to uploads that are under way.
+   * The bytes reserved for uploads in progress.
    */
   uint64_t byte_count_reserved;
   /*
-   * Files and folders, without the root and the trash.
+   * The number of files and folders, excluding the root and the trash.
    */
-  uint64_t node_count;
+  uint64_t item_count;
   /*
-   * Uploads under way.
+   * The number of uploads in progress.
    */
   uint32_t upload_count;
   /*
-   * When something is to be swept next; absent if nothing is.
+   * The time of the next sweep; absent if none is needed.
    */
   protobuf_c_boolean has_sweep_due;
   uint64_t sweep_due;
   /*
-   * On all nodes.
+   * The number of grants on all items.
    */
   protobuf_c_boolean has_grant_count;
   uint64_t grant_count;
   /*
-   * Told to other drives, and not cleared yet.
+   * The number of deliveries in the outbox that aren't cleared yet.
    */
   protobuf_c_boolean has_delivery_count;
   uint64_t delivery_count;
   /*
-   * Of what other drives share with the owner.
+   * The number of items that other drives share with the owner.
    */
   protobuf_c_boolean has_shared_count;
   uint64_t shared_count;
@@ -239,7 +239,8 @@ struct  Cairn__DriveRow
   protobuf_c_boolean has_audit_first;
   uint64_t audit_first;
   /*
-   * The same of notices; and the last that the owner has seen.
+   * The sequences of the next notification, of the oldest stored one, and of the last one that the
+   * owner has seen.
    */
   protobuf_c_boolean has_notice_next;
   uint64_t notice_next;
@@ -248,24 +249,25 @@ struct  Cairn__DriveRow
   protobuf_c_boolean has_notice_seen;
   uint64_t notice_seen;
   /*
-   * The same of audit rows about downloads by links.
+   * The sequences of the next and the oldest audit row about downloads through links.
    */
   protobuf_c_boolean has_download_next;
   uint64_t download_next;
   protobuf_c_boolean has_download_first;
   uint64_t download_first;
   /*
-   * Requests whose answers are kept.
+   * The number of answers that are stored for retries.
    */
   protobuf_c_boolean has_request_count;
   uint64_t request_count;
   /*
-   * Through which change the folders above know of it (`FolderShape.change_last`).
+   * The last change that was propagated to ancestor folders (`FolderShape.change_last`).
    */
   protobuf_c_boolean has_change_raised;
   uint64_t change_raised;
   /*
-   * When its account was deleted. Nobody gets in any more, and sweeps take all of it away.
+   * The time at which the owner's account was deleted. All access is refused, and sweeps remove the
+   * drive.
    */
   protobuf_c_boolean has_deleted;
   uint64_t deleted;
@@ -276,9 +278,9 @@ struct  Cairn__DriveRow
 
 
 /*
- * Where a node is: small, because the way up to the root goes through these.
+ * An item's location. The row is small, because each walk up to the root reads these rows.
  */
-struct  Cairn__NodeRow
+struct  Cairn__ItemRow
 {
   ProtobufCMessage base;
   uint64_t parent;
@@ -287,22 +289,22 @@ struct  Cairn__NodeRow
    */
   char *name;
   /*
-   * There if the node lies in the trash itself: not if only a folder above it does.
+   * Set if the item is directly in the trash, and not if only an ancestor is.
    */
   Cairn__TrashMark *trashed;
   /*
-   * Grants on this very node.
+   * The number of grants on this item itself.
    */
   protobuf_c_boolean has_grant_count;
   uint32_t grant_count;
   /*
-   * Of a conflicted copy: the original, whose grants give access to both.
+   * For a conflicted copy: the original, whose grants apply to both files.
    */
   protobuf_c_boolean has_access_of;
   uint64_t access_of;
 };
-#define CAIRN__NODE_ROW__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__node_row__descriptor) \
+#define CAIRN__ITEM_ROW__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__item_row__descriptor) \
     , 0, NULL, NULL, 0, 0, 0, 0 }
 
 
@@ -312,7 +314,7 @@ struct  Cairn__TrashMark
   uint64_t time;
   uint64_t user;
   /*
-   * The folder that it was in.
+   * The folder that the item was in.
    */
   uint64_t parent;
 };
@@ -322,33 +324,33 @@ struct  Cairn__TrashMark
 
 
 /*
- * What a folder's listing tells of a node.
+ * An item's metadata, as a folder listing shows it.
  */
 struct  Cairn__EntryRow
 {
   ProtobufCMessage base;
-  uint64_t node;
-  Cairn__NodeKind kind;
+  uint64_t item;
+  Cairn__ItemKind kind;
   uint64_t created;
   /*
-   * As the client says, where it says so.
+   * The modification time. Clients may set it.
    */
   uint64_t modified;
   /*
-   * Who changed it last.
+   * The user who last changed the item.
    */
   uint64_t user;
   /*
-   * The sequence of its last change: what a later change may be based on.
+   * The sequence of the item's last change. Later changes can use it as a precondition.
    */
   uint64_t revision;
   /*
-   * Of a file's current version; absent for zero.
+   * The size of a file's current version; absent for zero.
    */
   protobuf_c_boolean has_byte_count;
   uint64_t byte_count;
   /*
-   * The number of a file's current version; absent as long as it has none.
+   * The number of a file's current version; absent if it has none yet.
    */
   protobuf_c_boolean has_version;
   uint64_t version;
@@ -357,11 +359,11 @@ struct  Cairn__EntryRow
    */
   char *type;
   /*
-   * Of a folder.
+   * Set only for folders.
    */
   Cairn__FolderShape *folder;
   /*
-   * When the oldest version of a file is too old; absent if none ever is.
+   * The time at which a file's oldest version expires; absent if no version will.
    */
   protobuf_c_boolean has_aging;
   uint64_t aging;
@@ -373,17 +375,17 @@ struct  Cairn__EntryRow
   protobuf_c_boolean has_has_stars;
   protobuf_c_boolean has_stars;
   /*
-   * Comments; absent if there are none.
+   * The number of comments; absent if there are none.
    */
   protobuf_c_boolean has_comment_count;
   uint32_t comment_count;
   /*
-   * Whether it has grants or links of its own.
+   * Whether the item has grants or links of its own.
    */
   protobuf_c_boolean has_has_access;
   protobuf_c_boolean has_access;
   /*
-   * Of a picture: its colours, as https://blurha.sh describes. At most 64 bytes.
+   * An image's placeholder, as described at https://blurha.sh. At most 64 bytes.
    */
   char *blur_hash;
   /*
@@ -404,7 +406,7 @@ struct  Cairn__EntryRow
 };
 #define CAIRN__ENTRY_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__entry_row__descriptor) \
-    , 0, CAIRN__NODE_KIND__NODE_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0, 0 }
+    , 0, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, {0,NULL}, 0, 0, 0, 0 }
 
 
 struct  Cairn__FolderShape
@@ -412,8 +414,8 @@ struct  Cairn__FolderShape
   ProtobufCMessage base;
   uint32_t child_count;
   /*
-   * Never less than the count of folders and files on the longest way down. It does not shrink
-   * when what was deep goes away, unless nothing is left.
+   * An upper bound on the depth of the folder's subtree. It doesn't shrink when deep items are
+   * removed, unless the folder becomes empty.
    */
   uint32_t height;
   /*
@@ -421,7 +423,8 @@ struct  Cairn__FolderShape
    */
   protobuf_c_boolean is_ordered;
   /*
-   * The latest change of something below, without those that are still to be raised; absent for none.
+   * The latest change to a descendant, excluding changes that aren't propagated yet; absent if
+   * there is none.
    */
   protobuf_c_boolean has_change_last;
   uint64_t change_last;
@@ -432,7 +435,7 @@ struct  Cairn__FolderShape
 
 
 /*
- * What is said of a node and rarely read.
+ * The rarely read metadata of an item.
  */
 struct  Cairn__DetailsRow
 {
@@ -442,12 +445,12 @@ struct  Cairn__DetailsRow
    */
   char *description;
   /*
-   * Sorted by name. At most 64 items.
+   * The properties, sorted by name. At most 64 items.
    */
   size_t n_properties;
   Cairn__Property **properties;
   /*
-   * Sorted. At most 32 items of at most 64 bytes.
+   * The tags, sorted. At most 32 items of at most 64 bytes.
    */
   size_t n_tags;
   char **tags;
@@ -475,15 +478,15 @@ struct  Cairn__Property
 
 
 /*
- * One step of a drive's change feed.
+ * One entry of a drive's change feed.
  */
 struct  Cairn__ChangeRow
 {
   ProtobufCMessage base;
   Cairn__ChangeKind kind;
-  uint64_t node;
+  uint64_t item;
   /*
-   * Where the node is after the change.
+   * The item's folder after the change.
    */
   uint64_t parent;
   /*
@@ -493,12 +496,12 @@ struct  Cairn__ChangeRow
   uint64_t time;
   uint64_t user;
   /*
-   * The device that made the change, which need not hear of it again.
+   * The device that made the change, which needn't be notified of it.
    */
   protobuf_c_boolean has_device;
   uint64_t device;
   /*
-   * The parent before, of what was moved.
+   * The previous folder of a moved item.
    */
   protobuf_c_boolean has_parent_before;
   uint64_t parent_before;
@@ -508,8 +511,7 @@ struct  Cairn__ChangeRow
   protobuf_c_boolean has_version;
   uint64_t version;
   /*
-   * The principal whose access has changed. If it lost access to the node, it is told that the node
-   * is gone.
+   * The principal whose access has changed. If it lost access, it sees the item as deleted.
    */
   Cairn__Principal *principal;
 };
@@ -519,7 +521,7 @@ struct  Cairn__ChangeRow
 
 
 /*
- * One state of a file's content.
+ * One version of a file's content.
  */
 struct  Cairn__VersionRow
 {
@@ -537,13 +539,13 @@ struct  Cairn__VersionRow
   protobuf_c_boolean has_checksum;
   ProtobufCBinaryData checksum;
   /*
-   * Of a short content: 36 bytes for each chunk, its id and, little-endian, its length. At most
-   * 288 bytes.
+   * For short content: 36 bytes for each chunk, its id and, little-endian, its length.
+   * At most 288 bytes.
    */
   protobuf_c_boolean has_chunks;
   ProtobufCBinaryData chunks;
   /*
-   * Of any other: the manifest's number.
+   * For all other content: the manifest's number.
    */
   protobuf_c_boolean has_manifest;
   uint64_t manifest;
@@ -554,20 +556,20 @@ struct  Cairn__VersionRow
 
 
 /*
- * A content that versions share: a list of chunks, or the bytes of a small file. A list of chunks is an
- * upload until it is complete.
+ * Content that versions can share: a list of chunks, or the bytes of a small file. A list of chunks
+ * is an upload until it is complete.
  */
 struct  Cairn__ManifestRow
 {
   ProtobufCMessage base;
   /*
-   * How many versions it is the content of.
+   * The number of versions that use this manifest.
    */
   uint64_t version_count;
   uint32_t page_count;
   uint64_t byte_count;
   /*
-   * There as long as it is an upload.
+   * Set while the manifest is an upload.
    */
   Cairn__UploadMark *upload;
 };
@@ -582,18 +584,18 @@ struct  Cairn__UploadMark
   uint64_t user;
   uint64_t expires;
   /*
-   * Promised, of the drive's quota.
+   * The bytes reserved from the drive's quota.
    */
   uint64_t byte_count_reserved;
   /*
-   * The link by which somebody without an account came. Exactly 32 bytes.
+   * The link that the uploader used, if the uploader is a guest. Exactly 32 bytes.
    */
   protobuf_c_boolean has_link;
   ProtobufCBinaryData link;
   /*
-   * The folder or the file that it is for.
+   * The upload's target folder or file.
    */
-  uint64_t node;
+  uint64_t item;
   /*
    * At most 255 bytes.
    */
@@ -604,7 +606,7 @@ struct  Cairn__UploadMark
   protobuf_c_boolean has_is_open;
   protobuf_c_boolean is_open;
   /*
-   * Chunks whose bytes are still to come, in all pages.
+   * The number of chunks whose bytes haven't arrived, over all pages.
    */
   protobuf_c_boolean has_missing_count;
   uint32_t missing_count;
@@ -616,13 +618,13 @@ struct  Cairn__UploadMark
 
 
 /*
- * What an upload is to become.
+ * The metadata of the file that an upload will create or update.
  */
 struct  Cairn__FileDraft
 {
   ProtobufCMessage base;
   /*
-   * Of the new file; absent for a new version. At most 1 KiB.
+   * The new file's name; absent for a new version. At most 1 KiB.
    */
   char *name;
   protobuf_c_boolean has_modified;
@@ -637,7 +639,8 @@ struct  Cairn__FileDraft
   protobuf_c_boolean has_checksum;
   ProtobufCBinaryData checksum;
   /*
-   * Checked when the upload begins, and again when it is completed. At most 2 items.
+   * The conditions are checked when the upload begins, and again when it is completed.
+   * At most 2 items.
    */
   size_t n_conditions;
   Cairn__FileCondition **conditions;
@@ -682,7 +685,7 @@ struct  Cairn__FileCondition
 struct  Cairn__FileTag
 {
   ProtobufCMessage base;
-  uint64_t node;
+  uint64_t item;
   uint64_t version;
   /*
    * When the version was saved. After a restore or a rollback, its number is given out again.
@@ -706,7 +709,7 @@ struct  Cairn__ManifestPage
    */
   uint64_t start;
   /*
-   * Of an upload: a byte for each chunk, 1 if its bytes are still to come. At most 1024 bytes.
+   * For an upload: a byte for each chunk, 1 if its bytes are still to come. At most 1024 bytes.
    */
   protobuf_c_boolean has_missing;
   ProtobufCBinaryData missing;
@@ -743,7 +746,7 @@ struct  Cairn__Principal
   ProtobufCMessage base;
   Cairn__PrincipalKind kind;
   /*
-   * Of a user or a group.
+   * The number of a user or a group.
    */
   protobuf_c_boolean has_number;
   uint64_t number;
@@ -763,19 +766,19 @@ struct  Cairn__GrantRow
   Cairn__Principal *principal;
   Cairn__AccessRole role;
   /*
-   * From then on it is as if there were no grant.
+   * The time from which the grant is ignored.
    */
   protobuf_c_boolean has_expires;
   uint64_t expires;
   uint64_t granted_by;
   uint64_t granted;
   /*
-   * The drive that has heard of it.
+   * The drive that was notified of the grant.
    */
   protobuf_c_boolean has_told;
   uint64_t told;
   /*
-   * Given by an owner, and so able to restrict access. Grants by editors only add access.
+   * An owner made the grant, so it can restrict access. Grants by editors only add access.
    */
   protobuf_c_boolean has_is_firm;
   protobuf_c_boolean is_firm;
@@ -786,7 +789,7 @@ struct  Cairn__GrantRow
 
 
 /*
- * Something of another drive, as it was when it was shared.
+ * An item of another drive, as it was when it was shared.
  */
 struct  Cairn__SharedRow
 {
@@ -796,7 +799,7 @@ struct  Cairn__SharedRow
    * At most 255 bytes.
    */
   char *name;
-  Cairn__NodeKind kind;
+  Cairn__ItemKind kind;
   uint64_t granted_by;
   uint64_t granted;
   protobuf_c_boolean has_expires;
@@ -804,18 +807,18 @@ struct  Cairn__SharedRow
 };
 #define CAIRN__SHARED_ROW__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__shared_row__descriptor) \
-    , CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, NULL, CAIRN__NODE_KIND__NODE_KIND_FOLDER, 0, 0, 0, 0 }
+    , CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, NULL, CAIRN__ITEM_KIND__ITEM_KIND_FOLDER, 0, 0, 0, 0 }
 
 
 /*
- * What another drive is told.
+ * A message to another drive.
  */
 struct  Cairn__DeliveryRow
 {
   ProtobufCMessage base;
-  uint64_t node;
+  uint64_t item;
   /*
-   * Absent: it is shared no more.
+   * Absent if the item is no longer shared.
    */
   Cairn__SharedRow *shared;
   /*
@@ -831,12 +834,12 @@ struct  Cairn__DeliveryRow
 struct  Cairn__LinkRow
 {
   ProtobufCMessage base;
-  uint64_t node;
+  uint64_t item;
   Cairn__AccessRole role;
   protobuf_c_boolean has_expires;
   uint64_t expires;
   /*
-   * What the gateway compares passwords with. At most 256 bytes.
+   * The password hash, which the gateway checks. At most 256 bytes.
    */
   protobuf_c_boolean has_password;
   ProtobufCBinaryData password;
@@ -847,12 +850,12 @@ struct  Cairn__LinkRow
   uint64_t granted_by;
   uint64_t granted;
   /*
-   * Made by an owner, so that it works below a folder that is closed to links.
+   * An owner created the link, so it works below a folder where links are denied.
    */
   protobuf_c_boolean has_is_firm;
   protobuf_c_boolean is_firm;
   /*
-   * To a folder: shows nothing, and takes new files.
+   * For a folder link: guests can upload files, but can't see any.
    */
   protobuf_c_boolean has_is_upload_only;
   protobuf_c_boolean is_upload_only;
@@ -868,12 +871,12 @@ struct  Cairn__CommentRow
   uint64_t user;
   uint64_t created;
   /*
-   * When it was last changed, if ever.
+   * The time of the last edit, if any.
    */
   protobuf_c_boolean has_changed;
   uint64_t changed;
   /*
-   * The comment that it answers.
+   * The comment that this comment replies to.
    */
   protobuf_c_boolean has_reply_to;
   uint64_t reply_to;
@@ -911,14 +914,14 @@ struct  Cairn__DeviceRow
 
 
 /*
- * What a shard has to do with a slot; without a row, nothing.
+ * A slot's state in this shard. A shard has no row for a slot that never concerned it.
  */
 struct  Cairn__SlotRow
 {
   ProtobufCMessage base;
   Cairn__SlotState state;
   /*
-   * The latest move in which this shard had a part; 0 for none.
+   * The latest move in which this shard took part; 0 for none.
    */
   uint64_t move;
   /*
@@ -927,12 +930,12 @@ struct  Cairn__SlotRow
   protobuf_c_boolean has_other;
   uint64_t other;
   /*
-   * Of the notes that are kept: the first, and that after the last.
+   * The range of stored notes: the first, and one past the last. A note records a changed row.
    */
   uint64_t note_first;
   uint64_t note_next;
   /*
-   * How much of what comes in is here.
+   * The progress of the import.
    */
   Cairn__SlotPosition *position;
 };
@@ -942,7 +945,8 @@ struct  Cairn__SlotRow
 
 
 /*
- * How far a copy of a slot is: first all rows in the order of their keys, then what notes say.
+ * The progress of a slot's copy. All rows are copied in key order, and then the rows that have
+ * notes.
  */
 struct  Cairn__SlotPosition
 {
@@ -971,7 +975,7 @@ struct  Cairn__SlotPair
    */
   ProtobufCBinaryData key;
   /*
-   * Absent: the row is no more. At most 128 KiB.
+   * Absent if the row was deleted. At most 128 KiB.
    */
   protobuf_c_boolean has_value;
   ProtobufCBinaryData value;
@@ -990,7 +994,7 @@ struct  Cairn__DriveAuditRow
   Cairn__DriveAuditKind kind;
   uint64_t time;
   /*
-   * 0 for somebody without an account.
+   * The account; 0 for a guest.
    */
   uint64_t user;
   protobuf_c_boolean has_device;
@@ -999,10 +1003,10 @@ struct  Cairn__DriveAuditRow
    * Where the request came from. At most 64 bytes.
    */
   char *address;
-  protobuf_c_boolean has_node;
-  uint64_t node;
+  protobuf_c_boolean has_item;
+  uint64_t item;
   /*
-   * The node's, as it was. At most 255 bytes.
+   * The item's name at that time. At most 255 bytes.
    */
   char *name;
   Cairn__Principal *principal;
@@ -1014,7 +1018,7 @@ struct  Cairn__DriveAuditRow
   protobuf_c_boolean has_link;
   ProtobufCBinaryData link;
   /*
-   * Of a version or a device: which.
+   * The number of the affected version or device.
    */
   protobuf_c_boolean has_number;
   uint64_t number;
@@ -1025,7 +1029,7 @@ struct  Cairn__DriveAuditRow
 
 
 /*
- * What the owner of a drive wants to hear of without asking.
+ * A notification for the owner of a drive.
  */
 struct  Cairn__NoticeRow
 {
@@ -1033,17 +1037,17 @@ struct  Cairn__NoticeRow
   Cairn__NoticeKind kind;
   uint64_t time;
   /*
-   * Who did it, if anybody.
+   * The user who caused the notification, if any.
    */
   protobuf_c_boolean has_user;
   uint64_t user;
   /*
-   * The other drive, of what it shares.
+   * For a share: the drive that has the item.
    */
   protobuf_c_boolean has_drive;
   uint64_t drive;
-  protobuf_c_boolean has_node;
-  uint64_t node;
+  protobuf_c_boolean has_item;
+  uint64_t item;
   /*
    * At most 255 bytes.
    */
@@ -1059,9 +1063,9 @@ struct  Cairn__NoticeRow
 /* Cairn__DriveRow methods */
 void   cairn__drive_row__init
                      (Cairn__DriveRow         *message);
-/* Cairn__NodeRow methods */
-void   cairn__node_row__init
-                     (Cairn__NodeRow         *message);
+/* Cairn__ItemRow methods */
+void   cairn__item_row__init
+                     (Cairn__ItemRow         *message);
 /* Cairn__TrashMark methods */
 void   cairn__trash_mark__init
                      (Cairn__TrashMark         *message);
@@ -1145,8 +1149,8 @@ void   cairn__notice_row__init
 typedef void (*Cairn__DriveRow_Closure)
                  (const Cairn__DriveRow *message,
                   void *closure_data);
-typedef void (*Cairn__NodeRow_Closure)
-                 (const Cairn__NodeRow *message,
+typedef void (*Cairn__ItemRow_Closure)
+                 (const Cairn__ItemRow *message,
                   void *closure_data);
 typedef void (*Cairn__TrashMark_Closure)
                  (const Cairn__TrashMark *message,
@@ -1232,7 +1236,7 @@ typedef void (*Cairn__NoticeRow_Closure)
 
 /* --- descriptors --- */
 
-extern const ProtobufCEnumDescriptor    cairn__node_kind__descriptor;
+extern const ProtobufCEnumDescriptor    cairn__item_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__change_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__principal_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__access_role__descriptor;
@@ -1240,7 +1244,7 @@ extern const ProtobufCEnumDescriptor    cairn__slot_state__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__drive_audit_kind__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__notice_kind__descriptor;
 extern const ProtobufCMessageDescriptor cairn__drive_row__descriptor;
-extern const ProtobufCMessageDescriptor cairn__node_row__descriptor;
+extern const ProtobufCMessageDescriptor cairn__item_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__trash_mark__descriptor;
 extern const ProtobufCMessageDescriptor cairn__entry_row__descriptor;
 extern const ProtobufCMessageDescriptor cairn__folder_shape__descriptor;

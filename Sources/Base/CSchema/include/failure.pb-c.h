@@ -23,11 +23,11 @@ typedef struct Cairn__Detail Cairn__Detail;
 
 typedef enum _Cairn__Outcome {
   /*
-   * Nothing happened and nothing will.
+   * The request had no effect, and never will.
    */
   CAIRN__OUTCOME__OUTCOME_NOT_DONE = 1,
   /*
-   * It may have happened, or may still: retry with the same request id.
+   * The request may have taken effect, or still may: retry with the same request id.
    */
   CAIRN__OUTCOME__OUTCOME_UNKNOWN = 2
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__OUTCOME)
@@ -36,17 +36,17 @@ typedef enum _Cairn__Outcome {
 /* --- messages --- */
 
 /*
- * An error as one node tells it to another, and as a gateway tells it to a client.
+ * An error as one node sends it to another, or a gateway to a client.
  */
 struct  Cairn__Failure
 {
   ProtobufCMessage base;
   /*
-   * Stable, in lower_snake_case; programs decide by it. At most 64 bytes.
+   * A stable error code in lower_snake_case, for programs to match on. At most 64 bytes.
    */
   char *code;
   /*
-   * The error, its values, and the next step. At most 2 KiB.
+   * A description of the error, with its values and the next step to take. At most 2 KiB.
    */
   char *message;
   /*
@@ -59,12 +59,12 @@ struct  Cairn__Failure
   size_t n_details;
   Cairn__Detail **details;
   /*
-   * Nanoseconds until a retry makes sense; absent where a retry is of no use.
+   * Nanoseconds until a retry makes sense; absent if retrying won't help.
    */
   protobuf_c_boolean has_retry_after;
   uint64_t retry_after;
   /*
-   * The trace under which the failing node logged it. Exactly 16 bytes.
+   * The trace ID under which the failing node logged the error. Exactly 16 bytes.
    */
   protobuf_c_boolean has_trace;
   ProtobufCBinaryData trace;
@@ -78,7 +78,7 @@ struct  Cairn__Detail
 {
   ProtobufCMessage base;
   /*
-   * In lower_snake_case. At most 64 bytes.
+   * The detail's name, in lower_snake_case. At most 64 bytes.
    */
   char *name;
   /*

@@ -16,7 +16,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 
 typedef struct Cairn__Hello Cairn__Hello;
-typedef struct Cairn__StoreMark Cairn__StoreMark;
+typedef struct Cairn__JournalMark Cairn__JournalMark;
 typedef struct Cairn__HelloReply Cairn__HelloReply;
 typedef struct Cairn__Accepted Cairn__Accepted;
 typedef struct Cairn__Refused Cairn__Refused;
@@ -25,7 +25,8 @@ typedef struct Cairn__Refused Cairn__Refused;
 /* --- enums --- */
 
 /*
- * Each class has its own connections, so that bulk never delays a heartbeat.
+ * The purpose of a connection. Each class has its own connections, so that bulk data never delays a
+ * heartbeat.
  */
 typedef enum _Cairn__TrafficClass {
   CAIRN__TRAFFIC_CLASS__TRAFFIC_CLASS_CONSENSUS = 1,
@@ -34,23 +35,23 @@ typedef enum _Cairn__TrafficClass {
 } Cairn__TrafficClass;
 typedef enum _Cairn__Refusal {
   /*
-   * No wire version in common.
+   * The two nodes have no wire version in common.
    */
   CAIRN__REFUSAL__REFUSAL_VERSION = 1,
   /*
-   * Another cluster.
+   * The caller belongs to another cluster.
    */
   CAIRN__REFUSAL__REFUSAL_CLUSTER = 2,
   /*
-   * The caller reached another node than it meant to.
+   * The caller reached a different node than it intended.
    */
   CAIRN__REFUSAL__REFUSAL_CALLEE = 3,
   /*
-   * The caller is not a member, or not any more.
+   * The caller is not, or is no longer, a member of the cluster.
    */
   CAIRN__REFUSAL__REFUSAL_NOT_A_MEMBER = 4,
   /*
-   * The caller's certificate is another node's.
+   * The caller's certificate belongs to another node.
    */
   CAIRN__REFUSAL__REFUSAL_IDENTITY = 5,
   /*
@@ -58,7 +59,7 @@ typedef enum _Cairn__Refusal {
    */
   CAIRN__REFUSAL__REFUSAL_INCARNATION = 6,
   /*
-   * Too many connections, or shutting down: worth another try later.
+   * The node has too many connections, or is shutting down. The caller may retry later.
    */
   CAIRN__REFUSAL__REFUSAL_OVERLOADED = 7
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CAIRN__REFUSAL)
@@ -67,18 +68,18 @@ typedef enum _Cairn__Refusal {
 /* --- messages --- */
 
 /*
- * The first frame that the calling node sends on a connection. It must stay readable by every
- * version there will ever be: fields are added as optional ones, and none is ever removed.
+ * The first frame that the calling node sends on a connection. It must stay readable by all future
+ * versions: fields are added as optional ones, and none is ever removed.
  */
 struct  Cairn__Hello
 {
   ProtobufCMessage base;
   /*
-   * The oldest wire version that the caller speaks.
+   * The oldest wire version that the caller supports.
    */
   uint32_t version_min;
   /*
-   * The newest wire version that the caller speaks.
+   * The newest wire version that the caller supports.
    */
   uint32_t version_max;
   /*
@@ -86,15 +87,16 @@ struct  Cairn__Hello
    */
   ProtobufCBinaryData cluster;
   /*
-   * The caller.
+   * The caller's node ID.
    */
   uint64_t node;
   /*
-   * Of the caller's store: a node that comes back with another disk has another incarnation.
+   * The incarnation of the caller's store. A node that returns with another disk has a new
+   * incarnation.
    */
   uint64_t incarnation;
   /*
-   * The node that the caller means to reach; another one must refuse.
+   * The node that the caller wants to reach. Any other node must refuse the connection.
    */
   uint64_t callee;
   /*
@@ -102,22 +104,22 @@ struct  Cairn__Hello
    */
   Cairn__TrafficClass traffic;
   /*
-   * The caller's software version, for logs and people; nothing is decided by it. At most 64 bytes.
+   * The caller's software version, for logs and display only. At most 64 bytes.
    */
   char *software;
   /*
-   * Abilities beyond the wire version, by name. At most 64 items of at most 64 bytes.
+   * The names of optional features that the caller supports. At most 64 items of at most 64 bytes.
    */
   size_t n_features;
   char **features;
   /*
-   * How far the caller's journal was when its process began.
+   * The position of the caller's journal when its process started.
    */
-  Cairn__StoreMark *found;
+  Cairn__JournalMark *found;
   /*
-   * How far the callee's was when the caller last heard of it.
+   * The position of the callee's journal, as last reported to the caller.
    */
-  Cairn__StoreMark *remembered;
+  Cairn__JournalMark *remembered;
 };
 #define CAIRN__HELLO__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__hello__descriptor) \
@@ -125,26 +127,26 @@ struct  Cairn__Hello
 
 
 /*
- * How far the journal of a node was durable.
+ * The position through which a node's journal was durable.
  */
-struct  Cairn__StoreMark
+struct  Cairn__JournalMark
 {
   ProtobufCMessage base;
   /*
-   * Of the node's store.
+   * The incarnation of the node's store.
    */
   uint64_t incarnation;
   /*
-   * Of the node's process; another one after each start.
+   * A random ID of the node's process, which changes with each start.
    */
   uint64_t life;
   /*
-   * Of the last batch.
+   * The sequence number of the last durable batch.
    */
   uint64_t sequence;
 };
-#define CAIRN__STORE_MARK__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&cairn__store_mark__descriptor) \
+#define CAIRN__JOURNAL_MARK__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__journal_mark__descriptor) \
     , 0, 0, 0 }
 
 
@@ -156,7 +158,7 @@ typedef enum {
 } Cairn__HelloReply__AnswerCase;
 
 /*
- * The answer to Hello, and the only frame before an answer that accepts.
+ * The reply to Hello. No other frame is sent until a reply has accepted the connection.
  */
 struct  Cairn__HelloReply
 {
@@ -173,13 +175,14 @@ struct  Cairn__HelloReply
 
 
 /*
- * From the next frame on, both sides speak `version` and use the features that both have named.
+ * Accepts a connection. From the next frame on, both sides speak `version` and use the features
+ * that both have named.
  */
 struct  Cairn__Accepted
 {
   ProtobufCMessage base;
   /*
-   * The newest wire version that both sides speak.
+   * The newest wire version that both sides support.
    */
   uint32_t version;
   /*
@@ -187,7 +190,7 @@ struct  Cairn__Accepted
    */
   uint64_t node;
   /*
-   * Of the answering node's store.
+   * The incarnation of the answering node's store.
    */
   uint64_t incarnation;
   /*
@@ -200,13 +203,13 @@ struct  Cairn__Accepted
   size_t n_features;
   char **features;
   /*
-   * How far the answering node's journal was when its process began.
+   * The position of the answering node's journal when its process started.
    */
-  Cairn__StoreMark *found;
+  Cairn__JournalMark *found;
   /*
-   * How far the caller's was when the answering node last heard of it.
+   * The position of the caller's journal, as last reported to the answering node.
    */
-  Cairn__StoreMark *remembered;
+  Cairn__JournalMark *remembered;
 };
 #define CAIRN__ACCEPTED__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__accepted__descriptor) \
@@ -214,7 +217,7 @@ struct  Cairn__Accepted
 
 
 /*
- * The answering node closes the connection after it.
+ * Refuses a connection. The answering node closes the connection after this message.
  */
 struct  Cairn__Refused
 {
@@ -225,11 +228,11 @@ struct  Cairn__Refused
    */
   char *message;
   /*
-   * The oldest wire version that the answering node speaks.
+   * The oldest wire version that the answering node supports.
    */
   uint32_t version_min;
   /*
-   * The newest wire version that the answering node speaks.
+   * The newest wire version that the answering node supports.
    */
   uint32_t version_max;
 };
@@ -241,9 +244,9 @@ struct  Cairn__Refused
 /* Cairn__Hello methods */
 void   cairn__hello__init
                      (Cairn__Hello         *message);
-/* Cairn__StoreMark methods */
-void   cairn__store_mark__init
-                     (Cairn__StoreMark         *message);
+/* Cairn__JournalMark methods */
+void   cairn__journal_mark__init
+                     (Cairn__JournalMark         *message);
 /* Cairn__HelloReply methods */
 void   cairn__hello_reply__init
                      (Cairn__HelloReply         *message);
@@ -258,8 +261,8 @@ void   cairn__refused__init
 typedef void (*Cairn__Hello_Closure)
                  (const Cairn__Hello *message,
                   void *closure_data);
-typedef void (*Cairn__StoreMark_Closure)
-                 (const Cairn__StoreMark *message,
+typedef void (*Cairn__JournalMark_Closure)
+                 (const Cairn__JournalMark *message,
                   void *closure_data);
 typedef void (*Cairn__HelloReply_Closure)
                  (const Cairn__HelloReply *message,
@@ -279,7 +282,7 @@ typedef void (*Cairn__Refused_Closure)
 extern const ProtobufCEnumDescriptor    cairn__traffic_class__descriptor;
 extern const ProtobufCEnumDescriptor    cairn__refusal__descriptor;
 extern const ProtobufCMessageDescriptor cairn__hello__descriptor;
-extern const ProtobufCMessageDescriptor cairn__store_mark__descriptor;
+extern const ProtobufCMessageDescriptor cairn__journal_mark__descriptor;
 extern const ProtobufCMessageDescriptor cairn__hello_reply__descriptor;
 extern const ProtobufCMessageDescriptor cairn__accepted__descriptor;
 extern const ProtobufCMessageDescriptor cairn__refused__descriptor;

@@ -106,7 +106,7 @@ struct  Cairn__MapRemove
 
 
 /*
- * The transaction is not done unless the key has this value.
+ * A condition: the transaction fails unless the key has this value.
  */
 struct  Cairn__MapExpect
 {
@@ -116,7 +116,7 @@ struct  Cairn__MapExpect
    */
   ProtobufCBinaryData key;
   /*
-   * Absent: the key is expected not to be there. At most 1 MiB.
+   * If absent, the key must not exist. At most 1 MiB.
    */
   protobuf_c_boolean has_value;
   ProtobufCBinaryData value;
@@ -127,7 +127,7 @@ struct  Cairn__MapExpect
 
 
 /*
- * Reads what the steps before have left.
+ * Reads a key, including the effects of the transaction's earlier steps.
  */
 struct  Cairn__MapGet
 {
@@ -146,13 +146,13 @@ struct  Cairn__MapOutcome
 {
   ProtobufCMessage base;
   /*
-   * False: `differing_step` found something else than it expected, and nothing was done.
+   * False if the condition at `differing_step` failed. The transaction then had no effect.
    */
   protobuf_c_boolean is_done;
   protobuf_c_boolean has_differing_step;
   uint32_t differing_step;
   /*
-   * For each get, in their order. At most 1024 items.
+   * The result of each get, in order. At most 1024 items.
    */
   size_t n_values;
   Cairn__MapValue **values;
@@ -166,7 +166,7 @@ struct  Cairn__MapValue
 {
   ProtobufCMessage base;
   /*
-   * Absent: the key is not there. At most 1 MiB.
+   * Absent if the key doesn't exist. At most 1 MiB.
    */
   protobuf_c_boolean has_value;
   ProtobufCBinaryData value;
@@ -205,12 +205,12 @@ struct  Cairn__MapRange
    */
   ProtobufCBinaryData lower;
   /*
-   * The key before which the range ends; absent: it has no end. At most 4 KiB.
+   * The exclusive upper bound. If absent, the range is unbounded. At most 4 KiB.
    */
   protobuf_c_boolean has_upper;
   ProtobufCBinaryData upper;
   /*
-   * Of pairs.
+   * The maximum number of pairs to return.
    */
   uint32_t count_max;
   protobuf_c_boolean is_descending;
@@ -229,7 +229,7 @@ struct  Cairn__MapPairs
   size_t n_pairs;
   Cairn__MapPut **pairs;
   /*
-   * There are more in the range than were asked for, or than fit.
+   * True if the range has more pairs than were requested, or than fit in the answer.
    */
   protobuf_c_boolean is_cut;
 };

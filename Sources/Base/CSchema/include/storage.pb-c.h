@@ -44,18 +44,18 @@ typedef struct Cairn__StorageFailure Cairn__StorageFailure;
 
 typedef enum _Cairn__StorageFailureCode {
   /*
-   * The caller knows an old placement only.
+   * The caller's placement is out of date.
    */
   CAIRN__STORAGE_FAILURE_CODE__STORAGE_FAILURE_CODE_STALE = 1,
   /*
-   * This node knows an old placement only.
+   * This node's placement is out of date.
    */
   CAIRN__STORAGE_FAILURE_CODE__STORAGE_FAILURE_CODE_BEHIND = 2,
   CAIRN__STORAGE_FAILURE_CODE__STORAGE_FAILURE_CODE_MISSING = 3,
   CAIRN__STORAGE_FAILURE_CODE__STORAGE_FAILURE_CODE_DAMAGED = 4,
   CAIRN__STORAGE_FAILURE_CODE__STORAGE_FAILURE_CODE_FULL = 5,
   /*
-   * Too many chunks are under way.
+   * Too many chunks are in flight.
    */
   CAIRN__STORAGE_FAILURE_CODE__STORAGE_FAILURE_CODE_BUSY = 6,
   CAIRN__STORAGE_FAILURE_CODE__STORAGE_FAILURE_CODE_DISK = 7,
@@ -81,15 +81,15 @@ typedef enum {
 } Cairn__StorageCall__CallCase;
 
 /*
- * Calls to a storage node, on links of their own, so that chunks never delay a heartbeat. A message
- * begins with the length of its head in two bytes, little-endian. The head follows, which is a
- * StorageCall or a StorageReply, and then raw bytes of a chunk.
+ * A request to a storage node. These use separate connections, so that chunks never delay a
+ * heartbeat. A message starts with the length of its head in two bytes, little-endian. Then come
+ * the head, which is a StorageCall or a StorageReply, and the raw bytes of a chunk.
  */
 struct  Cairn__StorageCall
 {
   ProtobufCMessage base;
   /*
-   * Chosen by the caller, and repeated in the reply.
+   * The request ID, which the caller chooses and the reply repeats.
    */
   uint64_t ticket;
   Cairn__StorageCall__CallCase call_case;
@@ -124,7 +124,7 @@ struct  Cairn__StoreChunk
   ProtobufCBinaryData chunk;
   uint32_t byte_count;
   /*
-   * Of the piece in the chunk.
+   * The offset of this piece in the chunk.
    */
   uint32_t offset;
   /*
@@ -136,7 +136,7 @@ struct  Cairn__StoreChunk
    */
   uint64_t epoch;
   /*
-   * A copy for repair, not an upload.
+   * Whether this is a repair write instead of an upload.
    */
   protobuf_c_boolean has_for_upkeep;
   protobuf_c_boolean for_upkeep;
@@ -147,7 +147,7 @@ struct  Cairn__StoreChunk
 
 
 /*
- * Some bytes of a chunk, or all of them.
+ * Reads a range of a chunk.
  */
 struct  Cairn__ReadChunk
 {
@@ -159,7 +159,7 @@ struct  Cairn__ReadChunk
   uint32_t offset;
   uint32_t byte_count;
   /*
-   * For repair, which people's requests don't wait for.
+   * Whether this is a repair read, which yields to user requests.
    */
   protobuf_c_boolean for_upkeep;
   /*
@@ -188,14 +188,14 @@ struct  Cairn__StatChunks
 
 
 /*
- * The chunks of a partition, in the order of their names.
+ * Lists the chunks of a partition, in hash order.
  */
 struct  Cairn__ListChunks
 {
   ProtobufCMessage base;
   uint32_t partition;
   /*
-   * The last name that the caller knows. Exactly 32 bytes.
+   * The last hash that the caller knows. Exactly 32 bytes.
    */
   protobuf_c_boolean has_after;
   ProtobufCBinaryData after;
@@ -207,7 +207,7 @@ struct  Cairn__ListChunks
 
 
 /*
- * Another owner has missed the chunk and is to get it from this node.
+ * Hinted handoff: another owner missed the chunk, and this node must send it later.
  */
 struct  Cairn__OweChunk
 {
@@ -224,7 +224,7 @@ struct  Cairn__OweChunk
 
 
 /*
- * Compares what owners have: a digest of each partition.
+ * Requests a digest of each partition, to compare replicas.
  */
 struct  Cairn__DigestChunks
 {
@@ -236,7 +236,8 @@ struct  Cairn__DigestChunks
 
 
 /*
- * Chunks that no shard seems to refer to. They count as missing from now on, and can be read.
+ * Marks chunks that seem unreferenced for deletion. They are then reported as missing, but can
+ * still be read.
  */
 struct  Cairn__CondemnChunks
 {
@@ -253,7 +254,7 @@ struct  Cairn__CondemnChunks
 
 
 /*
- * Nobody refers to the chunks. Those that were stored again since they were condemned stay.
+ * Deletes unreferenced chunks, except those that were stored again since they were condemned.
  */
 struct  Cairn__DeleteChunks
 {
@@ -263,7 +264,7 @@ struct  Cairn__DeleteChunks
    */
   ProtobufCBinaryData chunks;
   /*
-   * Of the condemnations: 8 bytes for each chunk, little-endian. At most 8192 bytes.
+   * The condemnation numbers: 8 bytes for each chunk, little-endian. At most 8192 bytes.
    */
   ProtobufCBinaryData numbers;
   uint64_t epoch;
@@ -305,7 +306,7 @@ struct  Cairn__StorageReply
   ProtobufCMessage base;
   uint64_t ticket;
   /*
-   * People keep the node busy, so repair has to slow down.
+   * Whether the node is under user load, so that repair must slow down.
    */
   protobuf_c_boolean has_is_busy;
   protobuf_c_boolean is_busy;
@@ -337,13 +338,13 @@ struct  Cairn__ChunkDone
 
 
 /*
- * Bytes that were asked for follow. The last piece ends the answer.
+ * A piece of the requested range, whose bytes follow. The last piece ends the reply.
  */
 struct  Cairn__ChunkPiece
 {
   ProtobufCMessage base;
   /*
-   * Of this piece among those bytes.
+   * The offset of this piece in the requested range.
    */
   uint32_t offset;
   /*
@@ -375,7 +376,7 @@ struct  Cairn__ChunkNames
 {
   ProtobufCMessage base;
   /*
-   * 36 bytes for each chunk: its name and, little-endian, its length. At most 36864 bytes.
+   * 36 bytes for each chunk: its hash and, little-endian, its length. At most 36864 bytes.
    */
   ProtobufCBinaryData chunks;
   protobuf_c_boolean has_more;
@@ -389,8 +390,8 @@ struct  Cairn__ChunkDigests
 {
   ProtobufCMessage base;
   /*
-   * 12 bytes for each partition, little-endian: how many chunks there are, and the exclusive or of 8 bytes
-   * of their names. At most 49152 bytes.
+   * 12 bytes for each partition, little-endian: how many chunks there are, and the XOR of 8 bytes
+   * of their hashes. At most 49152 bytes.
    */
   ProtobufCBinaryData digests;
   uint64_t epoch;
@@ -414,25 +415,25 @@ struct  Cairn__ChunkNumbers
 
 
 /*
- * What a node has of a chunk. Times are nanoseconds since 1970.
+ * The state of a chunk on one node. Times are nanoseconds since 1970.
  */
 struct  Cairn__ChunkState
 {
   ProtobufCMessage base;
   /*
-   * Absent if it isn't stored.
+   * The chunk's size. Absent if the chunk isn't stored.
    */
   protobuf_c_boolean has_byte_count;
   uint32_t byte_count;
   protobuf_c_boolean has_condemned_until;
   uint64_t condemned_until;
   /*
-   * When it was deleted. Its bytes are kept for some days.
+   * When the chunk was deleted. Its bytes are retained for some days.
    */
   protobuf_c_boolean has_deleted;
   uint64_t deleted;
   /*
-   * The length of these bytes.
+   * The size of the deleted chunk.
    */
   protobuf_c_boolean has_byte_count_deleted;
   uint32_t byte_count_deleted;
@@ -443,7 +444,7 @@ struct  Cairn__ChunkState
 
 
 /*
- * How a node's chunks are. Of each partition, the first owner counts the copies.
+ * A node's storage statistics. The first owner of each partition counts its replicas.
  */
 struct  Cairn__StorageReport
 {
@@ -452,36 +453,37 @@ struct  Cairn__StorageReport
   uint64_t byte_count;
   uint64_t byte_count_free;
   /*
-   * Partitions that this node counts, and when it looked at the one that it hasn't looked at for longest;
-   * 0 if it hasn't looked at all of them under the placement that it knows now.
+   * The number of partitions that this node counts, and the time of the oldest check among them.
+   * The time is 0 until all are checked under the current placement.
    */
   uint32_t partition_count;
   uint64_t checked;
   /*
-   * Of these partitions, chunks that an owner lacks or can't tell.
+   * The chunks in these partitions that an owner lacks or has not confirmed.
    */
   uint64_t below_target_count;
   /*
-   * Chunks without a good copy, which only a backup can bring back. At most 100 items of at most 64 bytes.
+   * Chunks without a good replica, which only a backup can bring back.
+   * At most 100 items of at most 64 bytes.
    */
   size_t n_lost;
   char **lost;
   /*
-   * Since the start: copies that this node has made good, and bytes of them.
+   * The number and total size of the replicas that this node has repaired since it started.
    */
   uint64_t repaired_count;
   uint64_t repaired_byte_count;
   /*
-   * Since when every chunk has been read again at least once; 0 if that isn't done yet.
+   * When the last complete scrub began; 0 if none has finished.
    */
   uint64_t verified;
   /*
-   * Since the start.
+   * The chunks that were scrubbed, and found damaged, since the node started.
    */
   uint64_t verified_count;
   uint64_t damaged_count;
   /*
-   * Garbage: condemned, and deleted but kept for some days.
+   * Garbage: chunks that are condemned, and chunks that are deleted but still retained.
    */
   uint64_t condemned_count;
   uint64_t deleted_count;
@@ -491,7 +493,7 @@ struct  Cairn__StorageReport
    */
   uint32_t awaited_count;
   /*
-   * About how many chunks this node has still to get, and how long that takes at the pace so far.
+   * Estimates of the chunks that this node must still fetch, and of the time that this will take.
    */
   protobuf_c_boolean has_missing_count;
   uint64_t missing_count;
@@ -536,7 +538,7 @@ struct  Cairn__ListProblems
 
 
 /*
- * What an administrator should know about a node.
+ * A node's problems and statistics, for the administration page.
  */
 struct  Cairn__NodeProblems
 {

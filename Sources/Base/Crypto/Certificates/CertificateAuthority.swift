@@ -110,7 +110,9 @@ package final class CertificateAuthority: Sendable {
         let isSet =
             unsafe X509_set_subject_name(handle, subject.handle) == 1
             && X509_set_issuer_name(handle, issuer.handle) == 1
-        guard isSet else { throw .failed(what: "name a certificate", reason: OpenSSLErrorQueue.drain()) }
+        guard isSet else {
+            throw .failed(what: "name a certificate", reason: OpenSSLErrorQueue.drain())
+        }
     }
 
     func name(
@@ -119,7 +121,9 @@ package final class CertificateAuthority: Sendable {
         let isSet =
             unsafe X509_set_subject_name(handle, subject.handle) == 1
             && X509_set_issuer_name(handle, X509_get_subject_name(authority.handle)) == 1
-        guard isSet else { throw .failed(what: "name a certificate", reason: OpenSSLErrorQueue.drain()) }
+        guard isSet else {
+            throw .failed(what: "name a certificate", reason: OpenSSLErrorQueue.drain())
+        }
     }
 
     /// Adds an extension. The value is constant, so it needs no escaping. Without an issuer the

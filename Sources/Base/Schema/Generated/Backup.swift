@@ -3,10 +3,10 @@
 internal import CProtobufC
 internal import CSchema
 
-/// A state that a node keeps for a client that copies it.
+/// A snapshot of a group's state that a node keeps while a client copies it.
 package struct ExportedState: Message {
     package var export: UInt64
-    /// How far it is applied, and the digest of all of it.
+    /// The state's applied index and its digest.
     package var state: AppliedState
 
     package init(export: UInt64, state: AppliedState) {
@@ -30,12 +30,12 @@ package struct ExportedState: Message {
     }
 }
 
-/// Asks for what follows a key.
+/// Requests the page of an export that follows a key.
 package struct ExportPage: Message {
     package var export: UInt64
-    /// Empty for the first page. At most 64 KiB.
+    /// The last key of the previous page. Empty for the first page. At most 64 KiB.
     package var after: [UInt8]
-    /// Sums of blocks that need not be sent, 32 bytes each. At most 64 KiB.
+    /// The checksums of blocks that need not be sent, 32 bytes each. At most 64 KiB.
     package var known: [UInt8]
 
     package init(export: UInt64, after: [UInt8], known: [UInt8]) {
@@ -63,10 +63,11 @@ package struct ExportPage: Message {
 }
 
 package struct ExportedPage: Message {
-    /// In the order of their keys. At most 256 items.
+    /// The blocks, in key order. At most 256 items.
     package var blocks: [ExportedBlock]
     package var isAtEnd: Bool
-    /// Of the blocks' pairs: added up, those of all pages are the state's digest. Exactly 32 bytes.
+    /// The digest of this page's pairs. The digests of all pages add up to the state's digest.
+    /// Exactly 32 bytes.
     package var digest: FixedBytes<32>
 
     package init(blocks: [ExportedBlock] = [], isAtEnd: Bool, digest: FixedBytes<32>) {
@@ -103,9 +104,10 @@ package struct ExportedBlock: Message {
     /// SHA-256 of the body. Exactly 32 bytes.
     package var sum: FixedBytes<32>
     package var byteCount: UInt32
-    /// The next page or block begins behind it. At most 64 KiB.
+    /// The block's last key. The next page or block starts after it. At most 64 KiB.
     package var keyLast: [UInt8]
-    /// Pairs, as in a snapshot's block. Absent if the sum was among the known. At most 6 MiB.
+    /// The key-value pairs, encoded as in a snapshot's block. Absent if the request listed the
+    /// checksum as known. At most 6 MiB.
     package var body: [UInt8]?
 
     package init(sum: FixedBytes<32>, byteCount: UInt32, keyLast: [UInt8], body: [UInt8]? = nil) {
@@ -141,9 +143,9 @@ package struct ExportedBlock: Message {
 }
 
 package struct ExportedLog: Message {
-    /// From the first that was asked for, without gaps. At most 65536 items.
+    /// Consecutive entries, starting with the first one requested. At most 65536 items.
     package var entries: [LogEntry]
-    /// The first is not there any more.
+    /// True if the first requested entry was already compacted away.
     package var isReleased: Bool
 
     package init(entries: [LogEntry] = [], isReleased: Bool) {
@@ -172,18 +174,20 @@ package struct ExportedLog: Message {
     }
 }
 
-/// One backup: the states of all groups, and the log from there to beyond the cut.
+/// One backup: the states of all groups, and each group's log from its state to beyond the cut.
 package struct BackupManifest: Message {
     package var version: UInt32
     /// Exactly 16 bytes.
     package var cluster: FixedBytes<16>
-    /// The cut. Of each group it holds the entries that are not later, by the group's time.
+    /// The cut: the backup's point in time. The backup holds each group's entries up to this time,
+    /// measured in the group's own time.
     package var time: UInt64
-    /// By the clock of whoever made it.
+    /// When the backup was created, by the clock of the machine that created it.
     package var made: UInt64
     /// At most 16384 items.
     package var groups: [BackupGroup]
-    /// 32 bytes for the id of each chunk that no node had: of an unfinished upload, or of a deleted file.
+    /// The IDs of the chunks that no node had, 32 bytes each. They belong to unfinished uploads or
+    /// deleted files.
     package var absent: BackupBlob?
 
     package init(
@@ -232,19 +236,19 @@ package struct BackupManifest: Message {
 
 package struct BackupGroup: Message {
     package var group: UInt64
-    /// What the log is applied to.
+    /// The state to which the log is applied.
     package var state: AppliedState
     package var stateByteCount: UInt64
     /// Lists of the state's blocks, each a BackupBlocks, in order. At most 65536 items.
     package var lists: [BackupBlob]
     /// The entries that follow, each a BackupLog, in order. At most 65536 items.
     package var logs: [BackupBlob]
-    /// The last entry in them.
+    /// The index and term of the last entry in `logs`.
     package var through: UInt64
     package var throughTerm: UInt64
-    /// Of that entry's payload, if it is in a log here. Exactly 32 bytes.
+    /// The checksum of that entry's payload, if the entry is in `logs`. Exactly 32 bytes.
     package var throughSum: FixedBytes<32>?
-    /// 32 bytes for the id of each chunk that the logs name. At most 65536 items.
+    /// The IDs of the chunks that the logs refer to, 32 bytes each. At most 65536 items.
     package var chunks: [BackupBlob]
 
     package init(

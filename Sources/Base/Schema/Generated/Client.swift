@@ -16,16 +16,17 @@ package enum GroupRole: UInt32, CaseIterable, Sendable {
     case leader = 3
 }
 
-/// The first frame of a link. It must stay readable by every version there will ever be.
+/// The first frame of a connection. It must stay readable by all future versions.
 package struct ClientHello: Message {
     package var versionMin: UInt32
     package var versionMax: UInt32
-    /// Absent: a node of the cluster, or one that wants to join, which may ask for little.
+    /// Absent if the caller is a node of the cluster or wants to join it. Such a caller may make only
+    /// a few kinds of requests.
     package var secret: AccountSecret?
-    /// For logs and people. At most 64 bytes.
+    /// The client's software version, for logs and display. At most 64 bytes.
     package var software: String
-    /// There may be nobody who could be asked: check the secret by what this node knows itself, which
-    /// may be old. Good for nothing but looking at the node and recovering its groups.
+    /// If true, the cluster may have no quorum, so the node checks the secret against its local data,
+    /// which may be stale. The connection can then only inspect the node and recover its groups.
     package var isRecovering: Bool?
 
     package init(
@@ -66,7 +67,7 @@ package struct ClientHello: Message {
     }
 }
 
-/// Something that only the account's owner knows, drawn at random by the cluster.
+/// A random secret that the cluster generated, and that only the account's owner knows.
 package struct AccountSecret: Message {
     package var account: UInt64
     /// Exactly 32 bytes.
@@ -93,34 +94,34 @@ package struct AccountSecret: Message {
     }
 }
 
-package enum ClientWelcomeAnswer: Equatable, Sendable {
+package enum ClientHelloReplyAnswer: Equatable, Sendable {
     case accepted(ClientAccepted)
     case refused(Failure)
 }
 
-/// The answer to ClientHello. The node closes the link after a refusal.
-package struct ClientWelcome: Message {
-    package var answer: ClientWelcomeAnswer
+/// The answer to ClientHello. The node closes the connection after a refusal.
+package struct ClientHelloReply: Message {
+    package var answer: ClientHelloReplyAnswer
 
-    package init(answer: ClientWelcomeAnswer) {
+    package init(answer: ClientHelloReplyAnswer) {
         self.answer = answer
     }
 
-    package static let layout = unsafe Layout(cairn__client_welcome__init)
+    package static let layout = unsafe Layout(cairn__client_hello_reply__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__ClientWelcome.self)
+        let c = unsafe native.bound(to: Cairn__ClientHelloReply.self)
         switch unsafe c.pointee.answer_case.rawValue {
         case 1:
             answer = unsafe try .accepted(ClientAccepted(Native(c.pointee.accepted)))
         case 2:
             answer = unsafe try .refused(Failure(Native(c.pointee.refused)))
-        default: throw .missing(field: "ClientWelcome.answer")
+        default: throw .missing(field: "ClientHelloReply.answer")
         }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__client_welcome__init, for: "ClientWelcome")
+        let c = unsafe try arena.make(cairn__client_hello_reply__init, for: "ClientHelloReply")
         switch answer {
         case .accepted(let value):
             unsafe c.pointee.answer_case = .init(rawValue: 1)
@@ -196,10 +197,10 @@ package enum ClientRequestBody: Equatable, Sendable {
     case command(ClientCommand)
     case read(ClientRead)
     case status(ClientStatus)
-    case transfer(ClientTransfer)
+    case transfer(ClientTransferLeadership)
     case join(ClientJoin)
     case renew(ClientRenew)
-    case standing(ClientStanding)
+    case standing(ClientNodeStateQuery)
     case report(ClientReport)
     case mark(ClientMark)
     case export(ClientExport)
@@ -209,12 +210,12 @@ package enum ClientRequestBody: Equatable, Sendable {
     case recover(ClientRecover)
     case locate(ClientLocate)
     case readChunks(ClientReadChunks)
-    case verifyChunks(ClientVerifyChunks)
+    case verifyChunks(ClientScrubChunks)
     case skipEntry(ClientSkipEntry)
 }
 
 package struct ClientRequest: Message {
-    /// The answer has the same. The client's own affair.
+    /// A request ID that the client chooses. The answer repeats it.
     package var ticket: UInt64
     package var body: ClientRequestBody
 
@@ -238,13 +239,13 @@ package struct ClientRequest: Message {
         case 5:
             body = unsafe try .status(ClientStatus(Native(c.pointee.status)))
         case 6:
-            body = unsafe try .transfer(ClientTransfer(Native(c.pointee.transfer)))
+            body = unsafe try .transfer(ClientTransferLeadership(Native(c.pointee.transfer)))
         case 7:
             body = unsafe try .join(ClientJoin(Native(c.pointee.join)))
         case 8:
             body = unsafe try .renew(ClientRenew(Native(c.pointee.renew)))
         case 9:
-            body = unsafe try .standing(ClientStanding(Native(c.pointee.standing)))
+            body = unsafe try .standing(ClientNodeStateQuery(Native(c.pointee.standing)))
         case 20:
             body = unsafe try .report(ClientReport(Native(c.pointee.report)))
         case 26:
@@ -265,7 +266,7 @@ package struct ClientRequest: Message {
         case 28:
             body = unsafe try .readChunks(ClientReadChunks(Native(c.pointee.read_chunks)))
         case 29:
-            body = unsafe try .verifyChunks(ClientVerifyChunks(Native(c.pointee.verify_chunks)))
+            body = unsafe try .verifyChunks(ClientScrubChunks(Native(c.pointee.verify_chunks)))
         case 40:
             body = unsafe try .skipEntry(ClientSkipEntry(Native(c.pointee.skip_entry)))
         default: throw .missing(field: "ClientRequest.body")
@@ -290,7 +291,8 @@ package struct ClientRequest: Message {
             unsafe c.pointee.status = try value.fill(arena).bound(to: Cairn__ClientStatus.self)
         case .transfer(let value):
             unsafe c.pointee.body_case = .init(rawValue: 6)
-            unsafe c.pointee.transfer = try value.fill(arena).bound(to: Cairn__ClientTransfer.self)
+            unsafe c.pointee.transfer = try value.fill(arena).bound(
+                to: Cairn__ClientTransferLeadership.self)
         case .join(let value):
             unsafe c.pointee.body_case = .init(rawValue: 7)
             unsafe c.pointee.join = try value.fill(arena).bound(to: Cairn__ClientJoin.self)
@@ -299,7 +301,8 @@ package struct ClientRequest: Message {
             unsafe c.pointee.renew = try value.fill(arena).bound(to: Cairn__ClientRenew.self)
         case .standing(let value):
             unsafe c.pointee.body_case = .init(rawValue: 9)
-            unsafe c.pointee.standing = try value.fill(arena).bound(to: Cairn__ClientStanding.self)
+            unsafe c.pointee.standing = try value.fill(arena).bound(
+                to: Cairn__ClientNodeStateQuery.self)
         case .report(let value):
             unsafe c.pointee.body_case = .init(rawValue: 20)
             unsafe c.pointee.report = try value.fill(arena).bound(to: Cairn__ClientReport.self)
@@ -332,7 +335,7 @@ package struct ClientRequest: Message {
         case .verifyChunks(let value):
             unsafe c.pointee.body_case = .init(rawValue: 29)
             unsafe c.pointee.verify_chunks = try value.fill(arena).bound(
-                to: Cairn__ClientVerifyChunks.self)
+                to: Cairn__ClientScrubChunks.self)
         case .skipEntry(let value):
             unsafe c.pointee.body_case = .init(rawValue: 40)
             unsafe c.pointee.skip_entry = try value.fill(arena).bound(
@@ -342,11 +345,12 @@ package struct ClientRequest: Message {
     }
 }
 
-/// Moves a group's time on to at least this, so that all that comes behind it is later: a cut through
-/// the group's log. Answered with a ClientMarked.
+/// Advances a group's time to at least `after`, so that no later entry has an earlier time. This
+/// marks a cut in the group's log. Answered with a ClientMarked.
 package struct ClientMark: Message {
     package var group: UInt64
-    /// Nanoseconds since 1970; 0 moves nothing. Refused if it is far ahead of the date.
+    /// Nanoseconds since 1970; 0 doesn't advance the time. Refused if it is far ahead of the cluster's
+    /// date.
     package var after: UInt64
 
     package init(group: UInt64, after: UInt64) {
@@ -370,8 +374,8 @@ package struct ClientMark: Message {
     }
 }
 
-/// Holds a group's state as this node has it now, to be read page by page. Let go when nobody reads
-/// on for a minute.
+/// Opens a snapshot of a group's state on this node, to be read page by page. The snapshot is
+/// released when it hasn't been read for a while.
 package struct ClientExport: Message {
     package var group: UInt64
 
@@ -393,7 +397,7 @@ package struct ClientExport: Message {
     }
 }
 
-/// Entries of a group's log that were applied here, in their order.
+/// Requests entries of a group's log that this node has applied, in log order.
 package struct ClientExportLog: Message {
     package var group: UInt64
     package var first: UInt64
@@ -423,7 +427,7 @@ package struct ClientExportLog: Message {
     }
 }
 
-/// What this node's replicas know, for a group that has lost its quorum.
+/// Requests a report on each of this node's replicas, to recover a group that has lost its quorum.
 package struct ClientRecoveryReports: Message {
 
     package init() {
@@ -441,8 +445,8 @@ package struct ClientRecoveryReports: Message {
     }
 }
 
-/// The node's replica leads its group from now on, with these voters alone, in a new epoch. What only
-/// the others had acknowledged is lost.
+/// Makes the node's replica the leader of its group, in a new epoch with only these voters. Writes
+/// that only the other members had acknowledged are lost.
 package struct ClientRecover: Message {
     package var group: UInt64
     package var epoch: UInt32
@@ -531,7 +535,7 @@ package struct ClientSkipEntry: Message {
     }
 }
 
-/// Where a chunk is, and whether a file refers to it.
+/// Asks where a chunk is stored, and whether a file refers to it.
 package struct ClientLocate: Message {
     /// Exactly 32 bytes.
     package var chunk: FixedBytes<32>
@@ -556,13 +560,13 @@ package struct ClientLocate: Message {
 
 package struct LocatedChunk: Message {
     /// At most 1000 items.
-    package var copies: [ChunkCopy]
-    /// Absent if not every shard has answered.
+    package var copies: [ChunkReplica]
+    /// Whether a file or an upload refers to the chunk. Absent if not every shard has answered.
     package var isReferenced: Bool?
-    /// Likewise, without uploads under way.
+    /// Like `is_referenced`, but uploads in progress don't count.
     package var isInFile: Bool?
 
-    package init(copies: [ChunkCopy] = [], isReferenced: Bool? = nil, isInFile: Bool? = nil) {
+    package init(copies: [ChunkReplica] = [], isReferenced: Bool? = nil, isInFile: Bool? = nil) {
         self.copies = copies
         self.isReferenced = isReferenced
         self.isInFile = isInFile
@@ -574,7 +578,7 @@ package struct LocatedChunk: Message {
         let c = unsafe native.bound(to: Cairn__LocatedChunk.self)
         copies = unsafe try readList(
             c.pointee.copies, count: c.pointee.n_copies, max: 1000, "LocatedChunk.copies"
-        ) { item throws(SchemaError) in unsafe try ChunkCopy(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try ChunkReplica(Native(item)) }
         isReferenced = unsafe c.pointee.has_is_referenced != 0 ? c.pointee.is_referenced != 0 : nil
         isInFile = unsafe c.pointee.has_is_in_file != 0 ? c.pointee.is_in_file != 0 : nil
     }
@@ -583,7 +587,8 @@ package struct LocatedChunk: Message {
         let c = unsafe try arena.make(cairn__located_chunk__init, for: "LocatedChunk")
         unsafe (c.pointee.copies, c.pointee.n_copies) = try arena.list(
             copies, max: 1000, "LocatedChunk.copies"
-        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__ChunkCopy.self)
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__ChunkReplica.self)
         }
         if let isReferenced {
             unsafe c.pointee.has_is_referenced = 1
@@ -597,11 +602,11 @@ package struct LocatedChunk: Message {
     }
 }
 
-package struct ChunkCopy: Message {
+package struct ChunkReplica: Message {
     package var node: UInt64
-    /// By the placement that counts.
+    /// Whether the current placement assigns the chunk to this node.
     package var isOwner: Bool
-    /// Absent if the node didn't answer.
+    /// The state of the node's replica. Absent if the node didn't answer.
     package var state: ChunkState?
 
     package init(node: UInt64, isOwner: Bool, state: ChunkState? = nil) {
@@ -610,17 +615,17 @@ package struct ChunkCopy: Message {
         self.state = state
     }
 
-    package static let layout = unsafe Layout(cairn__chunk_copy__init)
+    package static let layout = unsafe Layout(cairn__chunk_replica__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__ChunkCopy.self)
+        let c = unsafe native.bound(to: Cairn__ChunkReplica.self)
         node = unsafe c.pointee.node
         isOwner = unsafe c.pointee.is_owner != 0
         state = unsafe try c.pointee.state != nil ? ChunkState(Native(c.pointee.state)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__chunk_copy__init, for: "ChunkCopy")
+        let c = unsafe try arena.make(cairn__chunk_replica__init, for: "ChunkReplica")
         unsafe c.pointee.node = node
         unsafe c.pointee.is_owner = isOwner ? 1 : 0
         if let state {
@@ -630,11 +635,11 @@ package struct ChunkCopy: Message {
     }
 }
 
-/// The bytes of chunks, for a backup. Answered with as many as fit.
+/// Requests the contents of chunks, for a backup. The answer has as many chunks as fit.
 package struct ClientReadChunks: Message {
-    /// 32 bytes for each id. At most 8192 bytes.
+    /// The chunk IDs, 32 bytes each. At most 8192 bytes.
     package var chunks: [UInt8]
-    /// Where to begin in the first of them.
+    /// The offset at which to start in the first chunk.
     package var offset: UInt32
 
     package init(chunks: [UInt8], offset: UInt32) {
@@ -658,25 +663,25 @@ package struct ClientReadChunks: Message {
     }
 }
 
-/// The node reads all of its chunks again, as fast as its disk allows. Answered at once.
-package struct ClientVerifyChunks: Message {
+/// Makes the node scrub all of its chunks, as fast as its disk allows. Answered at once.
+package struct ClientScrubChunks: Message {
 
     package init() {
     }
 
-    package static let layout = unsafe Layout(cairn__client_verify_chunks__init)
+    package static let layout = unsafe Layout(cairn__client_scrub_chunks__init)
 
     package init(_ native: Native) throws(SchemaError) {
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__client_verify_chunks__init, for: "ClientVerifyChunks")
+        let c = unsafe try arena.make(cairn__client_scrub_chunks__init, for: "ClientScrubChunks")
         return unsafe Native(c)
     }
 }
 
 package struct ChunkContents: Message {
-    /// Of the first chunks that were asked for, in their order; the last may go on. At most 256 items.
+    /// The first of the requested chunks, in order. The last one may be incomplete. At most 256 items.
     package var chunks: [ChunkContent]
 
     package init(chunks: [ChunkContent] = []) {
@@ -704,9 +709,10 @@ package struct ChunkContents: Message {
 }
 
 package struct ChunkContent: Message {
-    /// Of the whole chunk; 0 if no node has it; all bits set if too few nodes answer to say so.
+    /// The size of the whole chunk. 0 if no node has it; all bits are set if too few nodes answer to
+    /// be sure of that.
     package var byteCount: UInt32
-    /// Empty if no copy can be read now. At most 4 MiB.
+    /// Empty if no replica can be read now. At most 4 MiB.
     package var data: [UInt8]
 
     package init(byteCount: UInt32, data: [UInt8]) {
@@ -730,7 +736,8 @@ package struct ChunkContent: Message {
     }
 }
 
-/// Opens a session with a group, within which a command is done once however often it comes.
+/// Opens a session with a group. Within a session, a command is executed once, however often it is
+/// sent.
 package struct ClientOpen: Message {
     package var group: UInt64
 
@@ -755,11 +762,11 @@ package struct ClientOpen: Message {
 package struct ClientCommand: Message {
     package var group: UInt64
     package var session: UInt64
-    /// Counts from 1.
+    /// The command's number within its session, starting at 1.
     package var number: UInt64
-    /// As the group's state machine takes it. At most 4 MiB.
+    /// The operation, encoded for the group's state machine. At most 4 MiB.
     package var operation: [UInt8]
-    /// The caller follows it through the cluster.
+    /// Set if the caller traces the command through the cluster.
     package var trace: RequestTrace?
 
     package init(
@@ -801,10 +808,10 @@ package struct ClientCommand: Message {
 
 /// The trace of a client's request, with the fields of W3C's Trace Context.
 package struct RequestTrace: Message {
-    /// Of the trace: 16 bytes, as two numbers, big-endian.
+    /// The trace ID: 16 bytes, as two big-endian numbers.
     package var high: UInt64
     package var low: UInt64
-    /// Of the span from which the request comes.
+    /// The ID of the span from which the request comes.
     package var span: UInt64
 
     package init(high: UInt64, low: UInt64, span: UInt64) {
@@ -834,9 +841,9 @@ package struct RequestTrace: Message {
 /// A linearizable read.
 package struct ClientRead: Message {
     package var group: UInt64
-    /// As the group's state machine takes it. At most 1 MiB.
+    /// The query, encoded for the group's state machine. At most 1 MiB.
     package var query: [UInt8]
-    /// Only another answer than the one that the caller has is of interest.
+    /// If set, the read waits until the answer differs from the one that the caller has.
     package var wait: ClientWait?
 
     package init(group: UInt64, query: [UInt8], wait: ClientWait? = nil) {
@@ -866,11 +873,12 @@ package struct ClientRead: Message {
 }
 
 package struct ClientWait: Message {
-    /// The row of the state machine whose next write may bring one. At most 4 KiB.
+    /// The key of the state machine's row whose next write may change the answer. At most 4 KiB.
     package var key: [UInt8]
     /// The answer that the caller has. At most 1 MiB.
     package var known: [UInt8]
-    /// After so many milliseconds, at most a minute, the caller gets the same answer again.
+    /// The timeout, which is capped at a minute. When it expires, the caller gets the unchanged
+    /// answer.
     package var milliseconds: UInt32
 
     package init(key: [UInt8], known: [UInt8], milliseconds: UInt32) {
@@ -897,7 +905,7 @@ package struct ClientWait: Message {
     }
 }
 
-/// What the node knows of itself and of its groups.
+/// Requests the status of the node and its groups.
 package struct ClientStatus: Message {
 
     package init() {
@@ -914,7 +922,7 @@ package struct ClientStatus: Message {
     }
 }
 
-/// The same, with what is wrong there.
+/// Requests the node's status together with its health problems.
 package struct ClientReport: Message {
     package var withMetrics: Bool
 
@@ -936,10 +944,10 @@ package struct ClientReport: Message {
     }
 }
 
-/// At the group's leader.
-package struct ClientTransfer: Message {
+/// Transfers a group's leadership. Must be sent to the group's leader.
+package struct ClientTransferLeadership: Message {
     package var group: UInt64
-    /// Absent: to the fittest.
+    /// The new leader. If absent, the best successor is chosen.
     package var to: UInt64?
 
     package init(group: UInt64, to: UInt64? = nil) {
@@ -947,16 +955,17 @@ package struct ClientTransfer: Message {
         self.to = to
     }
 
-    package static let layout = unsafe Layout(cairn__client_transfer__init)
+    package static let layout = unsafe Layout(cairn__client_transfer_leadership__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__ClientTransfer.self)
+        let c = unsafe native.bound(to: Cairn__ClientTransferLeadership.self)
         group = unsafe c.pointee.group
         to = unsafe c.pointee.has_to != 0 ? c.pointee.to : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__client_transfer__init, for: "ClientTransfer")
+        let c = unsafe try arena.make(
+            cairn__client_transfer_leadership__init, for: "ClientTransferLeadership")
         unsafe c.pointee.group = group
         if let to {
             unsafe c.pointee.has_to = 1
@@ -966,7 +975,8 @@ package struct ClientTransfer: Message {
     }
 }
 
-/// By a node that has a token. Asked again with the same key and token, it gets the same number.
+/// Sent by a node that joins with a token. A retry with the same key and token gets the same node
+/// number.
 package struct ClientJoin: Message {
     /// Exactly 32 bytes.
     package var secret: FixedBytes<32>
@@ -975,7 +985,7 @@ package struct ClientJoin: Message {
     /// At most 253 bytes.
     package var name: String
     package var roles: NodeRoles
-    /// For other nodes, and then for clients. At most 8 items.
+    /// The node's address for other nodes, then its address for clients. At most 8 items.
     package var addresses: [NodeAddress]
     package var incarnation: UInt64
     package var versionMin: UInt32
@@ -1029,8 +1039,8 @@ package struct ClientJoin: Message {
     }
 }
 
-/// By a node whose certificate is about to expire, or has: the request is signed with the key by which
-/// the cluster knows the node. It may be repeated by whoever has seen it, and is of no use to them.
+/// Sent by a node whose certificate has expired or is about to. The request is signed with the key
+/// that the cluster has registered for the node. An eavesdropper can replay it, but gains nothing.
 package struct ClientRenew: Message {
     package var node: UInt64
     /// A certificate request in DER. At most 8 KiB.
@@ -1057,23 +1067,25 @@ package struct ClientRenew: Message {
     }
 }
 
-/// By a node that nobody talks to any more: whether it still belongs to the cluster.
-package struct ClientStanding: Message {
+/// Asks whether a node still belongs to the cluster. Sent by a node whose peers no longer connect to
+/// it.
+package struct ClientNodeStateQuery: Message {
     package var node: UInt64
 
     package init(node: UInt64) {
         self.node = node
     }
 
-    package static let layout = unsafe Layout(cairn__client_standing__init)
+    package static let layout = unsafe Layout(cairn__client_node_state_query__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__ClientStanding.self)
+        let c = unsafe native.bound(to: Cairn__ClientNodeStateQuery.self)
         node = unsafe c.pointee.node
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__client_standing__init, for: "ClientStanding")
+        let c = unsafe try arena.make(
+            cairn__client_node_state_query__init, for: "ClientNodeStateQuery")
         unsafe c.pointee.node = node
         return unsafe Native(c)
     }
@@ -1114,7 +1126,7 @@ package enum ClientAnswerBody: Equatable, Sendable {
     case status(NodeStatus)
     case joined(JoinAccepted)
     case renewed(ClientRenewed)
-    case stood(ClientStood)
+    case stood(ClientNodeState)
     case report(NodeReport)
     case exported(ExportedState)
     case page(ExportedPage)
@@ -1152,7 +1164,7 @@ package struct ClientAnswer: Message {
         case 7:
             body = unsafe try .renewed(ClientRenewed(Native(c.pointee.renewed)))
         case 8:
-            body = unsafe try .stood(ClientStood(Native(c.pointee.stood)))
+            body = unsafe try .stood(ClientNodeState(Native(c.pointee.stood)))
         case 20:
             body = unsafe try .report(NodeReport(Native(c.pointee.report)))
         case 21:
@@ -1195,7 +1207,7 @@ package struct ClientAnswer: Message {
             unsafe c.pointee.renewed = try value.fill(arena).bound(to: Cairn__ClientRenewed.self)
         case .stood(let value):
             unsafe c.pointee.body_case = .init(rawValue: 8)
-            unsafe c.pointee.stood = try value.fill(arena).bound(to: Cairn__ClientStood.self)
+            unsafe c.pointee.stood = try value.fill(arena).bound(to: Cairn__ClientNodeState.self)
         case .report(let value):
             unsafe c.pointee.body_case = .init(rawValue: 20)
             unsafe c.pointee.report = try value.fill(arena).bound(to: Cairn__NodeReport.self)
@@ -1223,11 +1235,11 @@ package struct ClientAnswer: Message {
     }
 }
 
-/// What became of a mark.
+/// The result of a ClientMark.
 package struct ClientMarked: Message {
-    /// Of the mark's own entry.
+    /// The index of the mark's own entry.
     package var index: UInt64
-    /// Of the group, from there on.
+    /// The group's time after the mark.
     package var time: UInt64
 
     package init(index: UInt64, time: UInt64) {
@@ -1255,7 +1267,8 @@ package struct RecoveryReports: Message {
     package var node: UInt64
     /// At most 16384 items.
     package var groups: [GroupRecoveryReport]
-    /// As this node's replica of the control group has them, which may be old. At most 1000 items.
+    /// The cluster's nodes, according to this node's replica of the control group, which may be stale.
+    /// At most 1000 items.
     package var nodes: [RecoveryNode]
 
     package init(node: UInt64, groups: [GroupRecoveryReport] = [], nodes: [RecoveryNode] = []) {
@@ -1298,7 +1311,7 @@ package struct RecoveryNode: Message {
     package var node: UInt64
     /// At most 253 bytes.
     package var name: String
-    /// Where clients reach it.
+    /// The node's address for clients.
     package var address: NodeAddress?
 
     package init(node: UInt64, name: String, address: NodeAddress? = nil) {
@@ -1338,11 +1351,11 @@ package struct GroupRecoveryReport: Message {
     /// Whether this replica leads. A leader of a quiet group may be isolated for seconds before it
     /// notices.
     package var isLeading: Bool
-    /// Another that it heard within an election timeout.
+    /// Another member that this replica has seen as leader within an election timeout.
     package var leader: UInt64?
-    /// Its vote counts nowhere: it can't speak for its log.
+    /// Whether the replica abstains from votes, because it can't vouch for its log.
     package var abstains: Bool?
-    /// It had entries through here, and may not be able to read them any more.
+    /// The replica had entries through this index, but may no longer be able to read them.
     package var damagedThrough: UInt64?
 
     package init(
@@ -1430,7 +1443,7 @@ package struct ClientOpened: Message {
 }
 
 package struct ClientDone: Message {
-    /// What the state machine said. At most 4 MiB.
+    /// The state machine's answer. At most 4 MiB.
     package var answer: [UInt8]
 
     package init(answer: [UInt8]) {
@@ -1453,12 +1466,12 @@ package struct ClientDone: Message {
 
 package struct JoinAccepted: Message {
     package var node: UInt64
-    /// In PEM. At most 16 KiB.
+    /// The node's certificate, in PEM. At most 16 KiB.
     package var certificate: String
-    /// In PEM. At most 16 KiB.
+    /// The CA certificate, in PEM. At most 16 KiB.
     package var authority: String
-    /// In PEM; only for nodes that may sign certificates, which are those with the metadata role. At
-    /// most 16 KiB.
+    /// The CA's private key, in PEM. Only nodes with the metadata role get it, because they sign
+    /// certificates. At most 16 KiB.
     package var authorityKey: String?
     /// At most 1000 items.
     package var nodes: [KnownNode]
@@ -1509,7 +1522,7 @@ package struct JoinAccepted: Message {
 }
 
 package struct ClientRenewed: Message {
-    /// In PEM. At most 16 KiB.
+    /// The new certificate, in PEM. At most 16 KiB.
     package var certificate: String
 
     package init(certificate: String) {
@@ -1532,22 +1545,22 @@ package struct ClientRenewed: Message {
     }
 }
 
-package struct ClientStood: Message {
+package struct ClientNodeState: Message {
     package var state: NodeState
 
     package init(state: NodeState) {
         self.state = state
     }
 
-    package static let layout = unsafe Layout(cairn__client_stood__init)
+    package static let layout = unsafe Layout(cairn__client_node_state__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__ClientStood.self)
-        state = unsafe try readValue(c.pointee.state.rawValue, "ClientStood.state")
+        let c = unsafe native.bound(to: Cairn__ClientNodeState.self)
+        state = unsafe try readValue(c.pointee.state.rawValue, "ClientNodeState.state")
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__client_stood__init, for: "ClientStood")
+        let c = unsafe try arena.make(cairn__client_node_state__init, for: "ClientNodeState")
         unsafe c.pointee.state = Cairn__NodeState(rawValue: state.rawValue)
         return unsafe Native(c)
     }
@@ -1668,9 +1681,9 @@ package struct NodeReport: Message {
     package var status: NodeStatus
     /// At most 256 items.
     package var problems: [HealthProblem]
-    /// In Prometheus's text format. At most 3 MiB.
+    /// The node's metrics, in Prometheus's text format. At most 3 MiB.
     package var metrics: [UInt8]?
-    /// Absent until the node's disk is open.
+    /// The node's storage statistics. Absent until the node's disk is open.
     package var storage: StorageReport?
 
     package init(
@@ -1725,15 +1738,15 @@ package struct NodeGroupStatus: Message {
     package var commit: UInt64
     package var applied: UInt64
     package var last: UInt64
-    /// No change of the members is under way.
+    /// Whether no membership change is in progress.
     package var isSettled: Bool
     /// At most 64 items.
     package var voters: [NodeName]
     /// At most 64 items.
     package var learners: [NodeName]
-    /// What a leader knows of the others. At most 64 items.
+    /// The leader's view of the other members. At most 64 items.
     package var members: [GroupMemberStatus]
-    /// The replica doesn't apply this entry, because it has crashed the node repeatedly.
+    /// The entry that the replica doesn't apply, because it has crashed the node repeatedly.
     package var haltedAt: UInt64?
 
     package init(
@@ -1815,7 +1828,7 @@ package struct NodeGroupStatus: Message {
 
 package struct GroupMemberStatus: Message {
     package var node: UInt64
-    /// Durable there.
+    /// The last index that is durable on the member.
     package var match: UInt64
     package var isHeard: Bool
 

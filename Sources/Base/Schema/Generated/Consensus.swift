@@ -3,24 +3,24 @@
 internal import CProtobufC
 internal import CSchema
 
-/// What a node's disk is like, now and of late.
+/// The current and recent health of a node's disk.
 package enum DiskState: UInt32, CaseIterable, Sendable {
     case well = 1
-    /// It stalls.
+    /// The disk stalls.
     case slow = 2
-    /// It has no room.
+    /// The disk is out of space.
     case full = 3
-    /// What was read from it was not what was written.
+    /// A read returned different data than was written.
     case damaged = 4
 }
 
-/// Stored with each entry: never renumbered.
+/// The kind is stored with each entry, so its values must never be renumbered.
 package enum LogEntryKind: UInt32, CaseIterable, Sendable {
     /// A new leader's first entry: it lets older terms' entries commit.
     case empty = 1
     case command = 2
     case membership = 3
-    /// A command that its receiver, a witness, is not given.
+    /// A command whose payload is withheld, because the receiver is a witness.
     case withheld = 4
 }
 
@@ -35,11 +35,11 @@ package enum ProposalRefusal: UInt32, CaseIterable, Sendable {
     case leaderTooNew = 8
 }
 
-/// Stored with the group, for ever.
+/// Why a node has no replica of a group. It is stored with the group permanently.
 package enum GroupAbsence: UInt32, CaseIterable, Sendable {
-    /// The replica was removed. The group's number is not to be used for another group.
+    /// The replica was removed. The group's number must not be used for another group.
     case removed = 1
-    /// The replica is being thrown away, to begin anew with nothing.
+    /// The replica is being discarded, to be rebuilt from scratch.
     case rebuilt = 2
 }
 
@@ -50,9 +50,9 @@ package struct Round: Message {
     package var messages: [GroupMessage]
     /// How many groups the sender leads.
     package var leaderCount: UInt32?
-    /// Of the sender's disk; well, if it says nothing.
+    /// The state of the sender's disk. Absent if the disk is healthy.
     package var disk: DiskState?
-    /// The last batch of the sender's journal that is durable.
+    /// The sequence number of the last durable batch in the sender's journal.
     package var sequence: UInt64?
 
     package init(
@@ -102,15 +102,16 @@ package struct Round: Message {
     }
 }
 
-/// For a group that has no replica at the sender, and perhaps one at the receiver.
-package struct ErrandCall: Message {
+/// A request for a group that has no replica on the sender, but may have one on the receiver.
+package struct RelayRequest: Message {
     package var ticket: UInt64
     package var group: UInt64
-    /// Otherwise an operation that may be done again.
+    /// If false, the body is an operation that is safe to repeat.
     package var isQuery: Bool
     /// At most 2 MiB.
     package var body: [UInt8]
-    /// What caused it was done by this time of some group: the operation is not done at an earlier one.
+    /// A group time by which the request's cause had been applied. The operation is not applied at an
+    /// earlier time.
     package var after: UInt64?
 
     package init(ticket: UInt64, group: UInt64, isQuery: Bool, body: [UInt8], after: UInt64? = nil)
@@ -122,23 +123,23 @@ package struct ErrandCall: Message {
         self.after = after
     }
 
-    package static let layout = unsafe Layout(cairn__errand_call__init)
+    package static let layout = unsafe Layout(cairn__relay_request__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__ErrandCall.self)
+        let c = unsafe native.bound(to: Cairn__RelayRequest.self)
         ticket = unsafe c.pointee.ticket
         group = unsafe c.pointee.group
         isQuery = unsafe c.pointee.is_query != 0
-        body = unsafe try readBytes(c.pointee.body, max: 2097152, "ErrandCall.body")
+        body = unsafe try readBytes(c.pointee.body, max: 2097152, "RelayRequest.body")
         after = unsafe c.pointee.has_after != 0 ? c.pointee.after : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__errand_call__init, for: "ErrandCall")
+        let c = unsafe try arena.make(cairn__relay_request__init, for: "RelayRequest")
         unsafe c.pointee.ticket = ticket
         unsafe c.pointee.group = group
         unsafe c.pointee.is_query = isQuery ? 1 : 0
-        unsafe c.pointee.body = try arena.bytes(body, max: 2097152, "ErrandCall.body")
+        unsafe c.pointee.body = try arena.bytes(body, max: 2097152, "RelayRequest.body")
         if let after {
             unsafe c.pointee.has_after = 1
             unsafe c.pointee.after = after
@@ -147,11 +148,11 @@ package struct ErrandCall: Message {
     }
 }
 
-package struct ErrandReply: Message {
+package struct RelayResponse: Message {
     package var ticket: UInt64
-    /// Absent: it was not done, or nobody knows. At most 2 MiB.
+    /// Absent if the request failed or its outcome is unknown. At most 2 MiB.
     package var answer: [UInt8]?
-    /// What the answer tells of was done by this time of some group.
+    /// A group time by which everything that the answer reflects had been applied.
     package var time: UInt64?
 
     package init(ticket: UInt64, answer: [UInt8]? = nil, time: UInt64? = nil) {
@@ -160,23 +161,23 @@ package struct ErrandReply: Message {
         self.time = time
     }
 
-    package static let layout = unsafe Layout(cairn__errand_reply__init)
+    package static let layout = unsafe Layout(cairn__relay_response__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__ErrandReply.self)
+        let c = unsafe native.bound(to: Cairn__RelayResponse.self)
         ticket = unsafe c.pointee.ticket
         answer =
             unsafe try c.pointee.has_answer != 0
-            ? readBytes(c.pointee.answer, max: 2097152, "ErrandReply.answer") : nil
+            ? readBytes(c.pointee.answer, max: 2097152, "RelayResponse.answer") : nil
         time = unsafe c.pointee.has_time != 0 ? c.pointee.time : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__errand_reply__init, for: "ErrandReply")
+        let c = unsafe try arena.make(cairn__relay_response__init, for: "RelayResponse")
         unsafe c.pointee.ticket = ticket
         if let answer {
             unsafe c.pointee.has_answer = 1
-            unsafe c.pointee.answer = try arena.bytes(answer, max: 2097152, "ErrandReply.answer")
+            unsafe c.pointee.answer = try arena.bytes(answer, max: 2097152, "RelayResponse.answer")
         }
         if let time {
             unsafe c.pointee.has_time = 1
@@ -186,8 +187,9 @@ package struct ErrandReply: Message {
     }
 }
 
-/// From the leader of a group to nodes that don't vote in it, whose clients may wait for changes.
-package struct GroupNews: Message {
+/// A change notification from a group's leader to nodes that don't vote in the group, whose clients
+/// may be waiting for changes.
+package struct ChangeNotification: Message {
     /// The ids of the changed items, 8 bytes each, big-endian. Absent if any item may have changed. At
     /// most 32 KiB.
     package var changed: [UInt8]?
@@ -196,20 +198,21 @@ package struct GroupNews: Message {
         self.changed = changed
     }
 
-    package static let layout = unsafe Layout(cairn__group_news__init)
+    package static let layout = unsafe Layout(cairn__change_notification__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__GroupNews.self)
+        let c = unsafe native.bound(to: Cairn__ChangeNotification.self)
         changed =
             unsafe try c.pointee.has_changed != 0
-            ? readBytes(c.pointee.changed, max: 32768, "GroupNews.changed") : nil
+            ? readBytes(c.pointee.changed, max: 32768, "ChangeNotification.changed") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__group_news__init, for: "GroupNews")
+        let c = unsafe try arena.make(cairn__change_notification__init, for: "ChangeNotification")
         if let changed {
             unsafe c.pointee.has_changed = 1
-            unsafe c.pointee.changed = try arena.bytes(changed, max: 32768, "GroupNews.changed")
+            unsafe c.pointee.changed = try arena.bytes(
+                changed, max: 32768, "ChangeNotification.changed")
         }
         return unsafe Native(c)
     }
@@ -233,12 +236,13 @@ package enum GroupMessageBody: Equatable, Sendable {
     case digestReport(DigestReport)
 }
 
-/// A message between two members of one group. Sender and receiver are the two nodes of the link.
+/// A message between two members of one group. Sender and receiver are the two nodes of the
+/// connection.
 package struct GroupMessage: Message {
     package var group: UInt64
-    /// Of the sender's store.
+    /// The incarnation of the sender's store.
     package var incarnation: UInt64
-    /// The sender's own, whatever the message is about.
+    /// The sender's current term, whatever the message is about.
     package var term: UInt64
     package var body: GroupMessageBody
 
@@ -356,9 +360,9 @@ package struct GroupMessage: Message {
 
 package struct VoteRequest: Message {
     package var isPreVote: Bool
-    /// The term the sender is to lead.
+    /// The term that the sender wants to lead.
     package var campaignTerm: UInt64
-    /// The sender's attempt.
+    /// Identifies the sender's election attempt.
     package var round: UInt64
     package var lastIndex: UInt64
     package var lastTerm: UInt64
@@ -434,7 +438,7 @@ package struct VoteAnswer: Message {
 }
 
 package struct Append: Message {
-    /// The place before the first entry.
+    /// The index and term of the entry that precedes `entries`.
     package var previousIndex: UInt64
     package var previousTerm: UInt64
     package var commit: UInt64
@@ -483,7 +487,7 @@ package struct Append: Message {
 package struct LogEntry: Message {
     package var term: UInt64
     package var kind: LogEntryKind
-    /// What the kind says it is: nothing, a command, or a GroupMembership. At most 4 MiB.
+    /// Depends on the kind: empty, a command, or a GroupMembership. At most 4 MiB.
     package var payload: [UInt8]
 
     package init(term: UInt64, kind: LogEntryKind, payload: [UInt8]) {
@@ -626,11 +630,11 @@ package struct Rejection: Message {
     }
 }
 
-/// Where a log begins, or a snapshot ends.
+/// The position at which a log begins or a snapshot ends.
 package struct LogStart: Message {
     package var index: UInt64
     package var term: UInt64
-    /// As of `index`.
+    /// The membership as of `index`.
     package var membership: GroupMembership
     package var membershipIndex: UInt64
 
@@ -692,11 +696,11 @@ package struct SnapshotPull: Message {
     package var index: UInt64
     package var term: UInt64
     package var offset: UInt64
-    /// The SHA-256 of each of the blocks that the puller would put there itself, in order, 32 bytes
-    /// each: those of them that fit need not be sent. At most 2 KiB.
+    /// The SHA-256 of each block that the receiver would build from its own state, in order, 32 bytes
+    /// each. Matching blocks need not be sent. At most 2 KiB.
     package var held: [UInt8]?
-    /// Only so many blocks, because what follows may be held again. Absent for as much as there is room
-    /// for, from any offset.
+    /// The limit for the blocks to send, because the receiver may already have the ones after them. If
+    /// absent, the sender sends as much as fits, from any offset.
     package var blockCountMax: UInt64?
 
     package init(
@@ -748,7 +752,7 @@ package struct SnapshotPiece: Message {
     package var checksum: UInt32
     /// At most 2 MiB.
     package var bytes: [UInt8]
-    /// What the puller holds itself, from `offset`; `bytes` come behind it.
+    /// The number of bytes from `offset` that the receiver already has. `bytes` follow them.
     package var heldByteCount: UInt64?
 
     package init(
@@ -854,7 +858,7 @@ package struct ReadRequest: Message {
 
 package struct ReadAnswer: Message {
     package var attempt: UInt64
-    /// Absent if the sender can't say.
+    /// The read index. Absent if the sender can't provide one.
     package var index: UInt64?
 
     package init(attempt: UInt64, index: UInt64? = nil) {
@@ -989,13 +993,13 @@ package struct Appended: Message {
     }
 }
 
-/// A proposal is only ever refused to a member for these; a change of the membership is proposed at
-/// the leader.
+/// The refusal of a proposal that a member has forwarded. Membership changes are proposed only on
+/// the leader, so their refusals have no wire form.
 package struct ProposalRefused: Message {
     package var reason: ProposalRefusal
     /// The node that the reason names, if it names one.
     package var node: UInt64?
-    /// The two figures that the reason names, if it does.
+    /// The actual value and the limit, if the reason has them.
     package var count: UInt64?
     package var countMax: UInt64?
 
@@ -1081,11 +1085,11 @@ package struct DigestReport: Message {
 }
 
 package struct GroupMembership: Message {
-    /// In ascending order of their ids. At most 64 items.
+    /// The members, in ascending order of their IDs. At most 64 items.
     package var members: [GroupMember]
     package var target: MembershipTarget?
     package var epoch: UInt32
-    /// The joint step, if this is one, is left without being told to.
+    /// Whether a joint configuration is left automatically.
     package var leavesJointByItself: Bool
 
     package init(
@@ -1129,17 +1133,17 @@ package struct GroupMembership: Message {
 
 package struct GroupMember: Message {
     package var id: UInt64
-    /// Absent: not named yet.
+    /// Absent if the member's incarnation isn't known yet.
     package var incarnation: UInt64?
     package var isWitness: Bool
     package var priority: UInt32
     package var isNewcomer: Bool
-    /// Votes in the majority that holds, or that comes in with a joint step.
+    /// Whether the member votes in the current configuration, or in the incoming half of a joint one.
     package var isVoter: Bool
-    /// Votes in the majority that goes out with a joint step.
+    /// Whether the member votes in the outgoing half of a joint configuration.
     package var isVoterOutgoing: Bool
     package var isLearner: Bool
-    /// Becomes a learner when the joint step is done.
+    /// Whether the member becomes a learner when the group leaves the joint configuration.
     package var isLearnerNext: Bool
 
     package init(
@@ -1248,19 +1252,19 @@ package struct NodeName: Message {
     }
 }
 
-/// Kept in the journal beside a group's term and vote: the groups of a node are those that its
-/// journal has one of.
+/// The data that the journal stores beside a group's term and vote. A node hosts the groups for
+/// which its journal has this record.
 package struct GroupHardState: Message {
     package var commit: UInt64
     /// Where the log begins.
     package var start: LogStart
     /// The highest index that this store may have acknowledged and no longer holds; 0 for none.
     package var damagedThrough: UInt64
-    /// Absent: the node has a replica of the group.
+    /// Why the node has no replica of the group. Absent if it has one.
     package var absence: GroupAbsence?
-    /// Of the entry `damaged_through`, where that is known; absent if other promises may be lost too.
+    /// The term of the entry at `damaged_through`, if known. Absent if other promises may be lost too.
     package var damagedTerm: UInt64?
-    /// True: the incarnation that the store has now has promised nothing of it.
+    /// True if an earlier incarnation lost the entries, so the current one has promised none of them.
     package var isDamageOfFormerStore: Bool?
 
     package init(
@@ -1312,13 +1316,13 @@ package struct GroupHardState: Message {
     }
 }
 
-/// How far a group's state is applied: stored with the state itself, in the same write, and at the
-/// head of each snapshot.
+/// Records how far a group's state is applied. It is stored with the state itself, in the same
+/// write, and at the head of each snapshot.
 package struct AppliedState: Message {
     package var start: LogStart
-    /// The group's time: nanoseconds since 1970 on its leaders' clocks. Never goes back.
+    /// The group's time: nanoseconds since 1970 on its leaders' clocks. It never goes back.
     package var time: UInt64
-    /// Of all pairs of the state. Exactly 32 bytes.
+    /// The digest of all key-value pairs of the state. Exactly 32 bytes.
     package var digest: FixedBytes<32>
 
     package init(start: LogStart, time: UInt64, digest: FixedBytes<32>) {
@@ -1345,25 +1349,26 @@ package struct AppliedState: Message {
     }
 }
 
-/// Stored while a group's state is being replaced: until it is gone, what is there is not a state.
-package struct Replacement: Message {
-    /// The snapshot that takes its place; absent if the state is to come from elsewhere.
+/// A marker that is stored while a group's state is being replaced. As long as it exists, the
+/// group's rows are not a valid state.
+package struct StateReplacement: Message {
+    /// The snapshot that replaces the state. Absent if the state will come from elsewhere.
     package var snapshot: SnapshotOffer?
 
     package init(snapshot: SnapshotOffer? = nil) {
         self.snapshot = snapshot
     }
 
-    package static let layout = unsafe Layout(cairn__replacement__init)
+    package static let layout = unsafe Layout(cairn__state_replacement__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__Replacement.self)
+        let c = unsafe native.bound(to: Cairn__StateReplacement.self)
         snapshot =
             unsafe try c.pointee.snapshot != nil ? SnapshotOffer(Native(c.pointee.snapshot)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__replacement__init, for: "Replacement")
+        let c = unsafe try arena.make(cairn__state_replacement__init, for: "StateReplacement")
         if let snapshot {
             unsafe c.pointee.snapshot = try snapshot.fill(arena).bound(
                 to: Cairn__SnapshotOffer.self)

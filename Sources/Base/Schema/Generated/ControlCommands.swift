@@ -147,9 +147,9 @@ package enum ControlCommandBody: Equatable, Sendable {
 /// A log entry of the control group. A command that names a revision is refused if the row has
 /// changed since that revision.
 package struct ControlCommand: Message {
-    /// The account that asks; 0 for the cluster itself: a node, or an operator on its machine.
+    /// The requesting account; 0 for the cluster itself (a node, or an operator on its machine).
     package var actor: UInt64
-    /// From where, for the audit trail. At most 64 bytes.
+    /// The request's source address, for the audit trail. At most 64 bytes.
     package var origin: String?
     package var request: ControlRequest?
     package var body: ControlCommandBody
@@ -469,13 +469,12 @@ package struct ControlCommand: Message {
     }
 }
 
-/// A command with the same id gets the first answer for a day, and changes nothing. Only accepted
-/// commands are remembered.
+/// An idempotency key. For a day, a command with the same id gets the first answer and changes
+/// nothing. Only accepted commands are remembered.
 package struct ControlRequest: Message {
     /// Exactly 16 bytes.
     package var id: FixedBytes<16>
-    /// Identifies what was asked under the id. The same id with another digest is refused. Exactly 32
-    /// bytes.
+    /// Identifies the request's content. The same id with another digest is refused. Exactly 32 bytes.
     package var digest: FixedBytes<32>
     /// Returned in the answer, so that a retry gets the memo of the first attempt. Gateways keep
     /// encrypted secrets here. At most 512 bytes.
@@ -510,9 +509,10 @@ package struct ControlRequest: Message {
     }
 }
 
-/// Creates the cluster with one node and one shard with all slots, at the node's highest version.
+/// Creates a cluster with one node and one shard that has all slots. It uses the node's highest
+/// format version.
 package struct InitCluster: Message {
-    /// Drawn at random. Exactly 16 bytes.
+    /// The random cluster ID. Exactly 16 bytes.
     package var cluster: FixedBytes<16>
     package var node: NodeIdentity
 
@@ -539,7 +539,7 @@ package struct InitCluster: Message {
 
 /// Turns restored data into a new cluster, with a new name and one node. Only a restore sends it.
 package struct RestoreCluster: Message {
-    /// Exactly 16 bytes.
+    /// The new cluster ID. Exactly 16 bytes.
     package var cluster: FixedBytes<16>
     package var node: NodeIdentity
 
@@ -589,7 +589,7 @@ package struct PutSetting: Message {
     /// At most 63 bytes.
     package var name: String
     package var value: SettingValue
-    /// 0: it has its default.
+    /// The expected revision; 0 if the setting has its default value.
     package var revision: UInt64?
 
     package init(name: String, value: SettingValue, revision: UInt64? = nil) {
@@ -648,8 +648,7 @@ package struct ResetSetting: Message {
     }
 }
 
-/// Removes some of what is past its time: tokens, rows of the audit trail. Proposed by the leader as
-/// long as something is due.
+/// Removes a batch of expired tokens and audit rows. The leader proposes it while any are due.
 package struct SweepControl: Message {
 
     package init() {
@@ -666,7 +665,7 @@ package struct SweepControl: Message {
     }
 }
 
-/// What a node says of itself.
+/// A node's description of itself.
 package struct NodeIdentity: Message {
     /// At most 253 bytes.
     package var name: String
@@ -679,7 +678,7 @@ package struct NodeIdentity: Message {
     package var incarnation: UInt64
     package var versionMin: UInt32
     package var versionMax: UInt32
-    /// SHA-256 of its public key. Exactly 32 bytes.
+    /// SHA-256 of the node's public key. Exactly 32 bytes.
     package var key: FixedBytes<32>
     /// Absent if the certificate is issued later, when the node's number is known.
     package var certificate: NodeCertificate?
@@ -748,8 +747,8 @@ package struct NodeIdentity: Message {
     }
 }
 
-/// By a node that holds a token. Asked again, by the same key with the same token, it gets the first
-/// answer and uses nothing up.
+/// Registers a node that has a join token. A retry with the same key and token gets the first
+/// answer, and doesn't count as another use of the token.
 package struct RegisterNode: Message {
     /// Exactly 32 bytes.
     package var tokenHash: FixedBytes<32>
@@ -776,16 +775,16 @@ package struct RegisterNode: Message {
     }
 }
 
-/// What is absent stays.
+/// Absent fields are left unchanged.
 package struct UpdateNode: Message {
     package var node: UInt64
     package var revision: UInt64?
     /// At most 253 bytes.
     package var name: String?
     package var roles: NodeRoles?
-    /// None: they stay. At most 8 items.
+    /// An empty list leaves the addresses unchanged. At most 8 items.
     package var addresses: [NodeAddress]
-    /// Empty: a zone of its own. At most 63 bytes.
+    /// An empty string puts the node in a zone of its own. At most 63 bytes.
     package var zone: String?
     package var weight: UInt32?
 
@@ -850,14 +849,14 @@ package struct UpdateNode: Message {
     }
 }
 
-/// By the node itself, when it starts.
+/// A node sends this command when it starts.
 package struct ReportNode: Message {
     package var node: UInt64
     package var revision: UInt64?
     package var incarnation: UInt64
     package var versionMin: UInt32
     package var versionMax: UInt32
-    /// None: they stay. At most 8 items.
+    /// An empty list leaves the addresses unchanged. At most 8 items.
     package var addresses: [NodeAddress]
 
     package init(
@@ -1084,7 +1083,7 @@ package struct PutZone: Message {
     package var name: String
     /// At most 1 KiB.
     package var notes: String
-    /// 0: it is not there yet.
+    /// The expected revision; 0 if the zone doesn't exist yet.
     package var revision: UInt64?
 
     package init(name: String, notes: String, revision: UInt64? = nil) {
@@ -1208,7 +1207,7 @@ package struct SetShardMembers: Message {
     package var revision: UInt64?
     /// At most 16 items.
     package var members: [ShardMember]
-    /// In the group's own log.
+    /// The index of this membership in the group's own log.
     package var membershipIndex: UInt64?
 
     package init(
@@ -1254,7 +1253,7 @@ package struct SetShardMembers: Message {
     }
 }
 
-/// Chooses nodes for a shard's replicas, to which they then move. None: the cluster chooses.
+/// Pins a shard's replicas to nodes, to which they then move. With no nodes, the cluster chooses.
 package struct PlaceShard: Message {
     package var shard: UInt64
     package var revision: UInt64?
@@ -1404,7 +1403,7 @@ package struct SplitShard: Message {
     }
 }
 
-/// Says how far a move is. What it has passed already, or is over, changes nothing.
+/// Reports a move's progress. Has no effect if the move has passed that state or is finished.
 package struct AdvanceMove: Message {
     package var move: UInt64
     package var state: MoveState
@@ -1451,9 +1450,9 @@ package struct AbortMove: Message {
     }
 }
 
-/// Replaces the next placement, if a change is under way.
+/// Begins a placement change. Replaces the pending placement if a change is in progress.
 package struct BeginPlacement: Message {
-    /// The latest one, current or next. Refused if there is a newer one.
+    /// The latest epoch, current or pending. The command is refused if there is a newer epoch.
     package var epoch: UInt64
     /// All active storage nodes with a weight, for which the table was computed. Refused if they have
     /// changed. At most 1000 items.
@@ -1491,11 +1490,11 @@ package struct BeginPlacement: Message {
     }
 }
 
-/// A node has the chunks of partitions that the next placement gives it.
+/// Confirms that a node has the chunks of partitions that the next placement assigns to it.
 package struct ConfirmPartitions: Message {
     package var epoch: UInt64
     package var node: UInt64
-    /// A bit for each, the lowest of the first byte first. At most 512 bytes.
+    /// A bitmap of partitions, starting with the lowest bit of the first byte. At most 512 bytes.
     package var partitions: [UInt8]
 
     package init(epoch: UInt64, node: UInt64, partitions: [UInt8]) {
@@ -1606,7 +1605,7 @@ package struct CreateAccount: Message {
     }
 }
 
-/// What is absent stays.
+/// Absent fields are left unchanged.
 package struct UpdateAccount: Message {
     package var account: UInt64
     package var revision: UInt64?
@@ -1614,11 +1613,11 @@ package struct UpdateAccount: Message {
     package var name: String?
     /// At most 255 bytes.
     package var displayName: String?
-    /// Empty: none. At most 254 bytes.
+    /// An empty string removes the address. At most 254 bytes.
     package var email: String?
     package var isAdministrator: Bool?
     package var byteCountMax: UInt64?
-    /// As the settings say, from now on.
+    /// Resets the quota to the cluster's default.
     package var hasDefaultQuota: Bool?
 
     package init(
@@ -1794,13 +1793,13 @@ package struct ForgetAccount: Message {
     }
 }
 
-/// Ends all sessions but one, and a lock.
+/// Also unlocks the account, and ends all of its sessions except `session`.
 package struct SetPassword: Message {
     package var account: UInt64
     package var revision: UInt64?
-    /// Absent: nobody gets in by password.
+    /// If absent, password login is disabled.
     package var password: PasswordVerifier?
-    /// The session that stays.
+    /// The session to keep.
     package var session: UInt64?
 
     package init(
@@ -1851,7 +1850,7 @@ package struct CreateAccountToken: Message {
     package var hash: FixedBytes<32>
     /// At most 255 bytes.
     package var name: String
-    /// Absent: a session expires as the settings say, any other token doesn't.
+    /// If absent, a session expires according to the settings, and other tokens never expire.
     package var expires: UInt64?
     package var isReadOnly: Bool
 
@@ -1922,7 +1921,7 @@ package struct RevokeAccountToken: Message {
 package struct SetSecondFactor: Message {
     package var account: UInt64
     package var revision: UInt64?
-    /// Absent: it is taken away.
+    /// If absent, two-factor authentication is turned off.
     package var secondFactor: SecondFactor?
     /// The time step of the code that confirmed the secret. That code is used up.
     package var step: UInt64?
@@ -1968,10 +1967,10 @@ package struct SetSecondFactor: Message {
     }
 }
 
-/// A one-time password that was right. Each counts once.
+/// Records the use of a valid one-time code. Each code can be used once.
 package struct UseSecondFactor: Message {
     package var account: UInt64
-    /// The time step that it was made for.
+    /// The code's time step.
     package var step: UInt64
 
     package init(account: UInt64, step: UInt64) {
@@ -2021,7 +2020,7 @@ package struct UseRecoveryCode: Message {
     }
 }
 
-/// Also ends the tokens of programs. An administrator's tokens are revoked one by one.
+/// Also revokes API tokens. Administrator tokens have to be revoked individually.
 package struct RevokeSessions: Message {
     package var account: UInt64
 
@@ -2043,7 +2042,7 @@ package struct RevokeSessions: Message {
     }
 }
 
-/// How a log-in ended. One that succeeded counts only if this is not refused.
+/// Records the result of a login. A login succeeds only if this command is accepted.
 package struct RecordLogin: Message {
     package var account: UInt64
     package var hasSucceeded: Bool
@@ -2096,7 +2095,7 @@ package struct CreateGroup: Message {
     }
 }
 
-/// What is absent stays.
+/// Absent fields are left unchanged.
 package struct UpdateGroup: Message {
     package var group: UInt64
     package var revision: UInt64?
@@ -2193,7 +2192,7 @@ package struct AccountNumber: Message {
     }
 }
 
-/// Those that are in it already stay.
+/// Accounts that are already members are ignored.
 package struct AddMembers: Message {
     package var group: UInt64
     /// At most 256 items.
@@ -2226,7 +2225,7 @@ package struct AddMembers: Message {
     }
 }
 
-/// Those that are not in it don't matter.
+/// Accounts that aren't members are ignored.
 package struct RemoveMembers: Message {
     package var group: UInt64
     /// At most 256 items.
@@ -2264,7 +2263,7 @@ package struct PutDomain: Message {
     package var name: String
     /// At most 1 KiB.
     package var notes: String
-    /// 0: it is not there yet.
+    /// The expected revision; 0 if the domain doesn't exist yet.
     package var revision: UInt64?
 
     package init(name: String, notes: String, revision: UInt64? = nil) {
@@ -2324,19 +2323,19 @@ package struct RemoveDomain: Message {
 }
 
 package struct ControlAnswer: Message {
-    /// Nothing was done.
+    /// Set if the command was refused and had no effect.
     package var refused: ControlError?
-    /// What was made: a node, a token, a shard, the first of the moves, an account, a group.
+    /// The number of the new node, token, shard, account or group, or of the first planned move.
     package var number: UInt64?
-    /// Of what was changed; absent if nothing had to be.
+    /// The revision of the changed row; absent if no change was needed.
     package var revision: UInt64?
-    /// Where a move is now.
+    /// The move's current state.
     package var moveState: MoveState?
-    /// Of the slot table or of the placement.
+    /// The epoch of the slot table or of the placement.
     package var epoch: UInt64?
-    /// After too many failures.
+    /// Set if the account is locked after too many failed logins.
     package var lockedUntil: UInt64?
-    /// Of moves that were planned, or members that came or went.
+    /// The number of planned moves, or of added or removed members.
     package var count: UInt32?
     /// The memo of the request. At most 512 bytes.
     package var memo: [UInt8]?
@@ -2415,11 +2414,11 @@ package struct ControlAnswer: Message {
 /// Why a command or a query was refused, with the values that explain it.
 package struct ControlError: Message {
     package var code: ControlErrorCode
-    /// The number of what it is about.
+    /// The number of the node, shard, account or other object that the error concerns.
     package var subject: UInt64?
-    /// What was found, needed or asked for.
+    /// The actual, required or requested value.
     package var value: UInt64?
-    /// What is allowed, or was expected.
+    /// The allowed or expected value.
     package var limit: UInt64?
     /// A name that was refused. At most 1 KiB.
     package var name: String?

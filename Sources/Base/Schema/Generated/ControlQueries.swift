@@ -28,10 +28,10 @@ package enum ControlQueryQuestion: Equatable, Sendable {
     case request(ControlRequestQuery)
 }
 
-/// A read of the control group. Lists go by pages: each names the last that the caller has, and ends
-/// where a page says that no more follow.
+/// A query to the control group. Lists are paginated: a query names the last entry that the caller
+/// has, and each page says whether more follow.
 package struct ControlQuery: Message {
-    /// The account that asks; 0 for the cluster itself.
+    /// The requesting account; 0 for the cluster itself.
     package var actor: UInt64
     package var question: ControlQueryQuestion
 
@@ -325,7 +325,7 @@ package struct ControlQueryAnswer: Message {
     }
 }
 
-/// Asks how a command with this request was answered. `time` is in nanoseconds since 1970.
+/// Looks up the stored answer to a request. `time` is in nanoseconds since 1970.
 package struct ControlRequestQuery: Message {
     package var request: ControlRequest
     package var time: UInt64
@@ -377,8 +377,8 @@ package struct ControlRequestAnswer: Message {
     }
 }
 
-/// How a command would be answered at `time`, in nanoseconds since 1970. It changes nothing, and its
-/// actor is who asks.
+/// A dry run: returns the answer that a command would get at `time`, in nanoseconds since 1970. It
+/// changes nothing, and uses the query's actor.
 package struct TrialQuery: Message {
     package var command: ControlCommand
     package var time: UInt64
@@ -441,7 +441,7 @@ package struct ClusterAnswer: Message {
     }
 }
 
-/// In the order of their numbers, as all lists of what has numbers.
+/// Lists nodes by number. Other numbered objects are listed in the same order.
 package struct NodesQuery: Message {
     package var after: UInt64
     package var countMax: UInt32
@@ -467,14 +467,14 @@ package struct NodesQuery: Message {
     }
 }
 
-/// By exactly one of these.
+/// Looks up a node. Exactly one field must be set.
 package struct NodeQuery: Message {
     package var node: UInt64?
     /// At most 253 bytes.
     package var name: String?
-    /// Of its public key. Exactly 32 bytes.
+    /// The hash of the node's public key. Exactly 32 bytes.
     package var key: FixedBytes<32>?
-    /// Of one of its certificates. Exactly 32 bytes.
+    /// The fingerprint of one of the node's certificates. Exactly 32 bytes.
     package var certificate: FixedBytes<32>?
 
     package init(
@@ -525,10 +525,10 @@ package struct NodeQuery: Message {
 
 package struct NodesAnswer: Message {
     /// At most 1000 items.
-    package var nodes: [ClusterNodeItem]
+    package var nodes: [ClusterNodeInfo]
     package var hasMore: Bool
 
-    package init(nodes: [ClusterNodeItem] = [], hasMore: Bool) {
+    package init(nodes: [ClusterNodeInfo] = [], hasMore: Bool) {
         self.nodes = nodes
         self.hasMore = hasMore
     }
@@ -539,7 +539,7 @@ package struct NodesAnswer: Message {
         let c = unsafe native.bound(to: Cairn__NodesAnswer.self)
         nodes = unsafe try readList(
             c.pointee.nodes, count: c.pointee.n_nodes, max: 1000, "NodesAnswer.nodes"
-        ) { item throws(SchemaError) in unsafe try ClusterNodeItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try ClusterNodeInfo(Native(item)) }
         hasMore = unsafe c.pointee.has_more != 0
     }
 
@@ -548,14 +548,14 @@ package struct NodesAnswer: Message {
         unsafe (c.pointee.nodes, c.pointee.n_nodes) = try arena.list(
             nodes, max: 1000, "NodesAnswer.nodes"
         ) { item throws(SchemaError) in
-            unsafe try item.fill(arena).bound(to: Cairn__ClusterNodeItem.self)
+            unsafe try item.fill(arena).bound(to: Cairn__ClusterNodeInfo.self)
         }
         unsafe c.pointee.has_more = hasMore ? 1 : 0
         return unsafe Native(c)
     }
 }
 
-package struct ClusterNodeItem: Message {
+package struct ClusterNodeInfo: Message {
     package var node: UInt64
     package var row: ClusterNodeRow
 
@@ -564,16 +564,16 @@ package struct ClusterNodeItem: Message {
         self.row = row
     }
 
-    package static let layout = unsafe Layout(cairn__cluster_node_item__init)
+    package static let layout = unsafe Layout(cairn__cluster_node_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__ClusterNodeItem.self)
+        let c = unsafe native.bound(to: Cairn__ClusterNodeInfo.self)
         node = unsafe c.pointee.node
         row = unsafe try ClusterNodeRow(Native(c.pointee.row))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__cluster_node_item__init, for: "ClusterNodeItem")
+        let c = unsafe try arena.make(cairn__cluster_node_info__init, for: "ClusterNodeInfo")
         unsafe c.pointee.node = node
         unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__ClusterNodeRow.self)
         return unsafe Native(c)
@@ -607,10 +607,10 @@ package struct TokensQuery: Message {
 
 package struct TokensAnswer: Message {
     /// At most 1000 items.
-    package var tokens: [TokenItem]
+    package var tokens: [JoinTokenInfo]
     package var hasMore: Bool
 
-    package init(tokens: [TokenItem] = [], hasMore: Bool) {
+    package init(tokens: [JoinTokenInfo] = [], hasMore: Bool) {
         self.tokens = tokens
         self.hasMore = hasMore
     }
@@ -621,7 +621,7 @@ package struct TokensAnswer: Message {
         let c = unsafe native.bound(to: Cairn__TokensAnswer.self)
         tokens = unsafe try readList(
             c.pointee.tokens, count: c.pointee.n_tokens, max: 1000, "TokensAnswer.tokens"
-        ) { item throws(SchemaError) in unsafe try TokenItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try JoinTokenInfo(Native(item)) }
         hasMore = unsafe c.pointee.has_more != 0
     }
 
@@ -629,15 +629,16 @@ package struct TokensAnswer: Message {
         let c = unsafe try arena.make(cairn__tokens_answer__init, for: "TokensAnswer")
         unsafe (c.pointee.tokens, c.pointee.n_tokens) = try arena.list(
             tokens, max: 1000, "TokensAnswer.tokens"
-        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__TokenItem.self)
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__JoinTokenInfo.self)
         }
         unsafe c.pointee.has_more = hasMore ? 1 : 0
         return unsafe Native(c)
     }
 }
 
-/// Without its hash.
-package struct TokenItem: Message {
+/// A join token, without its hash.
+package struct JoinTokenInfo: Message {
     package var token: UInt64
     package var roles: NodeRoles
     package var useCountLeft: UInt32
@@ -664,29 +665,29 @@ package struct TokenItem: Message {
         self.revision = revision
     }
 
-    package static let layout = unsafe Layout(cairn__token_item__init)
+    package static let layout = unsafe Layout(cairn__join_token_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__TokenItem.self)
+        let c = unsafe native.bound(to: Cairn__JoinTokenInfo.self)
         token = unsafe c.pointee.token
         roles = unsafe try NodeRoles(Native(c.pointee.roles))
         useCountLeft = unsafe c.pointee.use_count_left
         expires = unsafe c.pointee.expires
         isRevoked = unsafe c.pointee.is_revoked != 0
-        notes = unsafe try readText(c.pointee.notes, max: 1024, "TokenItem.notes")
+        notes = unsafe try readText(c.pointee.notes, max: 1024, "JoinTokenInfo.notes")
         createdBy = unsafe c.pointee.created_by
         created = unsafe c.pointee.created
         revision = unsafe c.pointee.revision
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__token_item__init, for: "TokenItem")
+        let c = unsafe try arena.make(cairn__join_token_info__init, for: "JoinTokenInfo")
         unsafe c.pointee.token = token
         unsafe c.pointee.roles = try roles.fill(arena).bound(to: Cairn__NodeRoles.self)
         unsafe c.pointee.use_count_left = useCountLeft
         unsafe c.pointee.expires = expires
         unsafe c.pointee.is_revoked = isRevoked ? 1 : 0
-        unsafe c.pointee.notes = try arena.text(notes, max: 1024, "TokenItem.notes")
+        unsafe c.pointee.notes = try arena.text(notes, max: 1024, "JoinTokenInfo.notes")
         unsafe c.pointee.created_by = createdBy
         unsafe c.pointee.created = created
         unsafe c.pointee.revision = revision
@@ -722,10 +723,10 @@ package struct ZonesQuery: Message {
 
 package struct ZonesAnswer: Message {
     /// At most 1000 items.
-    package var zones: [ZoneItem]
+    package var zones: [ZoneInfo]
     package var hasMore: Bool
 
-    package init(zones: [ZoneItem] = [], hasMore: Bool) {
+    package init(zones: [ZoneInfo] = [], hasMore: Bool) {
         self.zones = zones
         self.hasMore = hasMore
     }
@@ -736,7 +737,7 @@ package struct ZonesAnswer: Message {
         let c = unsafe native.bound(to: Cairn__ZonesAnswer.self)
         zones = unsafe try readList(
             c.pointee.zones, count: c.pointee.n_zones, max: 1000, "ZonesAnswer.zones"
-        ) { item throws(SchemaError) in unsafe try ZoneItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try ZoneInfo(Native(item)) }
         hasMore = unsafe c.pointee.has_more != 0
     }
 
@@ -744,14 +745,14 @@ package struct ZonesAnswer: Message {
         let c = unsafe try arena.make(cairn__zones_answer__init, for: "ZonesAnswer")
         unsafe (c.pointee.zones, c.pointee.n_zones) = try arena.list(
             zones, max: 1000, "ZonesAnswer.zones"
-        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__ZoneItem.self)
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__ZoneInfo.self)
         }
         unsafe c.pointee.has_more = hasMore ? 1 : 0
         return unsafe Native(c)
     }
 }
 
-package struct ZoneItem: Message {
+package struct ZoneInfo: Message {
     /// At most 63 bytes.
     package var name: String
     package var row: ZoneRow
@@ -761,27 +762,27 @@ package struct ZoneItem: Message {
         self.row = row
     }
 
-    package static let layout = unsafe Layout(cairn__zone_item__init)
+    package static let layout = unsafe Layout(cairn__zone_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__ZoneItem.self)
-        name = unsafe try readText(c.pointee.name, max: 63, "ZoneItem.name")
+        let c = unsafe native.bound(to: Cairn__ZoneInfo.self)
+        name = unsafe try readText(c.pointee.name, max: 63, "ZoneInfo.name")
         row = unsafe try ZoneRow(Native(c.pointee.row))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__zone_item__init, for: "ZoneItem")
-        unsafe c.pointee.name = try arena.text(name, max: 63, "ZoneItem.name")
+        let c = unsafe try arena.make(cairn__zone_info__init, for: "ZoneInfo")
+        unsafe c.pointee.name = try arena.text(name, max: 63, "ZoneInfo.name")
         unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__ZoneRow.self)
         return unsafe Native(c)
     }
 }
 
 package struct ShardsQuery: Message {
-    /// Absent: from the first on, the control group.
+    /// If absent, the list starts with the control group.
     package var after: UInt64?
     package var countMax: UInt32
-    /// Only those with a member there.
+    /// Lists only shards with a member on this node.
     package var node: UInt64?
 
     package init(after: UInt64? = nil, countMax: UInt32, node: UInt64? = nil) {
@@ -816,10 +817,10 @@ package struct ShardsQuery: Message {
 
 package struct ShardsAnswer: Message {
     /// At most 1000 items.
-    package var shards: [ShardItem]
+    package var shards: [ShardInfo]
     package var hasMore: Bool
 
-    package init(shards: [ShardItem] = [], hasMore: Bool) {
+    package init(shards: [ShardInfo] = [], hasMore: Bool) {
         self.shards = shards
         self.hasMore = hasMore
     }
@@ -830,7 +831,7 @@ package struct ShardsAnswer: Message {
         let c = unsafe native.bound(to: Cairn__ShardsAnswer.self)
         shards = unsafe try readList(
             c.pointee.shards, count: c.pointee.n_shards, max: 1000, "ShardsAnswer.shards"
-        ) { item throws(SchemaError) in unsafe try ShardItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try ShardInfo(Native(item)) }
         hasMore = unsafe c.pointee.has_more != 0
     }
 
@@ -838,14 +839,14 @@ package struct ShardsAnswer: Message {
         let c = unsafe try arena.make(cairn__shards_answer__init, for: "ShardsAnswer")
         unsafe (c.pointee.shards, c.pointee.n_shards) = try arena.list(
             shards, max: 1000, "ShardsAnswer.shards"
-        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__ShardItem.self)
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__ShardInfo.self)
         }
         unsafe c.pointee.has_more = hasMore ? 1 : 0
         return unsafe Native(c)
     }
 }
 
-package struct ShardItem: Message {
+package struct ShardInfo: Message {
     package var shard: UInt64
     package var row: ShardRow
 
@@ -854,16 +855,16 @@ package struct ShardItem: Message {
         self.row = row
     }
 
-    package static let layout = unsafe Layout(cairn__shard_item__init)
+    package static let layout = unsafe Layout(cairn__shard_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__ShardItem.self)
+        let c = unsafe native.bound(to: Cairn__ShardInfo.self)
         shard = unsafe c.pointee.shard
         row = unsafe try ShardRow(Native(c.pointee.row))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__shard_item__init, for: "ShardItem")
+        let c = unsafe try arena.make(cairn__shard_info__init, for: "ShardInfo")
         unsafe c.pointee.shard = shard
         unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__ShardRow.self)
         return unsafe Native(c)
@@ -898,7 +899,7 @@ package struct SlotsQuery: Message {
 
 package struct SlotsAnswer: Message {
     package var epoch: UInt64
-    /// The whole table; none where changes say all. At most 4096 items.
+    /// The whole table; empty if `changes` is sufficient. At most 4096 items.
     package var runs: [SlotRun]
     /// At most 1000 items.
     package var changes: [SlotChangeRow]
@@ -940,7 +941,7 @@ package struct SlotsAnswer: Message {
 package struct MovesQuery: Message {
     package var after: UInt64
     package var countMax: UInt32
-    /// Only those that have begun.
+    /// Lists only moves that have begun.
     package var isActive: Bool
 
     package init(after: UInt64, countMax: UInt32, isActive: Bool) {
@@ -969,10 +970,10 @@ package struct MovesQuery: Message {
 
 package struct MovesAnswer: Message {
     /// At most 1000 items.
-    package var moves: [MoveItem]
+    package var moves: [SlotMoveInfo]
     package var hasMore: Bool
 
-    package init(moves: [MoveItem] = [], hasMore: Bool) {
+    package init(moves: [SlotMoveInfo] = [], hasMore: Bool) {
         self.moves = moves
         self.hasMore = hasMore
     }
@@ -983,7 +984,7 @@ package struct MovesAnswer: Message {
         let c = unsafe native.bound(to: Cairn__MovesAnswer.self)
         moves = unsafe try readList(
             c.pointee.moves, count: c.pointee.n_moves, max: 1000, "MovesAnswer.moves"
-        ) { item throws(SchemaError) in unsafe try MoveItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try SlotMoveInfo(Native(item)) }
         hasMore = unsafe c.pointee.has_more != 0
     }
 
@@ -991,14 +992,15 @@ package struct MovesAnswer: Message {
         let c = unsafe try arena.make(cairn__moves_answer__init, for: "MovesAnswer")
         unsafe (c.pointee.moves, c.pointee.n_moves) = try arena.list(
             moves, max: 1000, "MovesAnswer.moves"
-        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__MoveItem.self)
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__SlotMoveInfo.self)
         }
         unsafe c.pointee.has_more = hasMore ? 1 : 0
         return unsafe Native(c)
     }
 }
 
-package struct MoveItem: Message {
+package struct SlotMoveInfo: Message {
     package var move: UInt64
     package var row: SlotMoveRow
 
@@ -1007,16 +1009,16 @@ package struct MoveItem: Message {
         self.row = row
     }
 
-    package static let layout = unsafe Layout(cairn__move_item__init)
+    package static let layout = unsafe Layout(cairn__slot_move_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__MoveItem.self)
+        let c = unsafe native.bound(to: Cairn__SlotMoveInfo.self)
         move = unsafe c.pointee.move
         row = unsafe try SlotMoveRow(Native(c.pointee.row))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__move_item__init, for: "MoveItem")
+        let c = unsafe try arena.make(cairn__slot_move_info__init, for: "SlotMoveInfo")
         unsafe c.pointee.move = move
         unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__SlotMoveRow.self)
         return unsafe Native(c)
@@ -1040,10 +1042,10 @@ package struct PlacementQuery: Message {
 }
 
 package struct PlacementAnswer: Message {
-    /// 0 as long as there is none.
+    /// The current epoch; 0 if there is no placement yet.
     package var epoch: UInt64
     package var current: PlacementRow?
-    /// There while it changes.
+    /// The next epoch, while the placement is changing.
     package var epochNext: UInt64?
     package var next: PlacementRow?
     package var change: PlacementChangeRow?
@@ -1096,7 +1098,7 @@ package struct PlacementAnswer: Message {
 package struct AccountsQuery: Message {
     package var after: UInt64
     package var countMax: UInt32
-    /// Only those with an address there. At most 1 KiB.
+    /// Lists only accounts with an email address in this domain. At most 1 KiB.
     package var domain: String?
 
     package init(after: UInt64, countMax: UInt32, domain: String? = nil) {
@@ -1129,10 +1131,10 @@ package struct AccountsQuery: Message {
 
 package struct AccountsAnswer: Message {
     /// At most 1000 items.
-    package var accounts: [AccountItem]
+    package var accounts: [AccountInfo]
     package var hasMore: Bool
 
-    package init(accounts: [AccountItem] = [], hasMore: Bool) {
+    package init(accounts: [AccountInfo] = [], hasMore: Bool) {
         self.accounts = accounts
         self.hasMore = hasMore
     }
@@ -1143,7 +1145,7 @@ package struct AccountsAnswer: Message {
         let c = unsafe native.bound(to: Cairn__AccountsAnswer.self)
         accounts = unsafe try readList(
             c.pointee.accounts, count: c.pointee.n_accounts, max: 1000, "AccountsAnswer.accounts"
-        ) { item throws(SchemaError) in unsafe try AccountItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try AccountInfo(Native(item)) }
         hasMore = unsafe c.pointee.has_more != 0
     }
 
@@ -1152,14 +1154,14 @@ package struct AccountsAnswer: Message {
         unsafe (c.pointee.accounts, c.pointee.n_accounts) = try arena.list(
             accounts, max: 1000, "AccountsAnswer.accounts"
         ) { item throws(SchemaError) in
-            unsafe try item.fill(arena).bound(to: Cairn__AccountItem.self)
+            unsafe try item.fill(arena).bound(to: Cairn__AccountInfo.self)
         }
         unsafe c.pointee.has_more = hasMore ? 1 : 0
         return unsafe Native(c)
     }
 }
 
-package struct AccountItem: Message {
+package struct AccountInfo: Message {
     package var account: UInt64
     package var row: AccountRow
 
@@ -1168,30 +1170,30 @@ package struct AccountItem: Message {
         self.row = row
     }
 
-    package static let layout = unsafe Layout(cairn__account_item__init)
+    package static let layout = unsafe Layout(cairn__account_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__AccountItem.self)
+        let c = unsafe native.bound(to: Cairn__AccountInfo.self)
         account = unsafe c.pointee.account
         row = unsafe try AccountRow(Native(c.pointee.row))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__account_item__init, for: "AccountItem")
+        let c = unsafe try arena.make(cairn__account_info__init, for: "AccountInfo")
         unsafe c.pointee.account = account
         unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__AccountRow.self)
         return unsafe Native(c)
     }
 }
 
-/// By exactly one of these.
+/// Looks up an account. Exactly one field must be set.
 package struct AccountQuery: Message {
     package var account: UInt64?
     /// At most 253 bytes.
     package var name: String?
     /// At most 254 bytes.
     package var email: String?
-    /// SHA-256 of one of its tokens that hasn't expired. Exactly 32 bytes.
+    /// SHA-256 of one of the account's unexpired tokens. Exactly 32 bytes.
     package var token: FixedBytes<32>?
 
     package init(
@@ -1240,30 +1242,30 @@ package struct AccountQuery: Message {
     }
 }
 
-/// An account, with everything that decides about its access.
+/// An account, with everything that determines its access.
 package struct AccountAnswer: Message {
-    package var account: AccountItem
+    package var account: AccountInfo
     /// At most 256 items.
     package var groups: [GroupNumber]
-    /// Of its address, if the cluster knows that. At most 253 bytes.
+    /// The domain of the account's email address, if that domain is registered. At most 253 bytes.
     package var domain: String?
-    /// Of its drive, in bytes.
+    /// The quota of the account's drive, in bytes.
     package var byteCountMax: UInt64
-    /// Nobody gets in before.
+    /// Logins are refused until this time.
     package var lockedUntil: UInt64?
-    /// Its own, which whoever needs it first makes.
+    /// The account's own drive, which is created on first use.
     package var drive: UInt64
     /// The drive that lists the items shared with the whole domain.
     package var domainDrive: UInt64?
     /// The token by which the account was found.
-    package var token: AccountTokenItem?
-    /// The cluster wants everybody to have a second factor, and there is none.
+    package var token: AccountTokenInfo?
+    /// The cluster requires two-factor authentication, and the account hasn't set it up.
     package var needsSecondFactor: Bool?
 
     package init(
-        account: AccountItem, groups: [GroupNumber] = [], domain: String? = nil,
+        account: AccountInfo, groups: [GroupNumber] = [], domain: String? = nil,
         byteCountMax: UInt64, lockedUntil: UInt64? = nil, drive: UInt64, domainDrive: UInt64? = nil,
-        token: AccountTokenItem? = nil, needsSecondFactor: Bool? = nil
+        token: AccountTokenInfo? = nil, needsSecondFactor: Bool? = nil
     ) {
         self.account = account
         self.groups = groups
@@ -1280,7 +1282,7 @@ package struct AccountAnswer: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__AccountAnswer.self)
-        account = unsafe try AccountItem(Native(c.pointee.account))
+        account = unsafe try AccountInfo(Native(c.pointee.account))
         groups = unsafe try readList(
             c.pointee.groups, count: c.pointee.n_groups, max: 256, "AccountAnswer.groups"
         ) { item throws(SchemaError) in unsafe try GroupNumber(Native(item)) }
@@ -1291,14 +1293,14 @@ package struct AccountAnswer: Message {
         lockedUntil = unsafe c.pointee.has_locked_until != 0 ? c.pointee.locked_until : nil
         drive = unsafe c.pointee.drive
         domainDrive = unsafe c.pointee.has_domain_drive != 0 ? c.pointee.domain_drive : nil
-        token = unsafe try c.pointee.token != nil ? AccountTokenItem(Native(c.pointee.token)) : nil
+        token = unsafe try c.pointee.token != nil ? AccountTokenInfo(Native(c.pointee.token)) : nil
         needsSecondFactor =
             unsafe c.pointee.has_needs_second_factor != 0 ? c.pointee.needs_second_factor != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__account_answer__init, for: "AccountAnswer")
-        unsafe c.pointee.account = try account.fill(arena).bound(to: Cairn__AccountItem.self)
+        unsafe c.pointee.account = try account.fill(arena).bound(to: Cairn__AccountInfo.self)
         unsafe (c.pointee.groups, c.pointee.n_groups) = try arena.list(
             groups, max: 256, "AccountAnswer.groups"
         ) { item throws(SchemaError) in
@@ -1318,7 +1320,7 @@ package struct AccountAnswer: Message {
             unsafe c.pointee.domain_drive = domainDrive
         }
         if let token {
-            unsafe c.pointee.token = try token.fill(arena).bound(to: Cairn__AccountTokenItem.self)
+            unsafe c.pointee.token = try token.fill(arena).bound(to: Cairn__AccountTokenInfo.self)
         }
         if let needsSecondFactor {
             unsafe c.pointee.has_needs_second_factor = 1
@@ -1351,9 +1353,9 @@ package struct AccountTokensQuery: Message {
 
 package struct AccountTokensAnswer: Message {
     /// At most 1000 items.
-    package var tokens: [AccountTokenItem]
+    package var tokens: [AccountTokenInfo]
 
-    package init(tokens: [AccountTokenItem] = []) {
+    package init(tokens: [AccountTokenInfo] = []) {
         self.tokens = tokens
     }
 
@@ -1363,7 +1365,7 @@ package struct AccountTokensAnswer: Message {
         let c = unsafe native.bound(to: Cairn__AccountTokensAnswer.self)
         tokens = unsafe try readList(
             c.pointee.tokens, count: c.pointee.n_tokens, max: 1000, "AccountTokensAnswer.tokens"
-        ) { item throws(SchemaError) in unsafe try AccountTokenItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try AccountTokenInfo(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1372,13 +1374,13 @@ package struct AccountTokensAnswer: Message {
         unsafe (c.pointee.tokens, c.pointee.n_tokens) = try arena.list(
             tokens, max: 1000, "AccountTokensAnswer.tokens"
         ) { item throws(SchemaError) in
-            unsafe try item.fill(arena).bound(to: Cairn__AccountTokenItem.self)
+            unsafe try item.fill(arena).bound(to: Cairn__AccountTokenInfo.self)
         }
         return unsafe Native(c)
     }
 }
 
-package struct AccountTokenItem: Message {
+package struct AccountTokenInfo: Message {
     package var token: UInt64
     package var row: AccountTokenRow
 
@@ -1387,16 +1389,16 @@ package struct AccountTokenItem: Message {
         self.row = row
     }
 
-    package static let layout = unsafe Layout(cairn__account_token_item__init)
+    package static let layout = unsafe Layout(cairn__account_token_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__AccountTokenItem.self)
+        let c = unsafe native.bound(to: Cairn__AccountTokenInfo.self)
         token = unsafe c.pointee.token
         row = unsafe try AccountTokenRow(Native(c.pointee.row))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__account_token_item__init, for: "AccountTokenItem")
+        let c = unsafe try arena.make(cairn__account_token_info__init, for: "AccountTokenInfo")
         unsafe c.pointee.token = token
         unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__AccountTokenRow.self)
         return unsafe Native(c)
@@ -1405,7 +1407,7 @@ package struct AccountTokenItem: Message {
 
 package struct GroupNumber: Message {
     package var group: UInt64
-    /// The one that lists what is shared with the group.
+    /// The drive that lists the items shared with the group.
     package var drive: UInt64
 
     package init(group: UInt64, drive: UInt64) {
@@ -1429,7 +1431,7 @@ package struct GroupNumber: Message {
     }
 }
 
-/// What a log-in is checked with. For the cluster itself only.
+/// Reads the credentials for checking a login. Only the cluster itself may send this query.
 package struct CredentialsQuery: Message {
     package var account: AccountQuery
 
@@ -1452,11 +1454,11 @@ package struct CredentialsQuery: Message {
 }
 
 package struct CredentialsAnswer: Message {
-    package var account: AccountItem
+    package var account: AccountInfo
     package var credentials: CredentialsRow
     package var login: LoginRow?
 
-    package init(account: AccountItem, credentials: CredentialsRow, login: LoginRow? = nil) {
+    package init(account: AccountInfo, credentials: CredentialsRow, login: LoginRow? = nil) {
         self.account = account
         self.credentials = credentials
         self.login = login
@@ -1466,14 +1468,14 @@ package struct CredentialsAnswer: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__CredentialsAnswer.self)
-        account = unsafe try AccountItem(Native(c.pointee.account))
+        account = unsafe try AccountInfo(Native(c.pointee.account))
         credentials = unsafe try CredentialsRow(Native(c.pointee.credentials))
         login = unsafe try c.pointee.login != nil ? LoginRow(Native(c.pointee.login)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__credentials_answer__init, for: "CredentialsAnswer")
-        unsafe c.pointee.account = try account.fill(arena).bound(to: Cairn__AccountItem.self)
+        unsafe c.pointee.account = try account.fill(arena).bound(to: Cairn__AccountInfo.self)
         unsafe c.pointee.credentials = try credentials.fill(arena).bound(
             to: Cairn__CredentialsRow.self)
         if let login {
@@ -1508,7 +1510,7 @@ package struct GroupsQuery: Message {
     }
 }
 
-/// By exactly one of these.
+/// Looks up a group. Exactly one field must be set.
 package struct GroupQuery: Message {
     package var group: UInt64?
     /// At most 253 bytes.
@@ -1544,10 +1546,10 @@ package struct GroupQuery: Message {
 
 package struct GroupsAnswer: Message {
     /// At most 1000 items.
-    package var groups: [GroupItem]
+    package var groups: [AccountGroupInfo]
     package var hasMore: Bool
 
-    package init(groups: [GroupItem] = [], hasMore: Bool) {
+    package init(groups: [AccountGroupInfo] = [], hasMore: Bool) {
         self.groups = groups
         self.hasMore = hasMore
     }
@@ -1558,7 +1560,7 @@ package struct GroupsAnswer: Message {
         let c = unsafe native.bound(to: Cairn__GroupsAnswer.self)
         groups = unsafe try readList(
             c.pointee.groups, count: c.pointee.n_groups, max: 1000, "GroupsAnswer.groups"
-        ) { item throws(SchemaError) in unsafe try GroupItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try AccountGroupInfo(Native(item)) }
         hasMore = unsafe c.pointee.has_more != 0
     }
 
@@ -1566,14 +1568,15 @@ package struct GroupsAnswer: Message {
         let c = unsafe try arena.make(cairn__groups_answer__init, for: "GroupsAnswer")
         unsafe (c.pointee.groups, c.pointee.n_groups) = try arena.list(
             groups, max: 1000, "GroupsAnswer.groups"
-        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__GroupItem.self)
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__AccountGroupInfo.self)
         }
         unsafe c.pointee.has_more = hasMore ? 1 : 0
         return unsafe Native(c)
     }
 }
 
-package struct GroupItem: Message {
+package struct AccountGroupInfo: Message {
     package var group: UInt64
     package var row: AccountGroupRow
 
@@ -1582,16 +1585,16 @@ package struct GroupItem: Message {
         self.row = row
     }
 
-    package static let layout = unsafe Layout(cairn__group_item__init)
+    package static let layout = unsafe Layout(cairn__account_group_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__GroupItem.self)
+        let c = unsafe native.bound(to: Cairn__AccountGroupInfo.self)
         group = unsafe c.pointee.group
         row = unsafe try AccountGroupRow(Native(c.pointee.row))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__group_item__init, for: "GroupItem")
+        let c = unsafe try arena.make(cairn__account_group_info__init, for: "AccountGroupInfo")
         unsafe c.pointee.group = group
         unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__AccountGroupRow.self)
         return unsafe Native(c)
@@ -1655,10 +1658,10 @@ package struct DomainsQuery: Message {
 
 package struct DomainsAnswer: Message {
     /// At most 1000 items.
-    package var domains: [DomainItem]
+    package var domains: [DomainInfo]
     package var hasMore: Bool
 
-    package init(domains: [DomainItem] = [], hasMore: Bool) {
+    package init(domains: [DomainInfo] = [], hasMore: Bool) {
         self.domains = domains
         self.hasMore = hasMore
     }
@@ -1669,7 +1672,7 @@ package struct DomainsAnswer: Message {
         let c = unsafe native.bound(to: Cairn__DomainsAnswer.self)
         domains = unsafe try readList(
             c.pointee.domains, count: c.pointee.n_domains, max: 1000, "DomainsAnswer.domains"
-        ) { item throws(SchemaError) in unsafe try DomainItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try DomainInfo(Native(item)) }
         hasMore = unsafe c.pointee.has_more != 0
     }
 
@@ -1678,14 +1681,14 @@ package struct DomainsAnswer: Message {
         unsafe (c.pointee.domains, c.pointee.n_domains) = try arena.list(
             domains, max: 1000, "DomainsAnswer.domains"
         ) { item throws(SchemaError) in
-            unsafe try item.fill(arena).bound(to: Cairn__DomainItem.self)
+            unsafe try item.fill(arena).bound(to: Cairn__DomainInfo.self)
         }
         unsafe c.pointee.has_more = hasMore ? 1 : 0
         return unsafe Native(c)
     }
 }
 
-package struct DomainItem: Message {
+package struct DomainInfo: Message {
     /// At most 253 bytes.
     package var name: String
     package var row: DomainRow
@@ -1695,17 +1698,17 @@ package struct DomainItem: Message {
         self.row = row
     }
 
-    package static let layout = unsafe Layout(cairn__domain_item__init)
+    package static let layout = unsafe Layout(cairn__domain_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__DomainItem.self)
-        name = unsafe try readText(c.pointee.name, max: 253, "DomainItem.name")
+        let c = unsafe native.bound(to: Cairn__DomainInfo.self)
+        name = unsafe try readText(c.pointee.name, max: 253, "DomainInfo.name")
         row = unsafe try DomainRow(Native(c.pointee.row))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__domain_item__init, for: "DomainItem")
-        unsafe c.pointee.name = try arena.text(name, max: 253, "DomainItem.name")
+        let c = unsafe try arena.make(cairn__domain_info__init, for: "DomainInfo")
+        unsafe c.pointee.name = try arena.text(name, max: 253, "DomainInfo.name")
         unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__DomainRow.self)
         return unsafe Native(c)
     }
@@ -1728,10 +1731,10 @@ package struct SettingsQuery: Message {
 }
 
 package struct SettingsAnswer: Message {
-    /// All that this version of the cluster has. At most 256 items.
-    package var settings: [SettingItem]
+    /// All settings of the cluster's format version. At most 256 items.
+    package var settings: [SettingInfo]
 
-    package init(settings: [SettingItem] = []) {
+    package init(settings: [SettingInfo] = []) {
         self.settings = settings
     }
 
@@ -1741,7 +1744,7 @@ package struct SettingsAnswer: Message {
         let c = unsafe native.bound(to: Cairn__SettingsAnswer.self)
         settings = unsafe try readList(
             c.pointee.settings, count: c.pointee.n_settings, max: 256, "SettingsAnswer.settings"
-        ) { item throws(SchemaError) in unsafe try SettingItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try SettingInfo(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -1749,18 +1752,18 @@ package struct SettingsAnswer: Message {
         unsafe (c.pointee.settings, c.pointee.n_settings) = try arena.list(
             settings, max: 256, "SettingsAnswer.settings"
         ) { item throws(SchemaError) in
-            unsafe try item.fill(arena).bound(to: Cairn__SettingItem.self)
+            unsafe try item.fill(arena).bound(to: Cairn__SettingInfo.self)
         }
         return unsafe Native(c)
     }
 }
 
-package struct SettingItem: Message {
+package struct SettingInfo: Message {
     /// At most 63 bytes.
     package var name: String
-    /// What counts.
+    /// The effective value.
     package var value: SettingValue
-    /// Absent: it has its default.
+    /// Absent if the setting has its default value.
     package var row: SettingRow?
 
     package init(name: String, value: SettingValue, row: SettingRow? = nil) {
@@ -1769,18 +1772,18 @@ package struct SettingItem: Message {
         self.row = row
     }
 
-    package static let layout = unsafe Layout(cairn__setting_item__init)
+    package static let layout = unsafe Layout(cairn__setting_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__SettingItem.self)
-        name = unsafe try readText(c.pointee.name, max: 63, "SettingItem.name")
+        let c = unsafe native.bound(to: Cairn__SettingInfo.self)
+        name = unsafe try readText(c.pointee.name, max: 63, "SettingInfo.name")
         value = unsafe try SettingValue(Native(c.pointee.value))
         row = unsafe try c.pointee.row != nil ? SettingRow(Native(c.pointee.row)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__setting_item__init, for: "SettingItem")
-        unsafe c.pointee.name = try arena.text(name, max: 63, "SettingItem.name")
+        let c = unsafe try arena.make(cairn__setting_info__init, for: "SettingInfo")
+        unsafe c.pointee.name = try arena.text(name, max: 63, "SettingInfo.name")
         unsafe c.pointee.value = try value.fill(arena).bound(to: Cairn__SettingValue.self)
         if let row {
             unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__SettingRow.self)
@@ -1789,9 +1792,9 @@ package struct SettingItem: Message {
     }
 }
 
-/// The latest first.
+/// Lists the audit trail, newest first.
 package struct AuditQuery: Message {
-    /// Only those before it.
+    /// Lists only rows before this sequence.
     package var before: UInt64?
     package var countMax: UInt32
 
@@ -1821,10 +1824,10 @@ package struct AuditQuery: Message {
 
 package struct AuditAnswer: Message {
     /// At most 1000 items.
-    package var changes: [AuditItem]
+    package var changes: [AuditRowInfo]
     package var hasMore: Bool
 
-    package init(changes: [AuditItem] = [], hasMore: Bool) {
+    package init(changes: [AuditRowInfo] = [], hasMore: Bool) {
         self.changes = changes
         self.hasMore = hasMore
     }
@@ -1835,7 +1838,7 @@ package struct AuditAnswer: Message {
         let c = unsafe native.bound(to: Cairn__AuditAnswer.self)
         changes = unsafe try readList(
             c.pointee.changes, count: c.pointee.n_changes, max: 1000, "AuditAnswer.changes"
-        ) { item throws(SchemaError) in unsafe try AuditItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try AuditRowInfo(Native(item)) }
         hasMore = unsafe c.pointee.has_more != 0
     }
 
@@ -1843,14 +1846,15 @@ package struct AuditAnswer: Message {
         let c = unsafe try arena.make(cairn__audit_answer__init, for: "AuditAnswer")
         unsafe (c.pointee.changes, c.pointee.n_changes) = try arena.list(
             changes, max: 1000, "AuditAnswer.changes"
-        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__AuditItem.self)
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__AuditRowInfo.self)
         }
         unsafe c.pointee.has_more = hasMore ? 1 : 0
         return unsafe Native(c)
     }
 }
 
-package struct AuditItem: Message {
+package struct AuditRowInfo: Message {
     package var sequence: UInt64
     package var row: AuditRow
 
@@ -1859,16 +1863,16 @@ package struct AuditItem: Message {
         self.row = row
     }
 
-    package static let layout = unsafe Layout(cairn__audit_item__init)
+    package static let layout = unsafe Layout(cairn__audit_row_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__AuditItem.self)
+        let c = unsafe native.bound(to: Cairn__AuditRowInfo.self)
         sequence = unsafe c.pointee.sequence
         row = unsafe try AuditRow(Native(c.pointee.row))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__audit_item__init, for: "AuditItem")
+        let c = unsafe try arena.make(cairn__audit_row_info__init, for: "AuditRowInfo")
         unsafe c.pointee.sequence = sequence
         unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__AuditRow.self)
         return unsafe Native(c)
@@ -1893,7 +1897,7 @@ package struct ControlDueQuery: Message {
 }
 
 package struct ControlDueAnswer: Message {
-    /// The first time at which something is; absent if nothing ever is.
+    /// The earliest time at which a sweep is due; absent if none is scheduled.
     package var due: UInt64?
 
     package init(due: UInt64? = nil) {

@@ -4,14 +4,14 @@ internal import CProtobufC
 internal import CSchema
 
 package enum NodeState: UInt32, CaseIterable, Sendable {
-    /// Known, and trusted with nothing yet.
+    /// The node is registered, but holds no data yet.
     case joining = 1
     case active = 2
-    /// Gets nothing new, and is to lose what it has.
+    /// The node gets no new data, and its data is being moved away.
     case draining = 3
-    /// Holds nothing.
+    /// The node holds no data.
     case drained = 4
-    /// Not one of the cluster any more. Its key is never let in again.
+    /// The node has left the cluster. Its key is refused from now on.
     case removed = 5
 }
 
@@ -23,45 +23,45 @@ package enum MemberRole: UInt32, CaseIterable, Sendable {
 }
 
 package enum ShardState: UInt32, CaseIterable, Sendable {
-    /// Its replicas are being made.
+    /// The shard's replicas are being created.
     case starting = 1
     case serving = 2
-    /// No slot may move to it.
+    /// No slot may move to the shard.
     case emptying = 3
 }
 
-/// A move goes through the first six in order, or turns off before the switch and is aborted. What
-/// each says is done. A row is gone once its move is over.
+/// A move passes through the first six states in order, or is aborted before the switch. Each state
+/// names a completed step. A finished move's row is removed.
 package enum MoveState: UInt32, CaseIterable, Sendable {
     case planned = 1
     case begun = 2
-    /// The source takes no writes any more.
+    /// The source no longer accepts writes.
     case frozen = 3
-    /// The destination has all.
+    /// The destination has all rows.
     case copied = 4
     /// The table names the destination.
     case switched = 5
-    /// The source has nothing left.
+    /// The source has removed its rows.
     case done = 6
-    /// The source is to take writes again, and the destination to drop what it has.
+    /// The source must accept writes again, and the destination must drop its copy.
     case aborting = 7
     case aborted = 8
 }
 
 package enum AccountStatus: UInt32, CaseIterable, Sendable {
     case active = 1
-    /// May not log in.
+    /// The account can't log in.
     case disabled = 2
     /// Permanent. The row keeps only the name, to show in old records.
     case deleted = 3
 }
 
 package enum AccountTokenKind: UInt32, CaseIterable, Sendable {
-    /// Made by a log-in.
+    /// A session, created by a login.
     case session = 1
-    /// For a program that can't log in by itself.
+    /// An API token, for a script that can't log in.
     case program = 2
-    /// For `cairn admin`.
+    /// A token for `cairn admin`.
     case administrator = 3
 }
 
@@ -113,42 +113,42 @@ package enum AuditKind: UInt32, CaseIterable, Sendable {
 
 /// The cluster as a whole.
 package struct ClusterRow: Message {
-    /// Drawn at random when the cluster was made. Exactly 16 bytes.
+    /// The cluster ID, chosen at random when the cluster was created. Exactly 16 bytes.
     package var cluster: FixedBytes<16>
     package var created: UInt64
-    /// What all formats on disk and wire keep to. Never falls.
+    /// The version of all disk and wire formats. It never decreases.
     package var formatVersion: UInt32
     /// The sequence of the next change, and of the oldest that the audit trail keeps.
     package var changeNext: UInt64
     package var changeFirst: UInt64
-    /// What the next of each kind is called. Numbers are never given twice.
+    /// The next number for each kind of object. Numbers are never reused.
     package var nodeNext: UInt64
     package var tokenNext: UInt64
     package var shardNext: UInt64
     package var moveNext: UInt64
     package var accountNext: UInt64
     package var groupNext: UInt64
-    /// Rows of each kind. Those of nodes that were removed and of accounts that were deleted count.
+    /// The number of rows of each kind, including removed nodes and deleted accounts.
     package var nodeCount: UInt32
     package var tokenCount: UInt32
     package var zoneCount: UInt32
-    /// The control group itself counts.
+    /// This count includes the control group.
     package var shardCount: UInt32
     package var accountCount: UInt64
     package var groupCount: UInt32
     package var domainCount: UInt32
-    /// Of active accounts.
+    /// The number of active administrators.
     package var administratorCount: UInt32
-    /// Slot moves that have begun and are not over.
+    /// The number of slot moves in progress.
     package var moveActiveCount: UInt32
-    /// Of the slot table; and of the oldest of its changes that is kept.
+    /// The slot table's current epoch, and the epoch of its oldest stored change.
     package var slotEpoch: UInt64
     package var slotEpochFirst: UInt64
-    /// The placement that counts; 0 as long as there is none.
+    /// The current placement's epoch; 0 if there is no placement yet.
     package var placementEpoch: UInt64
-    /// The one that it is changing to.
+    /// The next placement's epoch, during a change.
     package var placementNext: UInt64?
-    /// Above the numbers of all account tokens.
+    /// A number greater than those of all account tokens.
     package var accountTokenNext: UInt64?
     /// The number of answers that are kept for retries.
     package var requestCount: UInt64?
@@ -296,7 +296,7 @@ package struct ControlRequestRow: Message {
     }
 }
 
-/// The roles of a node. One at least.
+/// The roles of a node. Each node has at least one.
 package struct NodeRoles: Message {
     /// Hosts replicas of groups.
     package var metadata: Bool
@@ -355,7 +355,7 @@ package struct NodeAddress: Message {
     }
 }
 
-/// What a node has to show to talk to others.
+/// A certificate with which a node authenticates to its peers.
 package struct NodeCertificate: Message {
     /// SHA-256 of the certificate. Exactly 32 bytes.
     package var fingerprint: FixedBytes<32>
@@ -384,26 +384,27 @@ package struct NodeCertificate: Message {
 }
 
 package struct ClusterNodeRow: Message {
-    /// Unique, in lower case. At most 63 bytes.
+    /// The unique, lowercase name. At most 63 bytes.
     package var name: String
     package var state: NodeState
     package var roles: NodeRoles
-    /// Where others reach it. At most 8 items.
+    /// The addresses at which peers reach the node. At most 8 items.
     package var addresses: [NodeAddress]
-    /// A zone's name; absent: the node is a zone of its own. At most 63 bytes.
+    /// The zone's name. If absent, the node is a zone of its own. At most 63 bytes.
     package var zone: String?
-    /// Its share of the chunks, in proportion to others; 0: none.
+    /// The node's relative share of the chunks; 0 for none.
     package var weight: UInt32
-    /// Of its store, when it was heard of last.
+    /// The incarnation of the node's store, as last reported.
     package var incarnation: UInt64
-    /// The format versions that it speaks.
+    /// The range of format versions that the node supports.
     package var versionMin: UInt32
     package var versionMax: UInt32
-    /// SHA-256 of its public key: what stays when certificates change. Exactly 32 bytes.
+    /// SHA-256 of the node's public key, which stays the same when certificates change.
+    /// Exactly 32 bytes.
     package var key: FixedBytes<32>
-    /// More than one while they change. At most 4 items.
+    /// A node has several certificates during a rotation. At most 4 items.
     package var certificates: [NodeCertificate]
-    /// Hash of the token that it joined by; absent for the founder. Exactly 32 bytes.
+    /// The hash of the node's join token; absent for the first node. Exactly 32 bytes.
     package var token: FixedBytes<32>?
     package var joined: UInt64
     package var revision: UInt64
@@ -495,7 +496,7 @@ package struct ClusterNodeRow: Message {
 package struct ZoneRow: Message {
     /// At most 1 KiB.
     package var notes: String
-    /// Nodes in it.
+    /// The number of nodes in the zone.
     package var nodeCount: UInt32
     package var revision: UInt64
 
@@ -524,12 +525,12 @@ package struct ZoneRow: Message {
 }
 
 package struct JoinTokenRow: Message {
-    /// SHA-256 of the token, which nobody keeps. Exactly 32 bytes.
+    /// SHA-256 of the token. The token itself isn't stored. Exactly 32 bytes.
     package var hash: FixedBytes<32>
-    /// What nodes may have at most.
+    /// The roles that a joining node may have.
     package var roles: NodeRoles
     package var useCountLeft: UInt32
-    /// When it is no good any more, and removed.
+    /// The time at which the token expires and is removed.
     package var expires: UInt64
     package var isRevoked: Bool
     /// At most 1 KiB.
@@ -633,16 +634,16 @@ package struct ChosenNode: Message {
 /// A replica group. Number 0 is the control group, which never has slots.
 package struct ShardRow: Message {
     package var state: ShardState
-    /// In the order of their nodes. At most 9 items.
+    /// The members, sorted by node. At most 9 items.
     package var members: [ShardMember]
     package var slotCount: UInt32
     package var revision: UInt64
-    /// The store that the first replica is made in: another would make a second group of that number.
-    /// Absent: there is a first replica.
+    /// The store in which the first replica is created. Creating it in another store would start a
+    /// second group with the same number. Absent once the first replica exists.
     package var founder: UInt64?
-    /// Nodes that an operator has chosen for its replicas, in their order. At most 9 items.
+    /// The nodes that an operator has chosen for the shard's replicas, in order. At most 9 items.
     package var homes: [ChosenNode]
-    /// Where the group's own log has the membership that `members` names. Absent before the first record.
+    /// The index of `members` in the group's own log. Absent until a membership is first recorded.
     package var membershipIndex: UInt64?
 
     package init(
@@ -703,7 +704,7 @@ package struct ShardRow: Message {
     }
 }
 
-/// Slots that follow on each other in one shard.
+/// A run of consecutive slots that belong to one shard.
 package struct SlotRun: Message {
     package var slotCount: UInt32
     package var shard: UInt64
@@ -730,7 +731,7 @@ package struct SlotRun: Message {
 }
 
 package struct SlotTableRow: Message {
-    /// All 4096 slots, in order; neighbours differ. At most 4096 items.
+    /// All 4096 slots, in order. Adjacent runs have different shards. At most 4096 items.
     package var runs: [SlotRun]
 
     package init(runs: [SlotRun] = []) {
@@ -818,7 +819,7 @@ package struct SlotMoveRow: Message {
     }
 }
 
-/// As a node was when an epoch was computed.
+/// A node's zone and weight at the time when an epoch was computed.
 package struct PlacementMember: Message {
     package var node: UInt64
     package var weight: UInt32
@@ -855,10 +856,10 @@ package struct PlacementMember: Message {
 
 /// Which nodes hold each partition's chunks.
 package struct PlacementRow: Message {
-    /// In the order of their nodes. At most 1000 items.
+    /// The members, sorted by node. At most 1000 items.
     package var members: [PlacementMember]
     package var created: UInt64
-    /// Three places in `members` for each partition (`PlacementTable`). At most 24576 bytes.
+    /// Three indexes into `members` for each partition (`PlacementTable`). At most 24576 bytes.
     package var table: [UInt8]
 
     package init(members: [PlacementMember] = [], created: UInt64, table: [UInt8]) {
@@ -891,10 +892,10 @@ package struct PlacementRow: Message {
     }
 }
 
-/// How far the change to the next epoch is.
+/// The progress of the change to the next epoch.
 package struct PlacementChangeRow: Message {
-    /// A bit for each place in the table, the lowest of the first byte first: that node has the chunks
-    /// of the partition. At most 1536 bytes.
+    /// One bit per table entry, starting with the lowest bit of the first byte. A set bit means that
+    /// the node has the partition's chunks. At most 1536 bytes.
     package var places: [UInt8]
     package var placeCount: UInt32
 
@@ -920,15 +921,15 @@ package struct PlacementChangeRow: Message {
 }
 
 package struct AccountRow: Message {
-    /// Unique, in lower case. At most 63 bytes.
+    /// The unique, lowercase name. At most 63 bytes.
     package var name: String
     /// At most 255 bytes.
     package var displayName: String
-    /// Unique without regard to case. At most 254 bytes.
+    /// Email addresses are unique, ignoring case. At most 254 bytes.
     package var email: String?
     package var status: AccountStatus
     package var isAdministrator: Bool
-    /// Of its drive, in bytes; absent: as the settings say.
+    /// The quota of the account's drive, in bytes. If absent, the cluster's default applies.
     package var byteCountMax: UInt64?
     package var hasSecondFactor: Bool
     package var created: UInt64
@@ -989,19 +990,19 @@ package struct AccountRow: Message {
     }
 }
 
-/// A secret by which a program acts for an account.
+/// A secret with which a client acts for an account.
 package struct AccountTokenRow: Message {
     package var kind: AccountTokenKind
     /// SHA-256 of the secret, which isn't stored. Exactly 32 bytes.
     package var hash: FixedBytes<32>
-    /// The program or device, for people. At most 255 bytes.
+    /// A display name for the application or device. At most 255 bytes.
     package var name: String
     package var created: UInt64
-    /// Absent: it doesn't expire.
+    /// Absent if the token never expires.
     package var expires: UInt64?
-    /// It may read and not change anything.
+    /// The token allows only reads.
     package var isReadOnly: Bool
-    /// Where it was requested from. At most 64 bytes.
+    /// The address from which the token was requested. At most 64 bytes.
     package var origin: String?
 
     package init(
@@ -1050,13 +1051,13 @@ package struct AccountTokenRow: Message {
     }
 }
 
-/// What a password is compared with, made outside.
+/// A password hash, computed outside the state machine.
 package struct PasswordVerifier: Message {
     /// Such as "argon2id". At most 32 bytes.
     package var algorithm: String
     /// At most 512 bytes.
     package var verifier: [UInt8]
-    /// Somebody else has chosen it, so the owner has to change it at the first log-in.
+    /// Another user chose the password, so the owner must change it at the first login.
     package var isTemporary: Bool?
 
     package init(algorithm: String, verifier: [UInt8], isTemporary: Bool? = nil) {
@@ -1088,9 +1089,9 @@ package struct PasswordVerifier: Message {
 }
 
 package struct SecondFactor: Message {
-    /// Sealed outside. At most 512 bytes.
+    /// The shared secret, encrypted outside the state machine. At most 512 bytes.
     package var secret: [UInt8]
-    /// SHA-256 of each code that was not used yet, 32 bytes for each. At most 640 bytes.
+    /// SHA-256 of each unused recovery code, 32 bytes each. At most 640 bytes.
     package var recoveryCodes: [UInt8]
 
     package init(secret: [UInt8], recoveryCodes: [UInt8]) {
@@ -1116,7 +1117,7 @@ package struct SecondFactor: Message {
     }
 }
 
-/// What only the check of a log-in reads.
+/// An account's credentials. Only the login check reads them.
 package struct CredentialsRow: Message {
     package var password: PasswordVerifier?
     package var secondFactor: SecondFactor?
@@ -1152,14 +1153,14 @@ package struct CredentialsRow: Message {
     }
 }
 
-/// What log-ins leave behind. There is no row while there is nothing to remember.
+/// An account's login state. The row exists only while there is something to record.
 package struct LoginRow: Message {
-    /// Since the last that succeeded, and none of them long ago.
+    /// The number of recent failures since the last successful login.
     package var failureCount: UInt32
     package var failed: UInt64
-    /// Nobody gets in before.
+    /// Logins are refused until this time.
     package var lockedUntil: UInt64?
-    /// The step of the last one-time password. That one and earlier ones are refused.
+    /// The time step of the last one-time code. Codes of this step and earlier steps are refused.
     package var secondFactorStep: UInt64?
 
     package init(
@@ -1200,7 +1201,7 @@ package struct LoginRow: Message {
 }
 
 package struct AccountGroupRow: Message {
-    /// Unique, in lower case. At most 63 bytes.
+    /// The unique, lowercase name. At most 63 bytes.
     package var name: String
     /// At most 1 KiB.
     package var notes: String
@@ -1266,7 +1267,7 @@ package struct DomainRow: Message {
     }
 }
 
-/// One of the three, as the setting's kind asks.
+/// Exactly one field is set, depending on the setting's kind.
 package struct SettingValue: Message {
     /// Counts, bytes and durations in nanoseconds.
     package var number: UInt64?
@@ -1347,13 +1348,13 @@ package struct AuditRow: Message {
     package var time: UInt64
     /// The account; 0 for the cluster itself.
     package var actor: UInt64
-    /// From where, as the gateway says. At most 64 bytes.
+    /// The request's source address, as the gateway reports it. At most 64 bytes.
     package var origin: String?
-    /// The number of what was changed.
+    /// The number of the changed object.
     package var subject: UInt64?
-    /// Its name, where it has one. At most 253 bytes.
+    /// The name of the changed object, if it has one. At most 253 bytes.
     package var name: String?
-    /// What it came to: a state, a version, a count.
+    /// The resulting state, version or count.
     package var value: UInt64?
 
     package init(

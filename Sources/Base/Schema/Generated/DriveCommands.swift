@@ -4,26 +4,26 @@ internal import CProtobufC
 internal import CSchema
 
 package enum SlotStep: UInt32, CaseIterable, Sendable {
-    /// At the source.
+    /// Steps at the source.
     case leave = 1
     case freeze = 2
     /// The destination serves the slot.
     case handOver = 3
-    /// The move is given up: it serves on.
+    /// The move is aborted, and the source continues to serve the slot.
     case keep = 4
-    /// At the destination.
+    /// Steps at the destination.
     case takeIn = 5
     case serve = 6
-    /// The move is given up.
+    /// The move is aborted.
     case giveUp = 7
-    /// At both: some of what nobody needs any more.
+    /// At either shard: removes a batch of rows that are no longer needed.
     case clear = 8
 }
 
 package enum OnClash: UInt32, CaseIterable, Sendable {
     /// Fails with `name_taken`.
     case refuse = 1
-    /// Becomes "name (1).txt".
+    /// Chooses a free name, such as "name (1).txt".
     case rename = 2
 }
 
@@ -31,7 +31,7 @@ package enum DriveErrorCode: UInt32, CaseIterable, Sendable {
     case malformed = 1
     case noDrive = 2
     case driveExists = 3
-    case noNode = 4
+    case noItem = 4
     case noReference = 5
     case notAFolder = 6
     case notAFile = 7
@@ -104,7 +104,7 @@ package enum DriveCommandBody: Equatable, Sendable {
     case importRows(ImportRows)
 }
 
-/// What a shard's log asks of its state machine.
+/// A log entry of a shard.
 package struct DriveCommand: Message {
     package var body: DriveCommandBody
 
@@ -180,11 +180,11 @@ package struct DriveCommand: Message {
     }
 }
 
-/// Makes an empty drive. The id of an account's own follows from the account; any other is drawn at
-/// random by who asks. The upper 12 bits are its slot.
+/// Creates an empty drive. The id of an account's own drive is derived from the account; the caller
+/// chooses other ids at random. The upper 12 bits of the id are the drive's slot.
 package struct CreateDrive: Message {
     package var drive: UInt64
-    /// The account.
+    /// The owner's account.
     package var owner: UInt64
     /// The quota, in bytes of content.
     package var byteCountMax: UInt64
@@ -215,7 +215,7 @@ package struct CreateDrive: Message {
 
 package struct SetQuota: Message {
     package var drive: UInt64
-    /// In bytes of content. May be less than is used: then nothing more goes in.
+    /// The quota, in bytes of content. If it is below the current usage, no content can be added.
     package var byteCountMax: UInt64
 
     package init(drive: UInt64, byteCountMax: UInt64) {
@@ -239,7 +239,7 @@ package struct SetQuota: Message {
     }
 }
 
-/// For good, with everything in it.
+/// Permanently deletes a drive with all its contents.
 package struct DeleteDrive: Message {
     package var drive: UInt64
 
@@ -261,16 +261,17 @@ package struct DeleteDrive: Message {
     }
 }
 
-/// Brings what one drive tells another there. Done once, however often it comes.
+/// Delivers a message from one drive to another. Duplicates have no effect.
 package struct DeliverToDrive: Message {
     package var source: UInt64
     package var drive: UInt64
-    /// Of the two drives.
+    /// The sequence number, counted per pair of drives.
     package var sequence: UInt64
     package var delivery: DeliveryRow
-    /// Within which the sequence names one delivery only: that of a shard in an epoch.
+    /// Identifies one shard in one epoch. A sequence is unique only within its series.
     package var series: UInt64
-    /// What the target had taken last, as it said itself: this one comes next, whatever its sequence.
+    /// The last delivery that the target reported as accepted. This delivery follows it, whatever its
+    /// sequence.
     package var after: DeliveryPlace?
 
     package init(
@@ -311,7 +312,7 @@ package struct DeliverToDrive: Message {
     }
 }
 
-/// The last that one drive has taken from another; zeros for nothing.
+/// The last delivery that one drive has accepted from another; all zeros if there is none.
 package struct DeliveryPlace: Message {
     package var series: UInt64
     package var sequence: UInt64
@@ -337,9 +338,9 @@ package struct DeliveryPlace: Message {
     }
 }
 
-/// It was delivered.
+/// Removes a delivery from the outbox after it has arrived.
 package struct ClearDelivery: Message {
-    /// Where it comes from.
+    /// The source drive.
     package var drive: UInt64
     package var target: UInt64
     package var sequence: UInt64
@@ -368,7 +369,7 @@ package struct ClearDelivery: Message {
     }
 }
 
-/// The slots that a shard has from the start. Changes nothing where it has, or had, any.
+/// Assigns a shard its initial slots. Has no effect if the shard has, or ever had, slots.
 package struct OpenSlots: Message {
     package var first: UInt32
     package var slotCount: UInt32
@@ -394,15 +395,15 @@ package struct OpenSlots: Message {
     }
 }
 
-/// One step of a move. What does not fit the slot's state changes nothing; the answer says how the
-/// slot is after it.
+/// One step of a move. A step that doesn't fit the slot's state has no effect. The answer contains
+/// the slot's state after the step.
 package struct StepSlot: Message {
     package var slot: UInt32
     package var move: UInt64
     package var step: SlotStep
     /// The other shard.
     package var other: UInt64
-    /// With `clear`: notes up to this one are copied.
+    /// For `clear`: the last note that was copied.
     package var note: UInt64?
 
     package init(slot: UInt32, move: UInt64, step: SlotStep, other: UInt64, note: UInt64? = nil) {
@@ -438,7 +439,8 @@ package struct StepSlot: Message {
     }
 }
 
-/// Rows of a slot that comes in. Changes nothing unless `from` is how far it is.
+/// A batch of rows for an incoming slot. Has no effect unless `from` is the import's current
+/// position.
 package struct ImportRows: Message {
     package var slot: UInt32
     package var move: UInt64
@@ -484,8 +486,8 @@ package struct ImportRows: Message {
     }
 }
 
-/// Some of what is due: what was deleted goes, the trash and uploads expire. Proposed by the leader
-/// as long as something is.
+/// Runs a batch of background cleanup: removes deleted items, and expires trash and uploads. The
+/// leader proposes it while any cleanup is due.
 package struct SweepDrives: Message {
 
     package init() {
@@ -508,16 +510,17 @@ package struct DriveTransaction: Message {
     package var actor: Actor
     /// At most 256 items.
     package var operations: [DriveOperation]
-    /// The same id always gets the first answer, for a day: a retry through another gateway finds no name
-    /// taken by itself. Only accepted requests are remembered. Exactly 16 bytes.
+    /// An idempotency key. For a day, the same id gets the first answer, so a retry through another
+    /// gateway doesn't conflict with its first attempt. Only accepted requests are remembered.
+    /// Exactly 16 bytes.
     package var request: FixedBytes<16>?
-    /// When the gateway began to check that the chunks of short contents are stored. Refused without it,
-    /// or if that is half an hour ago: by then they may be collected.
+    /// The time at which the gateway began to check that the chunks of short contents are stored. The
+    /// command is refused if this time is missing or half an hour old, because the chunks may have
+    /// been garbage collected.
     package var checked: UInt64?
     /// A refused operation fails alone: its result has the reason, and the others are applied.
     package var isIndependent: Bool?
-    /// Identifies what was asked under the id. The same id with another digest is refused. Exactly 32
-    /// bytes.
+    /// Identifies the request's content. The same id with another digest is refused. Exactly 32 bytes.
     package var requestDigest: FixedBytes<32>?
     /// Returned in the answer, so that a retry gets the memo of the first attempt. Gateways keep
     /// encrypted secrets here. At most 512 bytes.
@@ -596,20 +599,20 @@ package struct DriveTransaction: Message {
     }
 }
 
-/// For whom a request is: what the gateway has made sure of.
+/// The identity behind a request, as authenticated by the gateway.
 package struct Actor: Message {
-    /// The account; 0 for nobody, who comes with a link.
+    /// The account; 0 for a guest who uses a link.
     package var user: UInt64
     package var device: UInt64?
     /// The groups that the account is in. At most 256 items.
     package var groups: [ActorGroup]
-    /// Of the account's address. At most 253 bytes.
+    /// The domain of the account's email address. At most 253 bytes.
     package var domain: String?
     package var link: ActorLink?
     /// Where the request came from, for the audit rows. At most 64 bytes.
     package var address: String?
-    /// As the account's own drive knows the device, for the names of conflicted copies. At most 64
-    /// bytes.
+    /// The device's name in the account's own drive. It appears in the names of conflicted copies.
+    /// At most 64 bytes.
     package var deviceName: String?
 
     package init(
@@ -679,10 +682,10 @@ package struct ActorLink: Message {
     package var token: FixedBytes<32>
     /// The stored form of the password that the gateway has checked. At most 256 bytes.
     package var password: [UInt8]?
-    /// Of the account that made the link: an editor's link ends with the editor's own access. At most 256
-    /// items.
+    /// The groups of the link's creator. An editor's link stops working when the editor loses access.
+    /// At most 256 items.
     package var groups: [ActorGroup]
-    /// Likewise. At most 253 bytes.
+    /// The domain of the link's creator. At most 253 bytes.
     package var domain: String?
 
     package init(
@@ -752,9 +755,9 @@ package struct ActorGroup: Message {
 }
 
 package enum DriveOperationAction: Equatable, Sendable {
-    case create(CreateNode)
-    case move(MoveNode)
-    case copy(CopyNode)
+    case create(CreateItem)
+    case move(MoveItem)
+    case copy(CopyItem)
     case setDetails(SetDetails)
     case setStar(SetStar)
     case beginUpload(BeginUpload)
@@ -764,9 +767,9 @@ package enum DriveOperationAction: Equatable, Sendable {
     case restoreVersion(RestoreVersion)
     case keepVersion(KeepVersion)
     case deleteVersion(DeleteVersion)
-    case trash(TrashNode)
-    case restore(RestoreNode)
-    case deleteNode(DeleteNode)
+    case trash(TrashItem)
+    case restore(RestoreItem)
+    case deleteItem(DeleteItem)
     case emptyTrash(EmptyTrash)
     case grantAccess(GrantAccess)
     case revokeAccess(RevokeAccess)
@@ -787,7 +790,7 @@ package enum DriveOperationAction: Equatable, Sendable {
 package struct DriveOperation: Message {
     /// At most 16 items.
     package var expectations: [Expectation]
-    /// The result is to have an `outcome`.
+    /// Requests an `outcome` in the result.
     package var wantsOutcome: Bool?
     package var action: DriveOperationAction
 
@@ -810,11 +813,11 @@ package struct DriveOperation: Message {
         wantsOutcome = unsafe c.pointee.has_wants_outcome != 0 ? c.pointee.wants_outcome != 0 : nil
         switch unsafe c.pointee.action_case.rawValue {
         case 2:
-            action = unsafe try .create(CreateNode(Native(c.pointee.create)))
+            action = unsafe try .create(CreateItem(Native(c.pointee.create)))
         case 3:
-            action = unsafe try .move(MoveNode(Native(c.pointee.move)))
+            action = unsafe try .move(MoveItem(Native(c.pointee.move)))
         case 4:
-            action = unsafe try .copy(CopyNode(Native(c.pointee.copy)))
+            action = unsafe try .copy(CopyItem(Native(c.pointee.copy)))
         case 5:
             action = unsafe try .setDetails(SetDetails(Native(c.pointee.set_details)))
         case 6:
@@ -834,11 +837,11 @@ package struct DriveOperation: Message {
         case 13:
             action = unsafe try .deleteVersion(DeleteVersion(Native(c.pointee.delete_version)))
         case 14:
-            action = unsafe try .trash(TrashNode(Native(c.pointee.trash)))
+            action = unsafe try .trash(TrashItem(Native(c.pointee.trash)))
         case 15:
-            action = unsafe try .restore(RestoreNode(Native(c.pointee.restore)))
+            action = unsafe try .restore(RestoreItem(Native(c.pointee.restore)))
         case 16:
-            action = unsafe try .deleteNode(DeleteNode(Native(c.pointee.delete_node)))
+            action = unsafe try .deleteItem(DeleteItem(Native(c.pointee.delete_item)))
         case 17:
             action = unsafe try .emptyTrash(EmptyTrash(Native(c.pointee.empty_trash)))
         case 18:
@@ -887,13 +890,13 @@ package struct DriveOperation: Message {
         switch action {
         case .create(let value):
             unsafe c.pointee.action_case = .init(rawValue: 2)
-            unsafe c.pointee.create = try value.fill(arena).bound(to: Cairn__CreateNode.self)
+            unsafe c.pointee.create = try value.fill(arena).bound(to: Cairn__CreateItem.self)
         case .move(let value):
             unsafe c.pointee.action_case = .init(rawValue: 3)
-            unsafe c.pointee.move = try value.fill(arena).bound(to: Cairn__MoveNode.self)
+            unsafe c.pointee.move = try value.fill(arena).bound(to: Cairn__MoveItem.self)
         case .copy(let value):
             unsafe c.pointee.action_case = .init(rawValue: 4)
-            unsafe c.pointee.copy = try value.fill(arena).bound(to: Cairn__CopyNode.self)
+            unsafe c.pointee.copy = try value.fill(arena).bound(to: Cairn__CopyItem.self)
         case .setDetails(let value):
             unsafe c.pointee.action_case = .init(rawValue: 5)
             unsafe c.pointee.set_details = try value.fill(arena).bound(to: Cairn__SetDetails.self)
@@ -926,13 +929,13 @@ package struct DriveOperation: Message {
                 to: Cairn__DeleteVersion.self)
         case .trash(let value):
             unsafe c.pointee.action_case = .init(rawValue: 14)
-            unsafe c.pointee.trash = try value.fill(arena).bound(to: Cairn__TrashNode.self)
+            unsafe c.pointee.trash = try value.fill(arena).bound(to: Cairn__TrashItem.self)
         case .restore(let value):
             unsafe c.pointee.action_case = .init(rawValue: 15)
-            unsafe c.pointee.restore = try value.fill(arena).bound(to: Cairn__RestoreNode.self)
-        case .deleteNode(let value):
+            unsafe c.pointee.restore = try value.fill(arena).bound(to: Cairn__RestoreItem.self)
+        case .deleteItem(let value):
             unsafe c.pointee.action_case = .init(rawValue: 16)
-            unsafe c.pointee.delete_node = try value.fill(arena).bound(to: Cairn__DeleteNode.self)
+            unsafe c.pointee.delete_item = try value.fill(arena).bound(to: Cairn__DeleteItem.self)
         case .emptyTrash(let value):
             unsafe c.pointee.action_case = .init(rawValue: 17)
             unsafe c.pointee.empty_trash = try value.fill(arena).bound(to: Cairn__EmptyTrash.self)
@@ -990,21 +993,21 @@ package struct DriveOperation: Message {
     }
 }
 
-/// The transaction is refused unless the node is as the caller believes it to be.
+/// A precondition. The transaction is refused unless the item is in the expected state.
 package struct Expectation: Message {
-    package var node: NodeReference
-    /// Nothing about the node has changed since.
+    package var item: ItemReference
+    /// The item must be unchanged since this revision.
     package var revision: UInt64?
-    /// Its current version; 0 for none.
+    /// The expected current version; 0 for none.
     package var version: UInt64?
     /// At most 2 items.
     package var conditions: [FileCondition]
 
     package init(
-        node: NodeReference, revision: UInt64? = nil, version: UInt64? = nil,
+        item: ItemReference, revision: UInt64? = nil, version: UInt64? = nil,
         conditions: [FileCondition] = []
     ) {
-        self.node = node
+        self.item = item
         self.revision = revision
         self.version = version
         self.conditions = conditions
@@ -1014,7 +1017,7 @@ package struct Expectation: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__Expectation.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         revision = unsafe c.pointee.has_revision != 0 ? c.pointee.revision : nil
         version = unsafe c.pointee.has_version != 0 ? c.pointee.version : nil
         conditions = unsafe try readList(
@@ -1024,7 +1027,7 @@ package struct Expectation: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__expectation__init, for: "Expectation")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         if let revision {
             unsafe c.pointee.has_revision = 1
             unsafe c.pointee.revision = revision
@@ -1042,10 +1045,11 @@ package struct Expectation: Message {
     }
 }
 
-/// A node by its number, or as what an earlier operation of the same transaction made.
-package struct NodeReference: Message {
+/// Refers to an item by its number, or to the item that an earlier operation of the same transaction
+/// created.
+package struct ItemReference: Message {
     package var number: UInt64?
-    /// Counted from 0.
+    /// The operation's index, counted from 0.
     package var operation: UInt32?
 
     package init(number: UInt64? = nil, operation: UInt32? = nil) {
@@ -1053,16 +1057,16 @@ package struct NodeReference: Message {
         self.operation = operation
     }
 
-    package static let layout = unsafe Layout(cairn__node_reference__init)
+    package static let layout = unsafe Layout(cairn__item_reference__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__NodeReference.self)
+        let c = unsafe native.bound(to: Cairn__ItemReference.self)
         number = unsafe c.pointee.has_number != 0 ? c.pointee.number : nil
         operation = unsafe c.pointee.has_operation != 0 ? c.pointee.operation : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__node_reference__init, for: "NodeReference")
+        let c = unsafe try arena.make(cairn__item_reference__init, for: "ItemReference")
         if let number {
             unsafe c.pointee.has_number = 1
             unsafe c.pointee.number = number
@@ -1075,22 +1079,22 @@ package struct NodeReference: Message {
     }
 }
 
-package struct CreateNode: Message {
-    package var parent: NodeReference
+package struct CreateItem: Message {
+    package var parent: ItemReference
     /// At most 1 KiB.
     package var name: String
-    package var kind: NodeKind
+    package var kind: ItemKind
     package var onClash: OnClash
     package var modified: UInt64?
     /// A media type. At most 127 bytes.
     package var type: String?
-    /// Of a file; absent: it has no version yet.
+    /// A file's content. If absent, the file has no version yet.
     package var content: Content?
     /// POSIX permission bits. Only those of 0777 are stored.
     package var mode: UInt32?
 
     package init(
-        parent: NodeReference, name: String, kind: NodeKind, onClash: OnClash,
+        parent: ItemReference, name: String, kind: ItemKind, onClash: OnClash,
         modified: UInt64? = nil, type: String? = nil, content: Content? = nil, mode: UInt32? = nil
     ) {
         self.parent = parent
@@ -1103,34 +1107,34 @@ package struct CreateNode: Message {
         self.mode = mode
     }
 
-    package static let layout = unsafe Layout(cairn__create_node__init)
+    package static let layout = unsafe Layout(cairn__create_item__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__CreateNode.self)
-        parent = unsafe try NodeReference(Native(c.pointee.parent))
-        name = unsafe try readText(c.pointee.name, max: 1024, "CreateNode.name")
-        kind = unsafe try readValue(c.pointee.kind.rawValue, "CreateNode.kind")
-        onClash = unsafe try readValue(c.pointee.on_clash.rawValue, "CreateNode.on_clash")
+        let c = unsafe native.bound(to: Cairn__CreateItem.self)
+        parent = unsafe try ItemReference(Native(c.pointee.parent))
+        name = unsafe try readText(c.pointee.name, max: 1024, "CreateItem.name")
+        kind = unsafe try readValue(c.pointee.kind.rawValue, "CreateItem.kind")
+        onClash = unsafe try readValue(c.pointee.on_clash.rawValue, "CreateItem.on_clash")
         modified = unsafe c.pointee.has_modified != 0 ? c.pointee.modified : nil
         type =
             unsafe try c.pointee.type != nil
-            ? readText(c.pointee.type, max: 127, "CreateNode.type") : nil
+            ? readText(c.pointee.type, max: 127, "CreateItem.type") : nil
         content = unsafe try c.pointee.content != nil ? Content(Native(c.pointee.content)) : nil
         mode = unsafe c.pointee.has_mode != 0 ? c.pointee.mode : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__create_node__init, for: "CreateNode")
-        unsafe c.pointee.parent = try parent.fill(arena).bound(to: Cairn__NodeReference.self)
-        unsafe c.pointee.name = try arena.text(name, max: 1024, "CreateNode.name")
-        unsafe c.pointee.kind = Cairn__NodeKind(rawValue: kind.rawValue)
+        let c = unsafe try arena.make(cairn__create_item__init, for: "CreateItem")
+        unsafe c.pointee.parent = try parent.fill(arena).bound(to: Cairn__ItemReference.self)
+        unsafe c.pointee.name = try arena.text(name, max: 1024, "CreateItem.name")
+        unsafe c.pointee.kind = Cairn__ItemKind(rawValue: kind.rawValue)
         unsafe c.pointee.on_clash = Cairn__OnClash(rawValue: onClash.rawValue)
         if let modified {
             unsafe c.pointee.has_modified = 1
             unsafe c.pointee.modified = modified
         }
         if let type {
-            unsafe c.pointee.type = try arena.text(type, max: 127, "CreateNode.type")
+            unsafe c.pointee.type = try arena.text(type, max: 127, "CreateItem.type")
         }
         if let content {
             unsafe c.pointee.content = try content.fill(arena).bound(to: Cairn__Content.self)
@@ -1149,9 +1153,9 @@ package enum ContentSource: Equatable, Sendable {
     case small(SmallContent)
 }
 
-/// What a file is to hold. Its chunks are stored already.
+/// The content of a file. Its chunks must already be stored.
 package struct Content: Message {
-    /// SHA-256 of the whole. Exactly 32 bytes.
+    /// SHA-256 of the whole content. Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
     package var source: ContentSource
 
@@ -1245,7 +1249,7 @@ package struct ShortContent: Message {
     }
 }
 
-/// The upload is complete with that, and gone.
+/// Uses an upload as the content. This completes and removes the upload.
 package struct UploadReference: Message {
     package var number: UInt64
 
@@ -1267,96 +1271,96 @@ package struct UploadReference: Message {
     }
 }
 
-package struct MoveNode: Message {
-    package var node: NodeReference
-    /// Absent: it stays where it is.
-    package var parent: NodeReference?
-    /// Absent: it keeps its name. At most 1 KiB.
+package struct MoveItem: Message {
+    package var item: ItemReference
+    /// If absent, the item stays in its folder.
+    package var parent: ItemReference?
+    /// If absent, the item keeps its name. At most 1 KiB.
     package var name: String?
     package var onClash: OnClash
 
     package init(
-        node: NodeReference, parent: NodeReference? = nil, name: String? = nil, onClash: OnClash
+        item: ItemReference, parent: ItemReference? = nil, name: String? = nil, onClash: OnClash
     ) {
-        self.node = node
+        self.item = item
         self.parent = parent
         self.name = name
         self.onClash = onClash
     }
 
-    package static let layout = unsafe Layout(cairn__move_node__init)
+    package static let layout = unsafe Layout(cairn__move_item__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__MoveNode.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
-        parent = unsafe try c.pointee.parent != nil ? NodeReference(Native(c.pointee.parent)) : nil
+        let c = unsafe native.bound(to: Cairn__MoveItem.self)
+        item = unsafe try ItemReference(Native(c.pointee.item))
+        parent = unsafe try c.pointee.parent != nil ? ItemReference(Native(c.pointee.parent)) : nil
         name =
             unsafe try c.pointee.name != nil
-            ? readText(c.pointee.name, max: 1024, "MoveNode.name") : nil
-        onClash = unsafe try readValue(c.pointee.on_clash.rawValue, "MoveNode.on_clash")
+            ? readText(c.pointee.name, max: 1024, "MoveItem.name") : nil
+        onClash = unsafe try readValue(c.pointee.on_clash.rawValue, "MoveItem.on_clash")
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__move_node__init, for: "MoveNode")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        let c = unsafe try arena.make(cairn__move_item__init, for: "MoveItem")
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         if let parent {
-            unsafe c.pointee.parent = try parent.fill(arena).bound(to: Cairn__NodeReference.self)
+            unsafe c.pointee.parent = try parent.fill(arena).bound(to: Cairn__ItemReference.self)
         }
         if let name {
-            unsafe c.pointee.name = try arena.text(name, max: 1024, "MoveNode.name")
+            unsafe c.pointee.name = try arena.text(name, max: 1024, "MoveItem.name")
         }
         unsafe c.pointee.on_clash = Cairn__OnClash(rawValue: onClash.rawValue)
         return unsafe Native(c)
     }
 }
 
-/// The contents are shared with the original; nothing that is said about it comes along but its
-/// type and times, and who is kept out of it.
-package struct CopyNode: Message {
-    package var node: NodeReference
-    package var parent: NodeReference
-    /// Absent: the original's. At most 1 KiB.
+/// Copies an item. The copy shares the original's content, and inherits only its type, times and
+/// denials.
+package struct CopyItem: Message {
+    package var item: ItemReference
+    package var parent: ItemReference
+    /// If absent, the copy gets the original's name. At most 1 KiB.
     package var name: String?
     package var onClash: OnClash
 
-    package init(node: NodeReference, parent: NodeReference, name: String? = nil, onClash: OnClash)
+    package init(item: ItemReference, parent: ItemReference, name: String? = nil, onClash: OnClash)
     {
-        self.node = node
+        self.item = item
         self.parent = parent
         self.name = name
         self.onClash = onClash
     }
 
-    package static let layout = unsafe Layout(cairn__copy_node__init)
+    package static let layout = unsafe Layout(cairn__copy_item__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__CopyNode.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
-        parent = unsafe try NodeReference(Native(c.pointee.parent))
+        let c = unsafe native.bound(to: Cairn__CopyItem.self)
+        item = unsafe try ItemReference(Native(c.pointee.item))
+        parent = unsafe try ItemReference(Native(c.pointee.parent))
         name =
             unsafe try c.pointee.name != nil
-            ? readText(c.pointee.name, max: 1024, "CopyNode.name") : nil
-        onClash = unsafe try readValue(c.pointee.on_clash.rawValue, "CopyNode.on_clash")
+            ? readText(c.pointee.name, max: 1024, "CopyItem.name") : nil
+        onClash = unsafe try readValue(c.pointee.on_clash.rawValue, "CopyItem.on_clash")
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__copy_node__init, for: "CopyNode")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
-        unsafe c.pointee.parent = try parent.fill(arena).bound(to: Cairn__NodeReference.self)
+        let c = unsafe try arena.make(cairn__copy_item__init, for: "CopyItem")
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
+        unsafe c.pointee.parent = try parent.fill(arena).bound(to: Cairn__ItemReference.self)
         if let name {
-            unsafe c.pointee.name = try arena.text(name, max: 1024, "CopyNode.name")
+            unsafe c.pointee.name = try arena.text(name, max: 1024, "CopyItem.name")
         }
         unsafe c.pointee.on_clash = Cairn__OnClash(rawValue: onClash.rawValue)
         return unsafe Native(c)
     }
 }
 
-/// What is absent stays as it is.
+/// Absent fields are left unchanged.
 package struct SetDetails: Message {
-    package var node: NodeReference
-    /// Empty: there is none any more. At most 4 KiB.
+    package var item: ItemReference
+    /// An empty string removes the description. At most 4 KiB.
     package var description: String?
-    /// Added, or given another value. At most 64 items.
+    /// The properties to add or update. At most 64 items.
     package var properties: [Property]
     /// At most 64 items of at most 124 bytes.
     package var propertiesRemoved: [String]
@@ -1371,11 +1375,11 @@ package struct SetDetails: Message {
     package var mode: UInt32?
 
     package init(
-        node: NodeReference, description: String? = nil, properties: [Property] = [],
+        item: ItemReference, description: String? = nil, properties: [Property] = [],
         propertiesRemoved: [String] = [], tags: [String] = [], tagsRemoved: [String] = [],
         modified: UInt64? = nil, type: String? = nil, mode: UInt32? = nil
     ) {
-        self.node = node
+        self.item = item
         self.description = description
         self.properties = properties
         self.propertiesRemoved = propertiesRemoved
@@ -1390,7 +1394,7 @@ package struct SetDetails: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__SetDetails.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         description =
             unsafe try c.pointee.description != nil
             ? readText(c.pointee.description, max: 4096, "SetDetails.description") : nil
@@ -1421,7 +1425,7 @@ package struct SetDetails: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__set_details__init, for: "SetDetails")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         if let description {
             unsafe c.pointee.description = try arena.text(
                 description, max: 4096, "SetDetails.description")
@@ -1457,16 +1461,17 @@ package struct SetDetails: Message {
     }
 }
 
-/// Of a picture that a server has drawn for somebody. A version keeps the first one.
+/// Stores the BlurHash of an image, which a server computes with a thumbnail. A version keeps its
+/// first hash.
 package struct SetBlurHash: Message {
-    package var node: NodeReference
+    package var item: ItemReference
     /// Nothing happens unless this is the current version.
     package var version: UInt64
     /// At most 64 bytes.
     package var blurHash: String
 
-    package init(node: NodeReference, version: UInt64, blurHash: String) {
-        self.node = node
+    package init(item: ItemReference, version: UInt64, blurHash: String) {
+        self.item = item
         self.version = version
         self.blurHash = blurHash
     }
@@ -1475,27 +1480,27 @@ package struct SetBlurHash: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__SetBlurHash.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         version = unsafe c.pointee.version
         blurHash = unsafe try readText(c.pointee.blur_hash, max: 64, "SetBlurHash.blur_hash")
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__set_blur_hash__init, for: "SetBlurHash")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         unsafe c.pointee.version = version
         unsafe c.pointee.blur_hash = try arena.text(blurHash, max: 64, "SetBlurHash.blur_hash")
         return unsafe Native(c)
     }
 }
 
-/// Of the actor's own.
+/// Adds or removes the actor's star on an item.
 package struct SetStar: Message {
-    package var node: NodeReference
+    package var item: ItemReference
     package var isStarred: Bool
 
-    package init(node: NodeReference, isStarred: Bool) {
-        self.node = node
+    package init(item: ItemReference, isStarred: Bool) {
+        self.item = item
         self.isStarred = isStarred
     }
 
@@ -1503,34 +1508,34 @@ package struct SetStar: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__SetStar.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         isStarred = unsafe c.pointee.is_starred != 0
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__set_star__init, for: "SetStar")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         unsafe c.pointee.is_starred = isStarred ? 1 : 0
         return unsafe Native(c)
     }
 }
 
-/// Reserves room, so that what was begun can be finished.
+/// Begins an upload, and reserves space so that the upload can finish.
 package struct BeginUpload: Message {
-    /// Absent if the size isn't known: then each page of chunks reserves its own room.
+    /// Absent if the size is unknown. Each page of chunks then reserves its own space.
     package var byteCount: UInt64?
-    /// The folder or the file that it is for.
-    package var node: NodeReference
-    /// By which a client finds its upload after a crash. At most 255 bytes.
+    /// The upload's target folder or file.
+    package var item: ItemReference
+    /// A label by which a client finds its upload after a crash. At most 255 bytes.
     package var label: String?
-    /// Kept until then for whoever completes it.
+    /// The file's metadata, stored until the upload is completed.
     package var draft: FileDraft?
 
     package init(
-        byteCount: UInt64? = nil, node: NodeReference, label: String? = nil, draft: FileDraft? = nil
+        byteCount: UInt64? = nil, item: ItemReference, label: String? = nil, draft: FileDraft? = nil
     ) {
         self.byteCount = byteCount
-        self.node = node
+        self.item = item
         self.label = label
         self.draft = draft
     }
@@ -1540,7 +1545,7 @@ package struct BeginUpload: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__BeginUpload.self)
         byteCount = unsafe c.pointee.has_byte_count != 0 ? c.pointee.byte_count : nil
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         label =
             unsafe try c.pointee.label != nil
             ? readText(c.pointee.label, max: 255, "BeginUpload.label") : nil
@@ -1553,7 +1558,7 @@ package struct BeginUpload: Message {
             unsafe c.pointee.has_byte_count = 1
             unsafe c.pointee.byte_count = byteCount
         }
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         if let label {
             unsafe c.pointee.label = try arena.text(label, max: 255, "BeginUpload.label")
         }
@@ -1564,11 +1569,11 @@ package struct BeginUpload: Message {
     }
 }
 
-/// Protects chunks from collection. After that, a client may rely on the answer which of them are
-/// stored.
+/// Adds a page of chunks to an upload, which protects them from garbage collection. After that, a
+/// client may rely on a check of which chunks are stored.
 package struct AddChunks: Message {
     package var upload: UInt64
-    /// Counted from 0; pages come in order.
+    /// The page's index, counted from 0. Pages must arrive in order.
     package var page: UInt32
     /// 36 bytes for each chunk: its id and, little-endian, its length. At most 36864 bytes.
     package var chunks: [UInt8]
@@ -1608,12 +1613,12 @@ package struct AddChunks: Message {
     }
 }
 
-/// A missing chunk of an upload is stored now. Only who has sent the bytes of a file, or has them in
-/// the same drive, can complete it: knowing their hashes isn't enough.
+/// Reports that a missing chunk of an upload is now stored. To complete an upload, a user must send
+/// the bytes or have them in the same drive; knowing their hashes isn't enough.
 package struct ReceiveChunk: Message {
     package var upload: UInt64
     package var page: UInt32
-    /// In the page, counted from 0.
+    /// The chunk's index in the page, counted from 0.
     package var place: UInt32
 
     package init(upload: UInt64, page: UInt32, place: UInt32) {
@@ -1640,7 +1645,7 @@ package struct ReceiveChunk: Message {
     }
 }
 
-/// One's own; or, for the owner of the drive, anybody's.
+/// Cancels one of the actor's uploads. The drive's owner may cancel any upload.
 package struct CancelUpload: Message {
     package var upload: UInt64
 
@@ -1662,19 +1667,19 @@ package struct CancelUpload: Message {
     }
 }
 
-/// A new version of a file. If it is based on another than the current one, both survive: this one
-/// becomes "name (conflicted copy, device, date)".
+/// Saves a new version of a file. If the base version isn't current, both contents survive: the new
+/// content is saved as "name (conflicted copy, device, date)".
 package struct SaveFile: Message {
-    package var node: NodeReference
+    package var item: ItemReference
     /// The version that was changed; 0 for none.
     package var baseVersion: UInt64
     package var content: Content
     package var modified: UInt64?
 
     package init(
-        node: NodeReference, baseVersion: UInt64, content: Content, modified: UInt64? = nil
+        item: ItemReference, baseVersion: UInt64, content: Content, modified: UInt64? = nil
     ) {
-        self.node = node
+        self.item = item
         self.baseVersion = baseVersion
         self.content = content
         self.modified = modified
@@ -1684,7 +1689,7 @@ package struct SaveFile: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__SaveFile.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         baseVersion = unsafe c.pointee.base_version
         content = unsafe try Content(Native(c.pointee.content))
         modified = unsafe c.pointee.has_modified != 0 ? c.pointee.modified : nil
@@ -1692,7 +1697,7 @@ package struct SaveFile: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__save_file__init, for: "SaveFile")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         unsafe c.pointee.base_version = baseVersion
         unsafe c.pointee.content = try content.fill(arena).bound(to: Cairn__Content.self)
         if let modified {
@@ -1707,7 +1712,7 @@ package struct SaveFile: Message {
 /// upload-only link, every name counts as absent, and a taken name gets a number.
 package struct WriteFile: Message {
     /// The folder if there is a name, and otherwise the file.
-    package var node: NodeReference
+    package var item: ItemReference
     /// At most 1 KiB.
     package var name: String?
     package var content: Content
@@ -1724,11 +1729,11 @@ package struct WriteFile: Message {
     package var mode: UInt32?
 
     package init(
-        node: NodeReference, name: String? = nil, content: Content, modified: UInt64? = nil,
+        item: ItemReference, name: String? = nil, content: Content, modified: UInt64? = nil,
         type: String? = nil, defaultType: String? = nil, conditions: [FileCondition] = [],
         copiesOnConflict: Bool? = nil, mode: UInt32? = nil
     ) {
-        self.node = node
+        self.item = item
         self.name = name
         self.content = content
         self.modified = modified
@@ -1743,7 +1748,7 @@ package struct WriteFile: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__WriteFile.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         name =
             unsafe try c.pointee.name != nil
             ? readText(c.pointee.name, max: 1024, "WriteFile.name") : nil
@@ -1765,7 +1770,7 @@ package struct WriteFile: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__write_file__init, for: "WriteFile")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         if let name {
             unsafe c.pointee.name = try arena.text(name, max: 1024, "WriteFile.name")
         }
@@ -1798,13 +1803,13 @@ package struct WriteFile: Message {
     }
 }
 
-/// An older content becomes a new version.
+/// Restores an older version's content as a new version.
 package struct RestoreVersion: Message {
-    package var node: NodeReference
+    package var item: ItemReference
     package var version: UInt64
 
-    package init(node: NodeReference, version: UInt64) {
-        self.node = node
+    package init(item: ItemReference, version: UInt64) {
+        self.item = item
         self.version = version
     }
 
@@ -1812,26 +1817,26 @@ package struct RestoreVersion: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__RestoreVersion.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         version = unsafe c.pointee.version
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__restore_version__init, for: "RestoreVersion")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         unsafe c.pointee.version = version
         return unsafe Native(c)
     }
 }
 
 package struct KeepVersion: Message {
-    package var node: NodeReference
+    package var item: ItemReference
     package var version: UInt64
-    /// False: retention may remove it again.
+    /// If false, the retention policy may remove the version again.
     package var isKept: Bool
 
-    package init(node: NodeReference, version: UInt64, isKept: Bool) {
-        self.node = node
+    package init(item: ItemReference, version: UInt64, isKept: Bool) {
+        self.item = item
         self.version = version
         self.isKept = isKept
     }
@@ -1840,27 +1845,27 @@ package struct KeepVersion: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__KeepVersion.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         version = unsafe c.pointee.version
         isKept = unsafe c.pointee.is_kept != 0
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__keep_version__init, for: "KeepVersion")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         unsafe c.pointee.version = version
         unsafe c.pointee.is_kept = isKept ? 1 : 0
         return unsafe Native(c)
     }
 }
 
-/// Not the current one.
+/// Deletes a version other than the current one.
 package struct DeleteVersion: Message {
-    package var node: NodeReference
+    package var item: ItemReference
     package var version: UInt64
 
-    package init(node: NodeReference, version: UInt64) {
-        self.node = node
+    package init(item: ItemReference, version: UInt64) {
+        self.item = item
         self.version = version
     }
 
@@ -1868,91 +1873,91 @@ package struct DeleteVersion: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__DeleteVersion.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         version = unsafe c.pointee.version
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__delete_version__init, for: "DeleteVersion")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         unsafe c.pointee.version = version
         return unsafe Native(c)
     }
 }
 
-package struct TrashNode: Message {
-    package var node: NodeReference
+package struct TrashItem: Message {
+    package var item: ItemReference
 
-    package init(node: NodeReference) {
-        self.node = node
+    package init(item: ItemReference) {
+        self.item = item
     }
 
-    package static let layout = unsafe Layout(cairn__trash_node__init)
+    package static let layout = unsafe Layout(cairn__trash_item__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__TrashNode.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        let c = unsafe native.bound(to: Cairn__TrashItem.self)
+        item = unsafe try ItemReference(Native(c.pointee.item))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__trash_node__init, for: "TrashNode")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        let c = unsafe try arena.make(cairn__trash_item__init, for: "TrashItem")
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         return unsafe Native(c)
     }
 }
 
-/// Back to the folder that it was in, to the root if that is gone, or to where the caller says. A
-/// clash gives it another name.
-package struct RestoreNode: Message {
-    package var node: NodeReference
-    package var parent: NodeReference?
+/// Restores an item to `parent`, or else to its former folder, or to the root if that is gone. The
+/// item is renamed if its name is taken.
+package struct RestoreItem: Message {
+    package var item: ItemReference
+    package var parent: ItemReference?
 
-    package init(node: NodeReference, parent: NodeReference? = nil) {
-        self.node = node
+    package init(item: ItemReference, parent: ItemReference? = nil) {
+        self.item = item
         self.parent = parent
     }
 
-    package static let layout = unsafe Layout(cairn__restore_node__init)
+    package static let layout = unsafe Layout(cairn__restore_item__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__RestoreNode.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
-        parent = unsafe try c.pointee.parent != nil ? NodeReference(Native(c.pointee.parent)) : nil
+        let c = unsafe native.bound(to: Cairn__RestoreItem.self)
+        item = unsafe try ItemReference(Native(c.pointee.item))
+        parent = unsafe try c.pointee.parent != nil ? ItemReference(Native(c.pointee.parent)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__restore_node__init, for: "RestoreNode")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        let c = unsafe try arena.make(cairn__restore_item__init, for: "RestoreItem")
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         if let parent {
-            unsafe c.pointee.parent = try parent.fill(arena).bound(to: Cairn__NodeReference.self)
+            unsafe c.pointee.parent = try parent.fill(arena).bound(to: Cairn__ItemReference.self)
         }
         return unsafe Native(c)
     }
 }
 
-/// For good, out of the trash. What is below it goes in the background.
-package struct DeleteNode: Message {
-    package var node: NodeReference
+/// Permanently deletes an item from the trash. Its descendants are removed in the background.
+package struct DeleteItem: Message {
+    package var item: ItemReference
 
-    package init(node: NodeReference) {
-        self.node = node
+    package init(item: ItemReference) {
+        self.item = item
     }
 
-    package static let layout = unsafe Layout(cairn__delete_node__init)
+    package static let layout = unsafe Layout(cairn__delete_item__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__DeleteNode.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        let c = unsafe native.bound(to: Cairn__DeleteItem.self)
+        item = unsafe try ItemReference(Native(c.pointee.item))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__delete_node__init, for: "DeleteNode")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        let c = unsafe try arena.make(cairn__delete_item__init, for: "DeleteItem")
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         return unsafe Native(c)
     }
 }
 
-/// As many as one operation may, oldest first; `count` of the result says how many are left.
+/// Deletes a batch of items from the trash, oldest first. The result's `count` says how many remain.
 package struct EmptyTrash: Message {
 
     package init() {
@@ -1969,9 +1974,9 @@ package struct EmptyTrash: Message {
     }
 }
 
-/// Takes the place of what the principal was granted on this very node.
+/// Grants access, replacing the principal's existing grant on this item.
 package struct GrantAccess: Message {
-    package var node: NodeReference
+    package var item: ItemReference
     package var principal: Principal
     package var role: AccessRole
     package var expires: UInt64?
@@ -1981,10 +1986,10 @@ package struct GrantAccess: Message {
     package var tell: UInt64?
 
     package init(
-        node: NodeReference, principal: Principal, role: AccessRole, expires: UInt64? = nil,
+        item: ItemReference, principal: Principal, role: AccessRole, expires: UInt64? = nil,
         tell: UInt64? = nil
     ) {
-        self.node = node
+        self.item = item
         self.principal = principal
         self.role = role
         self.expires = expires
@@ -1995,7 +2000,7 @@ package struct GrantAccess: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__GrantAccess.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         principal = unsafe try Principal(Native(c.pointee.principal))
         role = unsafe try readValue(c.pointee.role.rawValue, "GrantAccess.role")
         expires = unsafe c.pointee.has_expires != 0 ? c.pointee.expires : nil
@@ -2004,7 +2009,7 @@ package struct GrantAccess: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__grant_access__init, for: "GrantAccess")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         unsafe c.pointee.principal = try principal.fill(arena).bound(to: Cairn__Principal.self)
         unsafe c.pointee.role = Cairn__AccessRole(rawValue: role.rawValue)
         if let expires {
@@ -2020,11 +2025,11 @@ package struct GrantAccess: Message {
 }
 
 package struct RevokeAccess: Message {
-    package var node: NodeReference
+    package var item: ItemReference
     package var principal: Principal
 
-    package init(node: NodeReference, principal: Principal) {
-        self.node = node
+    package init(item: ItemReference, principal: Principal) {
+        self.item = item
         self.principal = principal
     }
 
@@ -2032,21 +2037,21 @@ package struct RevokeAccess: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__RevokeAccess.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         principal = unsafe try Principal(Native(c.pointee.principal))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__revoke_access__init, for: "RevokeAccess")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         unsafe c.pointee.principal = try principal.fill(arena).bound(to: Cairn__Principal.self)
         return unsafe Native(c)
     }
 }
 
-/// Makes a link, or changes all of one but its count.
+/// Creates a link, or updates all of its fields except the download count.
 package struct PutLink: Message {
-    package var node: NodeReference
+    package var item: ItemReference
     /// SHA-256 of the token. Exactly 32 bytes.
     package var token: FixedBytes<32>
     package var role: AccessRole
@@ -2055,15 +2060,15 @@ package struct PutLink: Message {
     package var password: [UInt8]?
     package var downloadCountMax: UInt64?
     package var isDisabled: Bool
-    /// To a folder: shows nothing, and takes new files.
+    /// For a folder link: guests can upload files, but can't see any.
     package var isUploadOnly: Bool?
 
     package init(
-        node: NodeReference, token: FixedBytes<32>, role: AccessRole, expires: UInt64? = nil,
+        item: ItemReference, token: FixedBytes<32>, role: AccessRole, expires: UInt64? = nil,
         password: [UInt8]? = nil, downloadCountMax: UInt64? = nil, isDisabled: Bool,
         isUploadOnly: Bool? = nil
     ) {
-        self.node = node
+        self.item = item
         self.token = token
         self.role = role
         self.expires = expires
@@ -2077,7 +2082,7 @@ package struct PutLink: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__PutLink.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         token = unsafe try readFixedBytes(c.pointee.token, "PutLink.token")
         role = unsafe try readValue(c.pointee.role.rawValue, "PutLink.role")
         expires = unsafe c.pointee.has_expires != 0 ? c.pointee.expires : nil
@@ -2093,7 +2098,7 @@ package struct PutLink: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__put_link__init, for: "PutLink")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         unsafe c.pointee.token = try arena.bytes(token, "PutLink.token")
         unsafe c.pointee.role = Cairn__AccessRole(rawValue: role.rawValue)
         if let expires {
@@ -2139,7 +2144,7 @@ package struct RemoveLink: Message {
     }
 }
 
-/// One more download through the actor's link, if it has any left.
+/// Counts a download through the actor's link, unless the link's download limit is reached.
 package struct CountDownload: Message {
 
     package init() {
@@ -2157,17 +2162,17 @@ package struct CountDownload: Message {
 }
 
 package struct PutComment: Message {
-    package var node: NodeReference
-    /// The one to change; absent: a new one.
+    package var item: ItemReference
+    /// The comment to edit; absent for a new comment.
     package var comment: UInt64?
-    /// Of a new one.
+    /// The comment that a new comment replies to.
     package var replyTo: UInt64?
     /// At most 8 KiB.
     package var text: String
 
-    package init(node: NodeReference, comment: UInt64? = nil, replyTo: UInt64? = nil, text: String)
+    package init(item: ItemReference, comment: UInt64? = nil, replyTo: UInt64? = nil, text: String)
     {
-        self.node = node
+        self.item = item
         self.comment = comment
         self.replyTo = replyTo
         self.text = text
@@ -2177,7 +2182,7 @@ package struct PutComment: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__PutComment.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         comment = unsafe c.pointee.has_comment != 0 ? c.pointee.comment : nil
         replyTo = unsafe c.pointee.has_reply_to != 0 ? c.pointee.reply_to : nil
         text = unsafe try readText(c.pointee.text, max: 8192, "PutComment.text")
@@ -2185,7 +2190,7 @@ package struct PutComment: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__put_comment__init, for: "PutComment")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         if let comment {
             unsafe c.pointee.has_comment = 1
             unsafe c.pointee.comment = comment
@@ -2200,11 +2205,11 @@ package struct PutComment: Message {
 }
 
 package struct RemoveComment: Message {
-    package var node: NodeReference
+    package var item: ItemReference
     package var comment: UInt64
 
-    package init(node: NodeReference, comment: UInt64) {
-        self.node = node
+    package init(item: ItemReference, comment: UInt64) {
+        self.item = item
         self.comment = comment
     }
 
@@ -2212,19 +2217,19 @@ package struct RemoveComment: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__RemoveComment.self)
-        node = unsafe try NodeReference(Native(c.pointee.node))
+        item = unsafe try ItemReference(Native(c.pointee.item))
         comment = unsafe c.pointee.comment
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__remove_comment__init, for: "RemoveComment")
-        unsafe c.pointee.node = try node.fill(arena).bound(to: Cairn__NodeReference.self)
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
         unsafe c.pointee.comment = comment
         return unsafe Native(c)
     }
 }
 
-/// Makes the actor's device known to its drive, or says that it was seen.
+/// Registers the actor's device with the drive, or updates the time when it was last seen.
 package struct PutDevice: Message {
     package var device: UInt64
     /// At most 64 bytes.
@@ -2286,32 +2291,33 @@ package struct RemoveDevice: Message {
     }
 }
 
-/// Tells the owner that the actor wants access. The answer never shows whether the node exists.
+/// Notifies the owner that the actor requests access. The answer never reveals whether the item
+/// exists.
 package struct RequestAccess: Message {
-    package var node: UInt64
+    package var item: UInt64
 
-    package init(node: UInt64) {
-        self.node = node
+    package init(item: UInt64) {
+        self.item = item
     }
 
     package static let layout = unsafe Layout(cairn__request_access__init)
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__RequestAccess.self)
-        node = unsafe c.pointee.node
+        item = unsafe c.pointee.item
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__request_access__init, for: "RequestAccess")
-        unsafe c.pointee.node = node
+        unsafe c.pointee.item = item
         return unsafe Native(c)
     }
 }
 
-/// The owner has seen them, up to that one.
+/// Marks the owner's notifications as seen, up to the given sequence.
 package struct SeeNotices: Message {
     package var last: UInt64
-    /// The time of that notice. If the drive has another, it is `rewound`.
+    /// The time of that notification. If the stored time differs, the error is `rewound`.
     package var time: UInt64?
 
     package init(last: UInt64, time: UInt64? = nil) {
@@ -2339,13 +2345,13 @@ package struct SeeNotices: Message {
 }
 
 package struct DriveAnswer: Message {
-    /// Nothing was done.
+    /// Set if the command was refused and had no effect.
     package var refused: DriveError?
-    /// One for each operation. At most 256 items.
+    /// One result per operation. At most 256 items.
     package var results: [DriveResult]
     /// The sequence of the drive's last change after the command.
     package var changeLast: UInt64?
-    /// The slot that the command was about, as it is now.
+    /// The state of the affected slot after the command.
     package var slot: SlotRow?
     /// The memo of the transaction. At most 512 bytes.
     package var memo: [UInt8]?
@@ -2402,19 +2408,19 @@ package struct DriveAnswer: Message {
 }
 
 package struct DriveResult: Message {
-    /// What was made or changed.
-    package var node: UInt64?
-    /// As it came to be. At most 255 bytes.
+    /// The created or changed item.
+    package var item: UInt64?
+    /// The item's final name. At most 255 bytes.
     package var name: String?
     package var revision: UInt64?
     package var version: UInt64?
-    /// Another had saved first: `node` is the conflicted copy.
+    /// Another save came first, and `item` is the conflicted copy.
     package var isConflict: Bool?
     /// The upload that was begun, or that a `WriteFile` has completed.
     package var upload: UInt64?
     package var count: UInt64?
     package var comment: UInt64?
-    /// A `DriveQueryAnswer` that shows the share or the node right after the operation. Absent if the
+    /// A `DriveQueryAnswer` that shows the share or the item right after the operation. Absent if the
     /// actor may not see it. At most 65536 bytes.
     package var outcome: [UInt8]?
     package var written: WrittenFile?
@@ -2422,12 +2428,12 @@ package struct DriveResult: Message {
     package var refused: DriveError?
 
     package init(
-        node: UInt64? = nil, name: String? = nil, revision: UInt64? = nil, version: UInt64? = nil,
+        item: UInt64? = nil, name: String? = nil, revision: UInt64? = nil, version: UInt64? = nil,
         isConflict: Bool? = nil, upload: UInt64? = nil, count: UInt64? = nil,
         comment: UInt64? = nil, outcome: [UInt8]? = nil, written: WrittenFile? = nil,
         refused: DriveError? = nil
     ) {
-        self.node = node
+        self.item = item
         self.name = name
         self.revision = revision
         self.version = version
@@ -2444,7 +2450,7 @@ package struct DriveResult: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__DriveResult.self)
-        node = unsafe c.pointee.has_node != 0 ? c.pointee.node : nil
+        item = unsafe c.pointee.has_item != 0 ? c.pointee.item : nil
         name =
             unsafe try c.pointee.name != nil
             ? readText(c.pointee.name, max: 255, "DriveResult.name") : nil
@@ -2463,9 +2469,9 @@ package struct DriveResult: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__drive_result__init, for: "DriveResult")
-        if let node {
-            unsafe c.pointee.has_node = 1
-            unsafe c.pointee.node = node
+        if let item {
+            unsafe c.pointee.has_item = 1
+            unsafe c.pointee.item = item
         }
         if let name {
             unsafe c.pointee.name = try arena.text(name, max: 255, "DriveResult.name")
@@ -2508,7 +2514,7 @@ package struct DriveResult: Message {
     }
 }
 
-/// The file as a `WriteFile` has left it. A later query might already see another person's save.
+/// The file as a `WriteFile` has left it. A later query might already see another user's save.
 package struct WrittenFile: Message {
     package var parent: UInt64
     package var created: UInt64
@@ -2579,23 +2585,23 @@ package struct WrittenFile: Message {
 /// Why a command or a query was refused, with the values that explain it.
 package struct DriveError: Message {
     package var code: DriveErrorCode
-    /// Of a transaction, counted from 0.
+    /// The index of the refused operation in its transaction.
     package var operation: UInt32?
-    package var node: UInt64?
-    /// What was found, needed or asked for.
+    package var item: UInt64?
+    /// The actual, required or requested value.
     package var value: UInt64?
-    /// What is allowed, expected or free.
+    /// The allowed, expected or available value.
     package var limit: UInt64?
     /// A name that was refused. At most 1 KiB.
     package var name: String?
 
     package init(
-        code: DriveErrorCode, operation: UInt32? = nil, node: UInt64? = nil, value: UInt64? = nil,
+        code: DriveErrorCode, operation: UInt32? = nil, item: UInt64? = nil, value: UInt64? = nil,
         limit: UInt64? = nil, name: String? = nil
     ) {
         self.code = code
         self.operation = operation
-        self.node = node
+        self.item = item
         self.value = value
         self.limit = limit
         self.name = name
@@ -2607,7 +2613,7 @@ package struct DriveError: Message {
         let c = unsafe native.bound(to: Cairn__DriveError.self)
         code = unsafe try readValue(c.pointee.code.rawValue, "DriveError.code")
         operation = unsafe c.pointee.has_operation != 0 ? c.pointee.operation : nil
-        node = unsafe c.pointee.has_node != 0 ? c.pointee.node : nil
+        item = unsafe c.pointee.has_item != 0 ? c.pointee.item : nil
         value = unsafe c.pointee.has_value != 0 ? c.pointee.value : nil
         limit = unsafe c.pointee.has_limit != 0 ? c.pointee.limit : nil
         name =
@@ -2622,9 +2628,9 @@ package struct DriveError: Message {
             unsafe c.pointee.has_operation = 1
             unsafe c.pointee.operation = operation
         }
-        if let node {
-            unsafe c.pointee.has_node = 1
-            unsafe c.pointee.node = node
+        if let item {
+            unsafe c.pointee.has_item = 1
+            unsafe c.pointee.item = item
         }
         if let value {
             unsafe c.pointee.has_value = 1

@@ -4,11 +4,11 @@ internal import CProtobufC
 internal import CSchema
 
 package enum ListOrder: UInt32, CaseIterable, Sendable {
-    /// By letters first, by case second.
+    /// Sorts by name, using case only to break ties.
     case name = 1
     case size = 2
     case time = 3
-    /// By media type; folders, which have none, come first.
+    /// Sorts by media type. Folders have none, and come first.
     case type = 4
 }
 
@@ -21,7 +21,7 @@ package enum ShardQueryQuestion: Equatable, Sendable {
     case export(ExportQuery)
 }
 
-/// A read of a shard.
+/// A query to a shard.
 package struct ShardQuery: Message {
     package var question: ShardQueryQuestion
 
@@ -153,11 +153,11 @@ package struct ShardQueryAnswer: Message {
     }
 }
 
-/// Which of these chunks may not be collected: because a version or an upload refers to them.
+/// Asks which chunks a version or an upload refers to. Those chunks must not be garbage collected.
 package struct ReferencesQuery: Message {
     /// 32 bytes for each id. At most 131072 bytes.
     package var chunks: [UInt8]
-    /// Uploads under way don't count.
+    /// Ignores references from uploads in progress.
     package var isOfFiles: Bool?
 
     package init(chunks: [UInt8], isOfFiles: Bool? = nil) {
@@ -208,9 +208,9 @@ package struct ReferencesAnswer: Message {
     }
 }
 
-/// Names of chunks that versions or uploads refer to, in their order.
+/// Lists the hashes of the chunks that versions or uploads refer to, in ascending order.
 package struct ReferencedChunksQuery: Message {
-    /// The last name that the caller knows. Exactly 32 bytes.
+    /// The last hash of the previous page. Exactly 32 bytes.
     package var after: FixedBytes<32>?
 
     package init(after: FixedBytes<32>? = nil) {
@@ -238,7 +238,7 @@ package struct ReferencedChunksQuery: Message {
 }
 
 package struct ReferencedChunksAnswer: Message {
-    /// 32 bytes for each chunk; none at the end. At most 65536 bytes.
+    /// 32 bytes per chunk; empty at the end of the list. At most 65536 bytes.
     package var chunks: [UInt8]
 
     package init(chunks: [UInt8]) {
@@ -279,9 +279,9 @@ package struct DueQuery: Message {
 }
 
 package struct DueAnswer: Message {
-    /// The first time at which something is; absent if nothing ever is.
+    /// The earliest time at which a sweep is due; absent if none is scheduled.
     package var due: UInt64?
-    /// The drive that is swept then.
+    /// The drive whose sweep is due first.
     package var drive: UInt64?
 
     package init(due: UInt64? = nil, drive: UInt64? = nil) {
@@ -311,10 +311,11 @@ package struct DueAnswer: Message {
     }
 }
 
-/// What drives of the shard tell others: of two drives in the order in which it is to be delivered.
+/// Lists the pending deliveries of the shard's drives. Those between two drives are listed in
+/// delivery order.
 package struct DeliveriesQuery: Message {
     package var countMax: UInt32
-    /// Where the last page ended. At most 32 bytes.
+    /// The cursor from the previous page. At most 32 bytes.
     package var cursor: [UInt8]?
 
     package init(countMax: UInt32, cursor: [UInt8]? = nil) {
@@ -346,7 +347,7 @@ package struct DeliveriesQuery: Message {
 package struct DeliveriesAnswer: Message {
     /// At most 1000 items.
     package var deliveries: [Delivery]
-    /// There if more follow. At most 32 bytes.
+    /// Set if more pages follow. At most 32 bytes.
     package var cursor: [UInt8]?
 
     package init(deliveries: [Delivery] = [], cursor: [UInt8]? = nil) {
@@ -414,13 +415,13 @@ package struct Delivery: Message {
     }
 }
 
-/// What comes next of a slot that leaves, for its destination.
+/// Reads the next batch of an outgoing slot's rows, for the destination shard.
 package struct ExportQuery: Message {
     package var slot: UInt32
     package var move: UInt64
-    /// How far the destination is.
+    /// The destination's current position.
     package var from: SlotPosition
-    /// Of keys and values; one row comes in any case.
+    /// The size limit for keys and values. At least one row is returned regardless.
     package var byteCountMax: UInt32
 
     package init(slot: UInt32, move: UInt64, from: SlotPosition, byteCountMax: UInt32) {
@@ -451,12 +452,13 @@ package struct ExportQuery: Message {
 }
 
 package struct ExportAnswer: Message {
-    /// As it is here. The rest is empty unless it leaves, or is frozen, in that very move.
+    /// The slot's row in this shard. The other fields are empty unless the slot is leaving or frozen
+    /// in the requested move.
     package var slot: SlotRow
     package var to: SlotPosition
     /// At most 4096 items.
     package var rows: [SlotPair]
-    /// Notes that are left behind `to`.
+    /// The number of notes that remain after `to`.
     package var noteCountLeft: UInt64
 
     package init(slot: SlotRow, to: SlotPosition, rows: [SlotPair] = [], noteCountLeft: UInt64) {
@@ -515,11 +517,12 @@ package enum DriveQueryQuestion: Equatable, Sendable {
     case request(RequestQuery)
 }
 
-/// A read of one drive, for one actor.
+/// A query to one drive, on behalf of one actor.
 package struct DriveQuery: Message {
     package var drive: UInt64
     package var actor: Actor
-    /// The cluster's date, as the asking node agrees on it with the others: by it grants and links expire.
+    /// The cluster time, as the querying server has agreed it with its peers. Grants and links expire
+    /// by this time.
     package var time: UInt64
     package var question: DriveQueryQuestion
 
@@ -815,7 +818,7 @@ package struct DriveQueryAnswer: Message {
     }
 }
 
-/// Asks how a transaction of the same actor was answered.
+/// Looks up the stored answer to a transaction of the same actor.
 package struct RequestQuery: Message {
     /// Exactly 16 bytes.
     package var request: FixedBytes<16>
@@ -873,15 +876,15 @@ package struct RequestAnswer: Message {
 }
 
 package struct StatQuery: Message {
-    /// The root where absent.
-    package var node: UInt64?
-    /// From there on, names with slashes between. At most 32 KiB.
+    /// If absent, the root is used.
+    package var item: UInt64?
+    /// A slash-separated path, relative to `item`. At most 32 KiB.
     package var path: String?
-    /// Folders in the answer have `change_last` as it is now.
+    /// Requests an up-to-date `change_last` for the folders in the answer.
     package var wantsChanges: Bool?
 
-    package init(node: UInt64? = nil, path: String? = nil, wantsChanges: Bool? = nil) {
-        self.node = node
+    package init(item: UInt64? = nil, path: String? = nil, wantsChanges: Bool? = nil) {
+        self.item = item
         self.path = path
         self.wantsChanges = wantsChanges
     }
@@ -890,7 +893,7 @@ package struct StatQuery: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__StatQuery.self)
-        node = unsafe c.pointee.has_node != 0 ? c.pointee.node : nil
+        item = unsafe c.pointee.has_item != 0 ? c.pointee.item : nil
         path =
             unsafe try c.pointee.path != nil
             ? readText(c.pointee.path, max: 32768, "StatQuery.path") : nil
@@ -899,9 +902,9 @@ package struct StatQuery: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__stat_query__init, for: "StatQuery")
-        if let node {
-            unsafe c.pointee.has_node = 1
-            unsafe c.pointee.node = node
+        if let item {
+            unsafe c.pointee.has_item = 1
+            unsafe c.pointee.item = item
         }
         if let path {
             unsafe c.pointee.path = try arena.text(path, max: 32768, "StatQuery.path")
@@ -915,14 +918,14 @@ package struct StatQuery: Message {
 }
 
 package struct StatAnswer: Message {
-    package var item: Item
+    package var info: ItemInfo
     package var details: DetailsRow
     package var isStarred: Bool
-    /// What the actor may do.
+    /// The actor's role on the item.
     package var role: AccessRole
 
-    package init(item: Item, details: DetailsRow, isStarred: Bool, role: AccessRole) {
-        self.item = item
+    package init(info: ItemInfo, details: DetailsRow, isStarred: Bool, role: AccessRole) {
+        self.info = info
         self.details = details
         self.isStarred = isStarred
         self.role = role
@@ -932,7 +935,7 @@ package struct StatAnswer: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__StatAnswer.self)
-        item = unsafe try Item(Native(c.pointee.item))
+        info = unsafe try ItemInfo(Native(c.pointee.info))
         details = unsafe try DetailsRow(Native(c.pointee.details))
         isStarred = unsafe c.pointee.is_starred != 0
         role = unsafe try readValue(c.pointee.role.rawValue, "StatAnswer.role")
@@ -940,7 +943,7 @@ package struct StatAnswer: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__stat_answer__init, for: "StatAnswer")
-        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__Item.self)
+        unsafe c.pointee.info = try info.fill(arena).bound(to: Cairn__ItemInfo.self)
         unsafe c.pointee.details = try details.fill(arena).bound(to: Cairn__DetailsRow.self)
         unsafe c.pointee.is_starred = isStarred ? 1 : 0
         unsafe c.pointee.role = Cairn__AccessRole(rawValue: role.rawValue)
@@ -948,16 +951,16 @@ package struct StatAnswer: Message {
     }
 }
 
-/// A node as its folder lists it.
-package struct Item: Message {
+/// An item as it appears in a folder listing.
+package struct ItemInfo: Message {
     package var parent: UInt64
     /// At most 255 bytes.
     package var name: String
     package var entry: EntryRow
-    /// There if the node lies in the trash itself.
+    /// Set if the item is directly in the trash.
     package var trashed: TrashMark?
-    /// Of what was searched for: the folders above it that the actor sees, with slashes between. At most 32
-    /// KiB.
+    /// In search results: the slash-separated path of the ancestors that the actor may see.
+    /// At most 32 KiB.
     package var path: String?
 
     package init(
@@ -971,29 +974,29 @@ package struct Item: Message {
         self.path = path
     }
 
-    package static let layout = unsafe Layout(cairn__item__init)
+    package static let layout = unsafe Layout(cairn__item_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__Item.self)
+        let c = unsafe native.bound(to: Cairn__ItemInfo.self)
         parent = unsafe c.pointee.parent
-        name = unsafe try readText(c.pointee.name, max: 255, "Item.name")
+        name = unsafe try readText(c.pointee.name, max: 255, "ItemInfo.name")
         entry = unsafe try EntryRow(Native(c.pointee.entry))
         trashed = unsafe try c.pointee.trashed != nil ? TrashMark(Native(c.pointee.trashed)) : nil
         path =
             unsafe try c.pointee.path != nil
-            ? readText(c.pointee.path, max: 32768, "Item.path") : nil
+            ? readText(c.pointee.path, max: 32768, "ItemInfo.path") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__item__init, for: "Item")
+        let c = unsafe try arena.make(cairn__item_info__init, for: "ItemInfo")
         unsafe c.pointee.parent = parent
-        unsafe c.pointee.name = try arena.text(name, max: 255, "Item.name")
+        unsafe c.pointee.name = try arena.text(name, max: 255, "ItemInfo.name")
         unsafe c.pointee.entry = try entry.fill(arena).bound(to: Cairn__EntryRow.self)
         if let trashed {
             unsafe c.pointee.trashed = try trashed.fill(arena).bound(to: Cairn__TrashMark.self)
         }
         if let path {
-            unsafe c.pointee.path = try arena.text(path, max: 32768, "Item.path")
+            unsafe c.pointee.path = try arena.text(path, max: 32768, "ItemInfo.path")
         }
         return unsafe Native(c)
     }
@@ -1003,11 +1006,11 @@ package struct ListQuery: Message {
     package var folder: UInt64
     package var order: ListOrder
     package var isDescending: Bool
-    /// Of items.
+    /// The page size, in items.
     package var countMax: UInt32
-    /// Where the last page ended. At most 1 KiB.
+    /// The cursor from the previous page. At most 1 KiB.
     package var cursor: [UInt8]?
-    /// Folders in the answer have `change_last` as it is now.
+    /// Requests an up-to-date `change_last` for the folders in the answer.
     package var wantsChanges: Bool?
     /// Entries between the cursor and the page, including those that the actor may not see. Counts
     /// above `Limits.skippedCountMax` are lowered to it.
@@ -1065,13 +1068,13 @@ package struct ListQuery: Message {
 
 package struct ListAnswer: Message {
     /// At most 1000 items.
-    package var items: [Item]
-    /// There if more follow. At most 1 KiB.
+    package var items: [ItemInfo]
+    /// Set if more pages follow. At most 1 KiB.
     package var cursor: [UInt8]?
-    /// All of the folder's.
+    /// The total number of children in the folder.
     package var childCount: UInt32
 
-    package init(items: [Item] = [], cursor: [UInt8]? = nil, childCount: UInt32) {
+    package init(items: [ItemInfo] = [], cursor: [UInt8]? = nil, childCount: UInt32) {
         self.items = items
         self.cursor = cursor
         self.childCount = childCount
@@ -1083,7 +1086,7 @@ package struct ListAnswer: Message {
         let c = unsafe native.bound(to: Cairn__ListAnswer.self)
         items = unsafe try readList(
             c.pointee.items, count: c.pointee.n_items, max: 1000, "ListAnswer.items"
-        ) { item throws(SchemaError) in unsafe try Item(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try ItemInfo(Native(item)) }
         cursor =
             unsafe try c.pointee.has_cursor != 0
             ? readBytes(c.pointee.cursor, max: 1024, "ListAnswer.cursor") : nil
@@ -1094,7 +1097,8 @@ package struct ListAnswer: Message {
         let c = unsafe try arena.make(cairn__list_answer__init, for: "ListAnswer")
         unsafe (c.pointee.items, c.pointee.n_items) = try arena.list(
             items, max: 1000, "ListAnswer.items"
-        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__Item.self) }
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__ItemInfo.self)
+        }
         if let cursor {
             unsafe c.pointee.has_cursor = 1
             unsafe c.pointee.cursor = try arena.bytes(cursor, max: 1024, "ListAnswer.cursor")
@@ -1108,7 +1112,8 @@ package struct ChangesQuery: Message {
     /// The last sequence that the caller knows.
     package var after: UInt64
     package var countMax: UInt32
-    /// The `time_seen` that came with that sequence. If the drive has another, it is `rewound`.
+    /// The `time_seen` that came with that sequence. If the stored time differs, the error is
+    /// `rewound`.
     package var timeSeen: UInt64?
 
     package init(after: UInt64, countMax: UInt32, timeSeen: UInt64? = nil) {
@@ -1141,9 +1146,9 @@ package struct ChangesQuery: Message {
 package struct ChangesAnswer: Message {
     /// At most 1000 items.
     package var changes: [Change]
-    /// How far these go: the next cursor.
+    /// The last sequence that this page covers, which is the next cursor.
     package var sequenceSeen: UInt64
-    /// The drive's last: more follow if it is higher.
+    /// The drive's latest sequence. More changes follow if it exceeds `sequence_seen`.
     package var sequenceLast: UInt64
     /// The time of the change at `sequence_seen`; before the first change, the drive's creation time.
     package var timeSeen: UInt64?
@@ -1184,8 +1189,9 @@ package struct ChangesAnswer: Message {
     }
 }
 
-/// The owner gets the row as it was written. Others get the node's name and folder of now, so a
-/// folder may be named before the change that made it; and not whose access was changed.
+/// A change in the feed. The owner gets the row as it was written. Other actors get the item's
+/// current name and folder, so a folder may appear before the change that created it. They don't
+/// learn whose access was changed.
 package struct Change: Message {
     package var sequence: UInt64
     package var change: ChangeRow
@@ -1248,15 +1254,15 @@ package struct DriveStatAnswer: Message {
     }
 }
 
-/// The latest first; for editors.
+/// Lists a file's versions, newest first. Requires the editor role.
 package struct VersionsQuery: Message {
-    package var node: UInt64
-    /// Only those before it; absent: from the current one on.
+    package var item: UInt64
+    /// Lists only versions before this number. If absent, the list starts with the current version.
     package var before: UInt64?
     package var countMax: UInt32
 
-    package init(node: UInt64, before: UInt64? = nil, countMax: UInt32) {
-        self.node = node
+    package init(item: UInt64, before: UInt64? = nil, countMax: UInt32) {
+        self.item = item
         self.before = before
         self.countMax = countMax
     }
@@ -1265,14 +1271,14 @@ package struct VersionsQuery: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__VersionsQuery.self)
-        node = unsafe c.pointee.node
+        item = unsafe c.pointee.item
         before = unsafe c.pointee.has_before != 0 ? c.pointee.before : nil
         countMax = unsafe c.pointee.count_max
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__versions_query__init, for: "VersionsQuery")
-        unsafe c.pointee.node = node
+        unsafe c.pointee.item = item
         if let before {
             unsafe c.pointee.has_before = 1
             unsafe c.pointee.before = before
@@ -1315,7 +1321,7 @@ package struct VersionsAnswer: Message {
 package struct Version: Message {
     package var number: UInt64
     package var version: VersionRow
-    /// Retention leaves it alone.
+    /// The retention policy never removes this version.
     package var isKept: Bool
 
     package init(number: UInt64, version: VersionRow, isKept: Bool) {
@@ -1342,19 +1348,19 @@ package struct Version: Message {
     }
 }
 
-/// What a version is made of, a page at a time. Who may only look sees the current one: a download
-/// that was overtaken by a save begins anew.
+/// Reads one page of a version's chunk list. Viewers can read only the current version, so their
+/// download restarts if the file is saved meanwhile.
 package struct ManifestQuery: Message {
-    package var node: UInt64
-    /// Absent: the current one.
+    package var item: UInt64
+    /// If absent, the current version is used.
     package var version: UInt64?
-    /// Counted from 0.
+    /// The page's index, counted from 0.
     package var page: UInt32
-    /// The page with this byte of the file, instead of `page`.
+    /// Selects the page that contains this byte offset, instead of `page`.
     package var offset: UInt64?
 
-    package init(node: UInt64, version: UInt64? = nil, page: UInt32, offset: UInt64? = nil) {
-        self.node = node
+    package init(item: UInt64, version: UInt64? = nil, page: UInt32, offset: UInt64? = nil) {
+        self.item = item
         self.version = version
         self.page = page
         self.offset = offset
@@ -1364,7 +1370,7 @@ package struct ManifestQuery: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__ManifestQuery.self)
-        node = unsafe c.pointee.node
+        item = unsafe c.pointee.item
         version = unsafe c.pointee.has_version != 0 ? c.pointee.version : nil
         page = unsafe c.pointee.page
         offset = unsafe c.pointee.has_offset != 0 ? c.pointee.offset : nil
@@ -1372,7 +1378,7 @@ package struct ManifestQuery: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__manifest_query__init, for: "ManifestQuery")
-        unsafe c.pointee.node = node
+        unsafe c.pointee.item = item
         if let version {
             unsafe c.pointee.has_version = 1
             unsafe c.pointee.version = version
@@ -1392,13 +1398,13 @@ package struct ManifestAnswer: Message {
     /// 36 bytes for each chunk: its id and, little-endian, its length. At most 36864 bytes.
     package var chunks: [UInt8]
     package var pageCount: UInt32
-    /// Which page it is, and where its first chunk begins in the file.
+    /// The page's index, and the offset of its first chunk in the file.
     package var page: UInt32
     package var start: UInt64
     /// The bytes of a small file, which has no chunks. At most 65536 bytes.
     package var data: [UInt8]?
-    /// The file itself, for whoever begins to read it: with page 0.
-    package var item: Item?
+    /// The file's metadata, which is returned with page 0.
+    package var info: ItemInfo?
     /// The version's checksum, if it is known. Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
     /// When the version was saved.
@@ -1406,7 +1412,7 @@ package struct ManifestAnswer: Message {
 
     package init(
         version: UInt64, byteCount: UInt64, chunks: [UInt8], pageCount: UInt32, page: UInt32,
-        start: UInt64, data: [UInt8]? = nil, item: Item? = nil, checksum: FixedBytes<32>? = nil,
+        start: UInt64, data: [UInt8]? = nil, info: ItemInfo? = nil, checksum: FixedBytes<32>? = nil,
         saved: UInt64? = nil
     ) {
         self.version = version
@@ -1416,7 +1422,7 @@ package struct ManifestAnswer: Message {
         self.page = page
         self.start = start
         self.data = data
-        self.item = item
+        self.info = info
         self.checksum = checksum
         self.saved = saved
     }
@@ -1434,7 +1440,7 @@ package struct ManifestAnswer: Message {
         data =
             unsafe try c.pointee.has_data != 0
             ? readBytes(c.pointee.data, max: 65536, "ManifestAnswer.data") : nil
-        item = unsafe try c.pointee.item != nil ? Item(Native(c.pointee.item)) : nil
+        info = unsafe try c.pointee.info != nil ? ItemInfo(Native(c.pointee.info)) : nil
         checksum =
             unsafe try c.pointee.has_checksum != 0
             ? readFixedBytes(c.pointee.checksum, "ManifestAnswer.checksum") : nil
@@ -1453,8 +1459,8 @@ package struct ManifestAnswer: Message {
             unsafe c.pointee.has_data = 1
             unsafe c.pointee.data = try arena.bytes(data, max: 65536, "ManifestAnswer.data")
         }
-        if let item {
-            unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__Item.self)
+        if let info {
+            unsafe c.pointee.info = try info.fill(arena).bound(to: Cairn__ItemInfo.self)
         }
         if let checksum {
             unsafe c.pointee.has_checksum = 1
@@ -1538,8 +1544,8 @@ package struct UploadAnswer: Message {
     }
 }
 
-/// Which chunks saved files of the drive have, so that the owner needn't send them again. Others get
-/// false for each: they may not read all files.
+/// Asks which chunks the drive's saved files already contain, so that the owner needn't upload them
+/// again. Other actors get false forevery chunk, because they may not read all files.
 package struct KnownChunksQuery: Message {
     /// 32 bytes for each id. At most 32768 bytes.
     package var chunks: [UInt8]
@@ -1586,10 +1592,10 @@ package struct KnownChunksAnswer: Message {
     }
 }
 
-/// Uploads under way, those that expire first in front: the actor's, and for the owner all.
+/// Lists the actor's uploads in progress, by earliest expiry. The owner sees all uploads.
 package struct UploadsQuery: Message {
     package var countMax: UInt32
-    /// Where the last page ended. At most 32 bytes.
+    /// The cursor from the previous page. At most 32 bytes.
     package var cursor: [UInt8]?
 
     package init(countMax: UInt32, cursor: [UInt8]? = nil) {
@@ -1620,11 +1626,11 @@ package struct UploadsQuery: Message {
 
 package struct UploadsAnswer: Message {
     /// At most 1000 items.
-    package var uploads: [UploadItem]
-    /// There if more may follow. At most 32 bytes.
+    package var uploads: [UploadInfo]
+    /// Set if more pages may follow. At most 32 bytes.
     package var cursor: [UInt8]?
 
-    package init(uploads: [UploadItem] = [], cursor: [UInt8]? = nil) {
+    package init(uploads: [UploadInfo] = [], cursor: [UInt8]? = nil) {
         self.uploads = uploads
         self.cursor = cursor
     }
@@ -1635,7 +1641,7 @@ package struct UploadsAnswer: Message {
         let c = unsafe native.bound(to: Cairn__UploadsAnswer.self)
         uploads = unsafe try readList(
             c.pointee.uploads, count: c.pointee.n_uploads, max: 1000, "UploadsAnswer.uploads"
-        ) { item throws(SchemaError) in unsafe try UploadItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try UploadInfo(Native(item)) }
         cursor =
             unsafe try c.pointee.has_cursor != 0
             ? readBytes(c.pointee.cursor, max: 32, "UploadsAnswer.cursor") : nil
@@ -1646,7 +1652,7 @@ package struct UploadsAnswer: Message {
         unsafe (c.pointee.uploads, c.pointee.n_uploads) = try arena.list(
             uploads, max: 1000, "UploadsAnswer.uploads"
         ) { item throws(SchemaError) in
-            unsafe try item.fill(arena).bound(to: Cairn__UploadItem.self)
+            unsafe try item.fill(arena).bound(to: Cairn__UploadInfo.self)
         }
         if let cursor {
             unsafe c.pointee.has_cursor = 1
@@ -1656,7 +1662,7 @@ package struct UploadsAnswer: Message {
     }
 }
 
-package struct UploadItem: Message {
+package struct UploadInfo: Message {
     package var number: UInt64
     package var upload: ManifestRow
 
@@ -1665,55 +1671,56 @@ package struct UploadItem: Message {
         self.upload = upload
     }
 
-    package static let layout = unsafe Layout(cairn__upload_item__init)
+    package static let layout = unsafe Layout(cairn__upload_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__UploadItem.self)
+        let c = unsafe native.bound(to: Cairn__UploadInfo.self)
         number = unsafe c.pointee.number
         upload = unsafe try ManifestRow(Native(c.pointee.upload))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__upload_item__init, for: "UploadItem")
+        let c = unsafe try arena.make(cairn__upload_info__init, for: "UploadInfo")
         unsafe c.pointee.number = number
         unsafe c.pointee.upload = try upload.fill(arena).bound(to: Cairn__ManifestRow.self)
         return unsafe Native(c)
     }
 }
 
-/// Who can see a node, and why.
+/// Asks who has access to an item, and through which grants and links.
 package struct AccessQuery: Message {
-    package var node: UInt64
+    package var item: UInt64
 
-    package init(node: UInt64) {
-        self.node = node
+    package init(item: UInt64) {
+        self.item = item
     }
 
     package static let layout = unsafe Layout(cairn__access_query__init)
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__AccessQuery.self)
-        node = unsafe c.pointee.node
+        item = unsafe c.pointee.item
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__access_query__init, for: "AccessQuery")
-        unsafe c.pointee.node = node
+        unsafe c.pointee.item = item
         return unsafe Native(c)
     }
 }
 
 package struct AccessAnswer: Message {
-    /// May do everything.
+    /// The drive's owner, who has full access.
     package var owner: UInt64
-    /// From the node up. At most 1000 items.
-    package var grants: [AccessItem]
-    /// Those of the node and of what is above it. At most 1000 items.
-    package var links: [LinkItem]
-    /// There are more than fit.
+    /// The grants on the item and its ancestors, nearest first. At most 1000 items.
+    package var grants: [GrantInfo]
+    /// The links on the item and its ancestors. At most 1000 items.
+    package var links: [ShareLinkInfo]
+    /// The lists were truncated.
     package var isCut: Bool
 
-    package init(owner: UInt64, grants: [AccessItem] = [], links: [LinkItem] = [], isCut: Bool) {
+    package init(owner: UInt64, grants: [GrantInfo] = [], links: [ShareLinkInfo] = [], isCut: Bool)
+    {
         self.owner = owner
         self.grants = grants
         self.links = links
@@ -1727,10 +1734,10 @@ package struct AccessAnswer: Message {
         owner = unsafe c.pointee.owner
         grants = unsafe try readList(
             c.pointee.grants, count: c.pointee.n_grants, max: 1000, "AccessAnswer.grants"
-        ) { item throws(SchemaError) in unsafe try AccessItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try GrantInfo(Native(item)) }
         links = unsafe try readList(
             c.pointee.links, count: c.pointee.n_links, max: 1000, "AccessAnswer.links"
-        ) { item throws(SchemaError) in unsafe try LinkItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try ShareLinkInfo(Native(item)) }
         isCut = unsafe c.pointee.is_cut != 0
     }
 
@@ -1739,46 +1746,46 @@ package struct AccessAnswer: Message {
         unsafe c.pointee.owner = owner
         unsafe (c.pointee.grants, c.pointee.n_grants) = try arena.list(
             grants, max: 1000, "AccessAnswer.grants"
-        ) { item throws(SchemaError) in
-            unsafe try item.fill(arena).bound(to: Cairn__AccessItem.self)
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__GrantInfo.self)
         }
         unsafe (c.pointee.links, c.pointee.n_links) = try arena.list(
             links, max: 1000, "AccessAnswer.links"
-        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__LinkItem.self)
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__ShareLinkInfo.self)
         }
         unsafe c.pointee.is_cut = isCut ? 1 : 0
         return unsafe Native(c)
     }
 }
 
-package struct AccessItem: Message {
-    /// Where it was granted.
-    package var node: UInt64
+package struct GrantInfo: Message {
+    /// The item that has the grant.
+    package var item: UInt64
     package var grant: GrantRow
-    /// What the principal may do with the node that was asked for, by all that was granted to it; absent
-    /// if nothing. An account may have more by its groups and its domain.
+    /// The principal's role on the requested item, from all of its grants; absent if it has no access.
+    /// An account may have a higher role through its groups and its domain.
     package var role: AccessRole?
 
-    package init(node: UInt64, grant: GrantRow, role: AccessRole? = nil) {
-        self.node = node
+    package init(item: UInt64, grant: GrantRow, role: AccessRole? = nil) {
+        self.item = item
         self.grant = grant
         self.role = role
     }
 
-    package static let layout = unsafe Layout(cairn__access_item__init)
+    package static let layout = unsafe Layout(cairn__grant_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__AccessItem.self)
-        node = unsafe c.pointee.node
+        let c = unsafe native.bound(to: Cairn__GrantInfo.self)
+        item = unsafe c.pointee.item
         grant = unsafe try GrantRow(Native(c.pointee.grant))
         role =
             unsafe try c.pointee.has_role != 0
-            ? readValue(c.pointee.role.rawValue, "AccessItem.role") : nil
+            ? readValue(c.pointee.role.rawValue, "GrantInfo.role") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__access_item__init, for: "AccessItem")
-        unsafe c.pointee.node = node
+        let c = unsafe try arena.make(cairn__grant_info__init, for: "GrantInfo")
+        unsafe c.pointee.item = item
         unsafe c.pointee.grant = try grant.fill(arena).bound(to: Cairn__GrantRow.self)
         if let role {
             unsafe c.pointee.has_role = 1
@@ -1788,11 +1795,11 @@ package struct AccessItem: Message {
     }
 }
 
-package struct LinkItem: Message {
+package struct ShareLinkInfo: Message {
     /// Exactly 32 bytes.
     package var token: FixedBytes<32>
     package var link: LinkRow
-    /// The role that the link gives on the requested node, with its password. Absent if none.
+    /// The role that the link gives on the requested item, with its password. Absent if none.
     package var role: AccessRole?
 
     package init(token: FixedBytes<32>, link: LinkRow, role: AccessRole? = nil) {
@@ -1801,20 +1808,20 @@ package struct LinkItem: Message {
         self.role = role
     }
 
-    package static let layout = unsafe Layout(cairn__link_item__init)
+    package static let layout = unsafe Layout(cairn__share_link_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__LinkItem.self)
-        token = unsafe try readFixedBytes(c.pointee.token, "LinkItem.token")
+        let c = unsafe native.bound(to: Cairn__ShareLinkInfo.self)
+        token = unsafe try readFixedBytes(c.pointee.token, "ShareLinkInfo.token")
         link = unsafe try LinkRow(Native(c.pointee.link))
         role =
             unsafe try c.pointee.has_role != 0
-            ? readValue(c.pointee.role.rawValue, "LinkItem.role") : nil
+            ? readValue(c.pointee.role.rawValue, "ShareLinkInfo.role") : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__link_item__init, for: "LinkItem")
-        unsafe c.pointee.token = try arena.bytes(token, "LinkItem.token")
+        let c = unsafe try arena.make(cairn__share_link_info__init, for: "ShareLinkInfo")
+        unsafe c.pointee.token = try arena.bytes(token, "ShareLinkInfo.token")
         unsafe c.pointee.link = try link.fill(arena).bound(to: Cairn__LinkRow.self)
         if let role {
             unsafe c.pointee.has_role = 1
@@ -1824,8 +1831,8 @@ package struct LinkItem: Message {
     }
 }
 
-/// What a link leads to, for whoever has its token; only to a node if all is well, else the password
-/// that is asked for, or a refusal.
+/// Looks up a link by its token. The answer has the link's item only if the link is usable.
+/// Otherwise it has the password hash to check, or a refusal.
 package struct LinkQuery: Message {
     /// Exactly 32 bytes.
     package var token: FixedBytes<32>
@@ -1869,15 +1876,15 @@ package struct LinkAnswer: Message {
     }
 }
 
-/// The oldest first.
+/// Lists an item's comments, oldest first.
 package struct CommentsQuery: Message {
-    package var node: UInt64
-    /// The last one that the caller knows.
+    package var item: UInt64
+    /// The last comment of the previous page.
     package var after: UInt64?
     package var countMax: UInt32
 
-    package init(node: UInt64, after: UInt64? = nil, countMax: UInt32) {
-        self.node = node
+    package init(item: UInt64, after: UInt64? = nil, countMax: UInt32) {
+        self.item = item
         self.after = after
         self.countMax = countMax
     }
@@ -1886,14 +1893,14 @@ package struct CommentsQuery: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__CommentsQuery.self)
-        node = unsafe c.pointee.node
+        item = unsafe c.pointee.item
         after = unsafe c.pointee.has_after != 0 ? c.pointee.after : nil
         countMax = unsafe c.pointee.count_max
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__comments_query__init, for: "CommentsQuery")
-        unsafe c.pointee.node = node
+        unsafe c.pointee.item = item
         if let after {
             unsafe c.pointee.has_after = 1
             unsafe c.pointee.after = after
@@ -2025,34 +2032,34 @@ package struct Device: Message {
     }
 }
 
-/// Finds nodes with words that begin with each of these, and that match all filters. Without words
-/// and tags, the newest come first.
+/// Finds items that match all filters and whose names have a word starting with each search term.
+/// Without terms and tags, the newest items come first.
 package struct SearchQuery: Message {
     /// At most 1 KiB.
     package var text: String?
     /// At most 64 bytes.
     package var tag: String?
-    package var kind: NodeKind?
-    /// What the media type begins with. At most 127 bytes.
+    package var kind: ItemKind?
+    /// A prefix of the media type. At most 127 bytes.
     package var type: String?
-    /// Who changed it last.
+    /// The user who last changed the item.
     package var user: UInt64?
     package var modifiedMin: UInt64?
     package var modifiedMax: UInt64?
     package var byteCountMin: UInt64?
     package var byteCountMax: UInt64?
     package var countMax: UInt32
-    /// Where the last page ended. At most 1 KiB.
+    /// The cursor from the previous page. At most 1 KiB.
     package var cursor: [UInt8]?
-    /// Somewhere below this one.
+    /// Searches only below this folder.
     package var folder: UInt64?
-    /// Without one, as it comes: by word, or the latest made first.
+    /// If absent, results come in index order: by word, or newest first.
     package var order: ListOrder?
-    /// Of that order.
+    /// Reverses `order`.
     package var isDescending: Bool?
 
     package init(
-        text: String? = nil, tag: String? = nil, kind: NodeKind? = nil, type: String? = nil,
+        text: String? = nil, tag: String? = nil, kind: ItemKind? = nil, type: String? = nil,
         user: UInt64? = nil, modifiedMin: UInt64? = nil, modifiedMax: UInt64? = nil,
         byteCountMin: UInt64? = nil, byteCountMax: UInt64? = nil, countMax: UInt32,
         cursor: [UInt8]? = nil, folder: UInt64? = nil, order: ListOrder? = nil,
@@ -2116,7 +2123,7 @@ package struct SearchQuery: Message {
         }
         if let kind {
             unsafe c.pointee.has_kind = 1
-            unsafe c.pointee.kind = Cairn__NodeKind(rawValue: kind.rawValue)
+            unsafe c.pointee.kind = Cairn__ItemKind(rawValue: kind.rawValue)
         }
         if let type {
             unsafe c.pointee.type = try arena.text(type, max: 127, "SearchQuery.type")
@@ -2162,7 +2169,7 @@ package struct SearchQuery: Message {
     }
 }
 
-/// The actor's own.
+/// Lists the actor's starred items.
 package struct StarsQuery: Message {
     package var countMax: UInt32
     /// At most 1 KiB.
@@ -2194,16 +2201,17 @@ package struct StarsQuery: Message {
     }
 }
 
-/// A page can be shorter than asked for, or empty; the last one is that without a cursor.
+/// A page can be shorter than requested, or empty. The last page has no cursor.
 package struct SearchAnswer: Message {
     /// At most 1000 items.
-    package var items: [Item]
+    package var items: [ItemInfo]
     /// At most 1 KiB.
     package var cursor: [UInt8]?
-    /// There is more than can be put in order, and some of it is left out: ask for less.
+    /// There were too many results to sort, and some were left out. The caller should narrow the
+    /// search.
     package var isCut: Bool?
 
-    package init(items: [Item] = [], cursor: [UInt8]? = nil, isCut: Bool? = nil) {
+    package init(items: [ItemInfo] = [], cursor: [UInt8]? = nil, isCut: Bool? = nil) {
         self.items = items
         self.cursor = cursor
         self.isCut = isCut
@@ -2215,7 +2223,7 @@ package struct SearchAnswer: Message {
         let c = unsafe native.bound(to: Cairn__SearchAnswer.self)
         items = unsafe try readList(
             c.pointee.items, count: c.pointee.n_items, max: 1000, "SearchAnswer.items"
-        ) { item throws(SchemaError) in unsafe try Item(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try ItemInfo(Native(item)) }
         cursor =
             unsafe try c.pointee.has_cursor != 0
             ? readBytes(c.pointee.cursor, max: 1024, "SearchAnswer.cursor") : nil
@@ -2226,7 +2234,8 @@ package struct SearchAnswer: Message {
         let c = unsafe try arena.make(cairn__search_answer__init, for: "SearchAnswer")
         unsafe (c.pointee.items, c.pointee.n_items) = try arena.list(
             items, max: 1000, "SearchAnswer.items"
-        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__Item.self) }
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__ItemInfo.self)
+        }
         if let cursor {
             unsafe c.pointee.has_cursor = 1
             unsafe c.pointee.cursor = try arena.bytes(cursor, max: 1024, "SearchAnswer.cursor")
@@ -2243,7 +2252,7 @@ package struct SearchAnswer: Message {
 /// the actor and its groups. The list gives no access.
 package struct SharedQuery: Message {
     package var countMax: UInt32
-    /// Where the last page ended. At most 32 bytes.
+    /// The cursor from the previous page. At most 32 bytes.
     package var cursor: [UInt8]?
 
     package init(countMax: UInt32, cursor: [UInt8]? = nil) {
@@ -2272,7 +2281,7 @@ package struct SharedQuery: Message {
     }
 }
 
-/// A page can be shorter than asked for, or empty; the last one is that without a cursor.
+/// A page can be shorter than requested, or empty. The last page has no cursor.
 package struct SharedAnswer: Message {
     /// At most 1000 items.
     package var items: [SharedItem]
@@ -2313,12 +2322,12 @@ package struct SharedAnswer: Message {
 
 package struct SharedItem: Message {
     package var drive: UInt64
-    package var node: UInt64
+    package var item: UInt64
     package var shared: SharedRow
 
-    package init(drive: UInt64, node: UInt64, shared: SharedRow) {
+    package init(drive: UInt64, item: UInt64, shared: SharedRow) {
         self.drive = drive
-        self.node = node
+        self.item = item
         self.shared = shared
     }
 
@@ -2327,24 +2336,24 @@ package struct SharedItem: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__SharedItem.self)
         drive = unsafe c.pointee.drive
-        node = unsafe c.pointee.node
+        item = unsafe c.pointee.item
         shared = unsafe try SharedRow(Native(c.pointee.shared))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__shared_item__init, for: "SharedItem")
         unsafe c.pointee.drive = drive
-        unsafe c.pointee.node = node
+        unsafe c.pointee.item = item
         unsafe c.pointee.shared = try shared.fill(arena).bound(to: Cairn__SharedRow.self)
         return unsafe Native(c)
     }
 }
 
-/// Everything that the drive shares, for its owner: the nodes that were made last come first.
+/// Lists the drive's shared items for its owner, most recently created first.
 package struct SharesQuery: Message {
-    /// Only nodes with lower numbers: where the last page ended.
+    /// The cursor from the previous page. Only items with lower numbers are listed.
     package var before: UInt64?
-    /// Of grants and links. The last node is told with all of its own.
+    /// The page size, in grants and links. The last item is always returned with all of its own.
     package var countMax: UInt32
 
     package init(before: UInt64? = nil, countMax: UInt32) {
@@ -2371,14 +2380,14 @@ package struct SharesQuery: Message {
     }
 }
 
-/// A page can be shorter than asked for, or empty; the last one is that without `before`.
+/// A page can be shorter than requested, or empty. The last page has no `before`.
 package struct SharesAnswer: Message {
     /// At most 1000 items.
-    package var nodes: [SharedNode]
+    package var items: [ItemShares]
     package var before: UInt64?
 
-    package init(nodes: [SharedNode] = [], before: UInt64? = nil) {
-        self.nodes = nodes
+    package init(items: [ItemShares] = [], before: UInt64? = nil) {
+        self.items = items
         self.before = before
     }
 
@@ -2386,18 +2395,18 @@ package struct SharesAnswer: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__SharesAnswer.self)
-        nodes = unsafe try readList(
-            c.pointee.nodes, count: c.pointee.n_nodes, max: 1000, "SharesAnswer.nodes"
-        ) { item throws(SchemaError) in unsafe try SharedNode(Native(item)) }
+        items = unsafe try readList(
+            c.pointee.items, count: c.pointee.n_items, max: 1000, "SharesAnswer.items"
+        ) { item throws(SchemaError) in unsafe try ItemShares(Native(item)) }
         before = unsafe c.pointee.has_before != 0 ? c.pointee.before : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__shares_answer__init, for: "SharesAnswer")
-        unsafe (c.pointee.nodes, c.pointee.n_nodes) = try arena.list(
-            nodes, max: 1000, "SharesAnswer.nodes"
+        unsafe (c.pointee.items, c.pointee.n_items) = try arena.list(
+            items, max: 1000, "SharesAnswer.items"
         ) { item throws(SchemaError) in
-            unsafe try item.fill(arena).bound(to: Cairn__SharedNode.self)
+            unsafe try item.fill(arena).bound(to: Cairn__ItemShares.self)
         }
         if let before {
             unsafe c.pointee.has_before = 1
@@ -2407,61 +2416,61 @@ package struct SharesAnswer: Message {
     }
 }
 
-package struct SharedNode: Message {
-    package var item: Item
-    /// Without denials. At most 1000 items.
-    package var grants: [AccessItem]
+package struct ItemShares: Message {
+    package var info: ItemInfo
+    /// The item's grants, excluding denials. At most 1000 items.
+    package var grants: [GrantInfo]
     /// At most 1000 items.
-    package var links: [LinkItem]
+    package var links: [ShareLinkInfo]
 
-    package init(item: Item, grants: [AccessItem] = [], links: [LinkItem] = []) {
-        self.item = item
+    package init(info: ItemInfo, grants: [GrantInfo] = [], links: [ShareLinkInfo] = []) {
+        self.info = info
         self.grants = grants
         self.links = links
     }
 
-    package static let layout = unsafe Layout(cairn__shared_node__init)
+    package static let layout = unsafe Layout(cairn__item_shares__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__SharedNode.self)
-        item = unsafe try Item(Native(c.pointee.item))
+        let c = unsafe native.bound(to: Cairn__ItemShares.self)
+        info = unsafe try ItemInfo(Native(c.pointee.info))
         grants = unsafe try readList(
-            c.pointee.grants, count: c.pointee.n_grants, max: 1000, "SharedNode.grants"
-        ) { item throws(SchemaError) in unsafe try AccessItem(Native(item)) }
+            c.pointee.grants, count: c.pointee.n_grants, max: 1000, "ItemShares.grants"
+        ) { item throws(SchemaError) in unsafe try GrantInfo(Native(item)) }
         links = unsafe try readList(
-            c.pointee.links, count: c.pointee.n_links, max: 1000, "SharedNode.links"
-        ) { item throws(SchemaError) in unsafe try LinkItem(Native(item)) }
+            c.pointee.links, count: c.pointee.n_links, max: 1000, "ItemShares.links"
+        ) { item throws(SchemaError) in unsafe try ShareLinkInfo(Native(item)) }
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__shared_node__init, for: "SharedNode")
-        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__Item.self)
+        let c = unsafe try arena.make(cairn__item_shares__init, for: "ItemShares")
+        unsafe c.pointee.info = try info.fill(arena).bound(to: Cairn__ItemInfo.self)
         unsafe (c.pointee.grants, c.pointee.n_grants) = try arena.list(
-            grants, max: 1000, "SharedNode.grants"
-        ) { item throws(SchemaError) in
-            unsafe try item.fill(arena).bound(to: Cairn__AccessItem.self)
+            grants, max: 1000, "ItemShares.grants"
+        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__GrantInfo.self)
         }
         unsafe (c.pointee.links, c.pointee.n_links) = try arena.list(
-            links, max: 1000, "SharedNode.links"
-        ) { item throws(SchemaError) in unsafe try item.fill(arena).bound(to: Cairn__LinkItem.self)
+            links, max: 1000, "ItemShares.links"
+        ) { item throws(SchemaError) in
+            unsafe try item.fill(arena).bound(to: Cairn__ShareLinkInfo.self)
         }
         return unsafe Native(c)
     }
 }
 
-/// What happened, the latest first: as far back as the feed goes.
+/// Lists recent activity, newest first, as far back as the change feed reaches.
 package struct ActivityQuery: Message {
-    /// To this node, or in this folder.
-    package var node: UInt64?
-    /// By this account.
+    /// Lists only changes to this item, or in this folder.
+    package var item: UInt64?
+    /// Lists only changes by this account.
     package var user: UInt64?
-    /// Only what came before it: where the last page ended.
+    /// The cursor from the previous page. Only earlier changes are listed.
     package var before: UInt64?
     package var countMax: UInt32
 
-    package init(node: UInt64? = nil, user: UInt64? = nil, before: UInt64? = nil, countMax: UInt32)
+    package init(item: UInt64? = nil, user: UInt64? = nil, before: UInt64? = nil, countMax: UInt32)
     {
-        self.node = node
+        self.item = item
         self.user = user
         self.before = before
         self.countMax = countMax
@@ -2471,7 +2480,7 @@ package struct ActivityQuery: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__ActivityQuery.self)
-        node = unsafe c.pointee.has_node != 0 ? c.pointee.node : nil
+        item = unsafe c.pointee.has_item != 0 ? c.pointee.item : nil
         user = unsafe c.pointee.has_user != 0 ? c.pointee.user : nil
         before = unsafe c.pointee.has_before != 0 ? c.pointee.before : nil
         countMax = unsafe c.pointee.count_max
@@ -2479,9 +2488,9 @@ package struct ActivityQuery: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__activity_query__init, for: "ActivityQuery")
-        if let node {
-            unsafe c.pointee.has_node = 1
-            unsafe c.pointee.node = node
+        if let item {
+            unsafe c.pointee.has_item = 1
+            unsafe c.pointee.item = item
         }
         if let user {
             unsafe c.pointee.has_user = 1
@@ -2496,7 +2505,7 @@ package struct ActivityQuery: Message {
     }
 }
 
-/// A page can be shorter than asked for, or empty; the last one is that without `before`.
+/// A page can be shorter than requested, or empty. The last page has no `before`.
 package struct ActivityAnswer: Message {
     /// At most 1000 items.
     package var changes: [Change]
@@ -2530,11 +2539,11 @@ package struct ActivityAnswer: Message {
     }
 }
 
-/// The latest first; for the owner.
+/// Lists the drive's audit trail for its owner, newest first.
 package struct DriveAuditQuery: Message {
     package var before: UInt64?
     package var countMax: UInt32
-    /// Downloads by links; absent: all else.
+    /// Selects downloads through links. If absent, all other events are listed.
     package var isAboutDownloads: Bool?
 
     package init(before: UInt64? = nil, countMax: UInt32, isAboutDownloads: Bool? = nil) {
@@ -2570,10 +2579,10 @@ package struct DriveAuditQuery: Message {
 
 package struct DriveAuditAnswer: Message {
     /// At most 1000 items.
-    package var items: [DriveAuditItem]
+    package var items: [DriveAuditRowInfo]
     package var hasMore: Bool
 
-    package init(items: [DriveAuditItem] = [], hasMore: Bool) {
+    package init(items: [DriveAuditRowInfo] = [], hasMore: Bool) {
         self.items = items
         self.hasMore = hasMore
     }
@@ -2584,7 +2593,7 @@ package struct DriveAuditAnswer: Message {
         let c = unsafe native.bound(to: Cairn__DriveAuditAnswer.self)
         items = unsafe try readList(
             c.pointee.items, count: c.pointee.n_items, max: 1000, "DriveAuditAnswer.items"
-        ) { item throws(SchemaError) in unsafe try DriveAuditItem(Native(item)) }
+        ) { item throws(SchemaError) in unsafe try DriveAuditRowInfo(Native(item)) }
         hasMore = unsafe c.pointee.has_more != 0
     }
 
@@ -2593,14 +2602,14 @@ package struct DriveAuditAnswer: Message {
         unsafe (c.pointee.items, c.pointee.n_items) = try arena.list(
             items, max: 1000, "DriveAuditAnswer.items"
         ) { item throws(SchemaError) in
-            unsafe try item.fill(arena).bound(to: Cairn__DriveAuditItem.self)
+            unsafe try item.fill(arena).bound(to: Cairn__DriveAuditRowInfo.self)
         }
         unsafe c.pointee.has_more = hasMore ? 1 : 0
         return unsafe Native(c)
     }
 }
 
-package struct DriveAuditItem: Message {
+package struct DriveAuditRowInfo: Message {
     package var sequence: UInt64
     package var row: DriveAuditRow
 
@@ -2609,25 +2618,25 @@ package struct DriveAuditItem: Message {
         self.row = row
     }
 
-    package static let layout = unsafe Layout(cairn__drive_audit_item__init)
+    package static let layout = unsafe Layout(cairn__drive_audit_row_info__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__DriveAuditItem.self)
+        let c = unsafe native.bound(to: Cairn__DriveAuditRowInfo.self)
         sequence = unsafe c.pointee.sequence
         row = unsafe try DriveAuditRow(Native(c.pointee.row))
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__drive_audit_item__init, for: "DriveAuditItem")
+        let c = unsafe try arena.make(cairn__drive_audit_row_info__init, for: "DriveAuditRowInfo")
         unsafe c.pointee.sequence = sequence
         unsafe c.pointee.row = try row.fill(arena).bound(to: Cairn__DriveAuditRow.self)
         return unsafe Native(c)
     }
 }
 
-/// The oldest first; for the owner.
+/// Lists the owner's notifications, oldest first.
 package struct NoticesQuery: Message {
-    /// The last one that the caller knows.
+    /// The last notification that the caller knows.
     package var after: UInt64
     package var countMax: UInt32
 
@@ -2655,7 +2664,7 @@ package struct NoticesQuery: Message {
 package struct NoticesAnswer: Message {
     /// At most 1000 items.
     package var notices: [Notice]
-    /// The last that the owner has seen, and the last that there is.
+    /// The last notification that the owner has seen, and the latest notification.
     package var seen: UInt64
     package var last: UInt64
 

@@ -3,23 +3,23 @@
 internal import CProtobufC
 internal import CSchema
 
-package enum NodeKind: UInt32, CaseIterable, Sendable {
+package enum ItemKind: UInt32, CaseIterable, Sendable {
     case folder = 1
     case file = 2
 }
 
 package enum ChangeKind: UInt32, CaseIterable, Sendable {
     case created = 1
-    /// Another parent, another name, or both.
+    /// The item was moved, renamed, or both.
     case moved = 2
     case content = 3
     case details = 4
     case trashed = 5
-    /// From the trash.
+    /// The item was restored from the trash.
     case restored = 6
-    /// For good.
+    /// The item was permanently deleted.
     case deleted = 7
-    /// A grant or a link.
+    /// A grant or a link was changed.
     case access = 8
     case commented = 9
 }
@@ -29,12 +29,12 @@ package enum PrincipalKind: UInt32, CaseIterable, Sendable {
     case group = 2
     /// All accounts of a domain.
     case domain = 3
-    /// Whoever comes with a link.
+    /// Any guest who uses a link.
     case link = 4
 }
 
 package enum AccessRole: UInt32, CaseIterable, Sendable {
-    /// Closed, whatever is granted above.
+    /// Access is denied, regardless of grants on ancestors.
     case denied = 1
     case viewer = 2
     case commenter = 3
@@ -44,11 +44,11 @@ package enum AccessRole: UInt32, CaseIterable, Sendable {
 
 package enum SlotState: UInt32, CaseIterable, Sendable {
     case serving = 1
-    /// Serving, while its rows are copied to another shard; what changes meanwhile is noted.
+    /// The slot is served while its rows are copied to another shard. Changed rows get notes.
     case leaving = 2
-    /// Nobody is served until the move goes on or is given up.
+    /// No requests are served until the move continues or is aborted.
     case frozen = 3
-    /// Its rows come in from another shard.
+    /// The slot's rows are being imported from another shard.
     case importing = 4
     /// Another shard serves the slot. Its rows here are being deleted, some with each command.
     case clearing = 5
@@ -59,12 +59,12 @@ package enum SlotState: UInt32, CaseIterable, Sendable {
 package enum DriveAuditKind: UInt32, CaseIterable, Sendable {
     case granted = 1
     case revoked = 2
-    /// Made, or changed.
+    /// A link was created or changed.
     case linkPut = 3
     case linkRemoved = 4
-    /// Kept apart from the others.
+    /// These events have a separate trail.
     case linkUsed = 5
-    /// For good.
+    /// An item was permanently deleted.
     case deleted = 6
     case versionDeleted = 7
     case devicePut = 8
@@ -72,66 +72,68 @@ package enum DriveAuditKind: UInt32, CaseIterable, Sendable {
 }
 
 package enum NoticeKind: UInt32, CaseIterable, Sendable {
-    /// Something of another drive.
+    /// An item of another drive was shared with the owner.
     case shared = 1
-    /// By somebody else.
+    /// Another user commented on an item.
     case commented = 2
-    /// Two saved the same version: `node` is the copy.
+    /// Two saves were based on the same version, and `item` is the conflicted copy.
     case conflict = 3
-    /// Nine tenths of it are used.
+    /// 90% of the quota is used.
     case quota = 4
-    /// `user` asks for access to `node`.
+    /// `user` requests access to `item`.
     case accessRequested = 5
 }
 
 /// A drive as a whole.
 package struct DriveRow: Message {
-    /// The account.
+    /// The owner's account.
     package var owner: UInt64
     package var created: UInt64
-    /// Above the numbers of all nodes, uploads and comments. They share one counter.
+    /// The next number for an item, upload or comment. They share one counter.
     package var numberNext: UInt64
     /// The sequence of the next change, and of the oldest that is kept.
     package var changeNext: UInt64
     package var changeFirst: UInt64
     /// The quota, in bytes of content.
     package var byteCountMax: UInt64
-    /// By all versions that are kept, those in the trash too.
+    /// The bytes used by all stored versions, including those in the trash.
     package var byteCountUsed: UInt64
-    /// Promised to uploads that are under way.
+    /// The bytes reserved for uploads in progress.
     package var byteCountReserved: UInt64
-    /// Files and folders, without the root and the trash.
-    package var nodeCount: UInt64
-    /// Uploads under way.
+    /// The number of files and folders, excluding the root and the trash.
+    package var itemCount: UInt64
+    /// The number of uploads in progress.
     package var uploadCount: UInt32
-    /// When something is to be swept next; absent if nothing is.
+    /// The time of the next sweep; absent if none is needed.
     package var sweepDue: UInt64?
-    /// On all nodes.
+    /// The number of grants on all items.
     package var grantCount: UInt64?
-    /// Told to other drives, and not cleared yet.
+    /// The number of deliveries in the outbox that aren't cleared yet.
     package var deliveryCount: UInt64?
-    /// Of what other drives share with the owner.
+    /// The number of items that other drives share with the owner.
     package var sharedCount: UInt64?
     /// The sequence of the next audit row, and of the oldest that is kept; absent for 1.
     package var auditNext: UInt64?
     package var auditFirst: UInt64?
-    /// The same of notices; and the last that the owner has seen.
+    /// The sequences of the next notification, of the oldest stored one, and of the last one that the
+    /// owner has seen.
     package var noticeNext: UInt64?
     package var noticeFirst: UInt64?
     package var noticeSeen: UInt64?
-    /// The same of audit rows about downloads by links.
+    /// The sequences of the next and the oldest audit row about downloads through links.
     package var downloadNext: UInt64?
     package var downloadFirst: UInt64?
-    /// Requests whose answers are kept.
+    /// The number of answers that are stored for retries.
     package var requestCount: UInt64?
-    /// Through which change the folders above know of it (`FolderShape.change_last`).
+    /// The last change that was propagated to ancestor folders (`FolderShape.change_last`).
     package var changeRaised: UInt64?
-    /// When its account was deleted. Nobody gets in any more, and sweeps take all of it away.
+    /// The time at which the owner's account was deleted. All access is refused, and sweeps remove the
+    /// drive.
     package var deleted: UInt64?
 
     package init(
         owner: UInt64, created: UInt64, numberNext: UInt64, changeNext: UInt64, changeFirst: UInt64,
-        byteCountMax: UInt64, byteCountUsed: UInt64, byteCountReserved: UInt64, nodeCount: UInt64,
+        byteCountMax: UInt64, byteCountUsed: UInt64, byteCountReserved: UInt64, itemCount: UInt64,
         uploadCount: UInt32, sweepDue: UInt64? = nil, grantCount: UInt64? = nil,
         deliveryCount: UInt64? = nil, sharedCount: UInt64? = nil, auditNext: UInt64? = nil,
         auditFirst: UInt64? = nil, noticeNext: UInt64? = nil, noticeFirst: UInt64? = nil,
@@ -146,7 +148,7 @@ package struct DriveRow: Message {
         self.byteCountMax = byteCountMax
         self.byteCountUsed = byteCountUsed
         self.byteCountReserved = byteCountReserved
-        self.nodeCount = nodeCount
+        self.itemCount = itemCount
         self.uploadCount = uploadCount
         self.sweepDue = sweepDue
         self.grantCount = grantCount
@@ -176,7 +178,7 @@ package struct DriveRow: Message {
         byteCountMax = unsafe c.pointee.byte_count_max
         byteCountUsed = unsafe c.pointee.byte_count_used
         byteCountReserved = unsafe c.pointee.byte_count_reserved
-        nodeCount = unsafe c.pointee.node_count
+        itemCount = unsafe c.pointee.item_count
         uploadCount = unsafe c.pointee.upload_count
         sweepDue = unsafe c.pointee.has_sweep_due != 0 ? c.pointee.sweep_due : nil
         grantCount = unsafe c.pointee.has_grant_count != 0 ? c.pointee.grant_count : nil
@@ -204,7 +206,7 @@ package struct DriveRow: Message {
         unsafe c.pointee.byte_count_max = byteCountMax
         unsafe c.pointee.byte_count_used = byteCountUsed
         unsafe c.pointee.byte_count_reserved = byteCountReserved
-        unsafe c.pointee.node_count = nodeCount
+        unsafe c.pointee.item_count = itemCount
         unsafe c.pointee.upload_count = uploadCount
         if let sweepDue {
             unsafe c.pointee.has_sweep_due = 1
@@ -266,16 +268,16 @@ package struct DriveRow: Message {
     }
 }
 
-/// Where a node is: small, because the way up to the root goes through these.
-package struct NodeRow: Message {
+/// An item's location. The row is small, because each walk up to the root reads these rows.
+package struct ItemRow: Message {
     package var parent: UInt64
     /// At most 255 bytes.
     package var name: String
-    /// There if the node lies in the trash itself: not if only a folder above it does.
+    /// Set if the item is directly in the trash, and not if only an ancestor is.
     package var trashed: TrashMark?
-    /// Grants on this very node.
+    /// The number of grants on this item itself.
     package var grantCount: UInt32?
-    /// Of a conflicted copy: the original, whose grants give access to both.
+    /// For a conflicted copy: the original, whose grants apply to both files.
     package var accessOf: UInt64?
 
     package init(
@@ -289,21 +291,21 @@ package struct NodeRow: Message {
         self.accessOf = accessOf
     }
 
-    package static let layout = unsafe Layout(cairn__node_row__init)
+    package static let layout = unsafe Layout(cairn__item_row__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__NodeRow.self)
+        let c = unsafe native.bound(to: Cairn__ItemRow.self)
         parent = unsafe c.pointee.parent
-        name = unsafe try readText(c.pointee.name, max: 255, "NodeRow.name")
+        name = unsafe try readText(c.pointee.name, max: 255, "ItemRow.name")
         trashed = unsafe try c.pointee.trashed != nil ? TrashMark(Native(c.pointee.trashed)) : nil
         grantCount = unsafe c.pointee.has_grant_count != 0 ? c.pointee.grant_count : nil
         accessOf = unsafe c.pointee.has_access_of != 0 ? c.pointee.access_of : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__node_row__init, for: "NodeRow")
+        let c = unsafe try arena.make(cairn__item_row__init, for: "ItemRow")
         unsafe c.pointee.parent = parent
-        unsafe c.pointee.name = try arena.text(name, max: 255, "NodeRow.name")
+        unsafe c.pointee.name = try arena.text(name, max: 255, "ItemRow.name")
         if let trashed {
             unsafe c.pointee.trashed = try trashed.fill(arena).bound(to: Cairn__TrashMark.self)
         }
@@ -322,7 +324,7 @@ package struct NodeRow: Message {
 package struct TrashMark: Message {
     package var time: UInt64
     package var user: UInt64
-    /// The folder that it was in.
+    /// The folder that the item was in.
     package var parent: UInt64
 
     package init(time: UInt64, user: UInt64, parent: UInt64) {
@@ -349,35 +351,35 @@ package struct TrashMark: Message {
     }
 }
 
-/// What a folder's listing tells of a node.
+/// An item's metadata, as a folder listing shows it.
 package struct EntryRow: Message {
-    package var node: UInt64
-    package var kind: NodeKind
+    package var item: UInt64
+    package var kind: ItemKind
     package var created: UInt64
-    /// As the client says, where it says so.
+    /// The modification time. Clients may set it.
     package var modified: UInt64
-    /// Who changed it last.
+    /// The user who last changed the item.
     package var user: UInt64
-    /// The sequence of its last change: what a later change may be based on.
+    /// The sequence of the item's last change. Later changes can use it as a precondition.
     package var revision: UInt64
-    /// Of a file's current version; absent for zero.
+    /// The size of a file's current version; absent for zero.
     package var byteCount: UInt64?
-    /// The number of a file's current version; absent as long as it has none.
+    /// The number of a file's current version; absent if it has none yet.
     package var version: UInt64?
     /// A media type. At most 127 bytes.
     package var type: String?
-    /// Of a folder.
+    /// Set only for folders.
     package var folder: FolderShape?
-    /// When the oldest version of a file is too old; absent if none ever is.
+    /// The time at which a file's oldest version expires; absent if no version will.
     package var aging: UInt64?
     /// Whether details and stars exist. Absent means no, and saves a look-up.
     package var hasDetails: Bool?
     package var hasStars: Bool?
-    /// Comments; absent if there are none.
+    /// The number of comments; absent if there are none.
     package var commentCount: UInt32?
-    /// Whether it has grants or links of its own.
+    /// Whether the item has grants or links of its own.
     package var hasAccess: Bool?
-    /// Of a picture: its colours, as https://blurha.sh describes. At most 64 bytes.
+    /// An image's placeholder, as described at https://blurha.sh. At most 64 bytes.
     package var blurHash: String?
     /// The checksum of a file's current version, repeated here for listings. Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
@@ -387,14 +389,14 @@ package struct EntryRow: Message {
     package var mode: UInt32?
 
     package init(
-        node: UInt64, kind: NodeKind, created: UInt64, modified: UInt64, user: UInt64,
+        item: UInt64, kind: ItemKind, created: UInt64, modified: UInt64, user: UInt64,
         revision: UInt64, byteCount: UInt64? = nil, version: UInt64? = nil, type: String? = nil,
         folder: FolderShape? = nil, aging: UInt64? = nil, hasDetails: Bool? = nil,
         hasStars: Bool? = nil, commentCount: UInt32? = nil, hasAccess: Bool? = nil,
         blurHash: String? = nil, checksum: FixedBytes<32>? = nil, saved: UInt64? = nil,
         mode: UInt32? = nil
     ) {
-        self.node = node
+        self.item = item
         self.kind = kind
         self.created = created
         self.modified = modified
@@ -419,7 +421,7 @@ package struct EntryRow: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__EntryRow.self)
-        node = unsafe c.pointee.node
+        item = unsafe c.pointee.item
         kind = unsafe try readValue(c.pointee.kind.rawValue, "EntryRow.kind")
         created = unsafe c.pointee.created
         modified = unsafe c.pointee.modified
@@ -448,8 +450,8 @@ package struct EntryRow: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__entry_row__init, for: "EntryRow")
-        unsafe c.pointee.node = node
-        unsafe c.pointee.kind = Cairn__NodeKind(rawValue: kind.rawValue)
+        unsafe c.pointee.item = item
+        unsafe c.pointee.kind = Cairn__ItemKind(rawValue: kind.rawValue)
         unsafe c.pointee.created = created
         unsafe c.pointee.modified = modified
         unsafe c.pointee.user = user
@@ -509,12 +511,13 @@ package struct EntryRow: Message {
 
 package struct FolderShape: Message {
     package var childCount: UInt32
-    /// Never less than the count of folders and files on the longest way down. It does not shrink
-    /// when what was deep goes away, unless nothing is left.
+    /// An upper bound on the depth of the folder's subtree. It doesn't shrink when deep items are
+    /// removed, unless the folder becomes empty.
     package var height: UInt32
     /// The children have order rows.
     package var isOrdered: Bool
-    /// The latest change of something below, without those that are still to be raised; absent for none.
+    /// The latest change to a descendant, excluding changes that aren't propagated yet; absent if
+    /// there is none.
     package var changeLast: UInt64?
 
     package init(childCount: UInt32, height: UInt32, isOrdered: Bool, changeLast: UInt64? = nil) {
@@ -547,13 +550,13 @@ package struct FolderShape: Message {
     }
 }
 
-/// What is said of a node and rarely read.
+/// The rarely read metadata of an item.
 package struct DetailsRow: Message {
     /// At most 4 KiB.
     package var description: String?
-    /// Sorted by name. At most 64 items.
+    /// The properties, sorted by name. At most 64 items.
     package var properties: [Property]
-    /// Sorted. At most 32 items of at most 64 bytes.
+    /// The tags, sorted. At most 32 items of at most 64 bytes.
     package var tags: [String]
 
     package init(description: String? = nil, properties: [Property] = [], tags: [String] = []) {
@@ -620,33 +623,32 @@ package struct Property: Message {
     }
 }
 
-/// One step of a drive's change feed.
+/// One entry of a drive's change feed.
 package struct ChangeRow: Message {
     package var kind: ChangeKind
-    package var node: UInt64
-    /// Where the node is after the change.
+    package var item: UInt64
+    /// The item's folder after the change.
     package var parent: UInt64
     /// At most 255 bytes.
     package var name: String
     package var time: UInt64
     package var user: UInt64
-    /// The device that made the change, which need not hear of it again.
+    /// The device that made the change, which needn't be notified of it.
     package var device: UInt64?
-    /// The parent before, of what was moved.
+    /// The previous folder of a moved item.
     package var parentBefore: UInt64?
     /// The version that is current after the change.
     package var version: UInt64?
-    /// The principal whose access has changed. If it lost access to the node, it is told that the node
-    /// is gone.
+    /// The principal whose access has changed. If it lost access, it sees the item as deleted.
     package var principal: Principal?
 
     package init(
-        kind: ChangeKind, node: UInt64, parent: UInt64, name: String, time: UInt64, user: UInt64,
+        kind: ChangeKind, item: UInt64, parent: UInt64, name: String, time: UInt64, user: UInt64,
         device: UInt64? = nil, parentBefore: UInt64? = nil, version: UInt64? = nil,
         principal: Principal? = nil
     ) {
         self.kind = kind
-        self.node = node
+        self.item = item
         self.parent = parent
         self.name = name
         self.time = time
@@ -662,7 +664,7 @@ package struct ChangeRow: Message {
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__ChangeRow.self)
         kind = unsafe try readValue(c.pointee.kind.rawValue, "ChangeRow.kind")
-        node = unsafe c.pointee.node
+        item = unsafe c.pointee.item
         parent = unsafe c.pointee.parent
         name = unsafe try readText(c.pointee.name, max: 255, "ChangeRow.name")
         time = unsafe c.pointee.time
@@ -677,7 +679,7 @@ package struct ChangeRow: Message {
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__change_row__init, for: "ChangeRow")
         unsafe c.pointee.kind = Cairn__ChangeKind(rawValue: kind.rawValue)
-        unsafe c.pointee.node = node
+        unsafe c.pointee.item = item
         unsafe c.pointee.parent = parent
         unsafe c.pointee.name = try arena.text(name, max: 255, "ChangeRow.name")
         unsafe c.pointee.time = time
@@ -701,7 +703,7 @@ package struct ChangeRow: Message {
     }
 }
 
-/// One state of a file's content.
+/// One version of a file's content.
 package struct VersionRow: Message {
     package var byteCount: UInt64
     package var created: UInt64
@@ -711,10 +713,10 @@ package struct VersionRow: Message {
     /// SHA-256 of the bytes. The gateway computes it, except that an upload in several chunks only
     /// states it. So it must never serve to find content. Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
-    /// Of a short content: 36 bytes for each chunk, its id and, little-endian, its length. At most
-    /// 288 bytes.
+    /// For short content: 36 bytes for each chunk, its id and, little-endian, its length.
+    /// At most 288 bytes.
     package var chunks: [UInt8]?
-    /// Of any other: the manifest's number.
+    /// For all other content: the manifest's number.
     package var manifest: UInt64?
 
     package init(
@@ -775,14 +777,14 @@ package struct VersionRow: Message {
     }
 }
 
-/// A content that versions share: a list of chunks, or the bytes of a small file. A list of chunks is an
-/// upload until it is complete.
+/// Content that versions can share: a list of chunks, or the bytes of a small file. A list of chunks
+/// is an upload until it is complete.
 package struct ManifestRow: Message {
-    /// How many versions it is the content of.
+    /// The number of versions that use this manifest.
     package var versionCount: UInt64
     package var pageCount: UInt32
     package var byteCount: UInt64
-    /// There as long as it is an upload.
+    /// Set while the manifest is an upload.
     package var upload: UploadMark?
 
     package init(
@@ -819,30 +821,30 @@ package struct ManifestRow: Message {
 package struct UploadMark: Message {
     package var user: UInt64
     package var expires: UInt64
-    /// Promised, of the drive's quota.
+    /// The bytes reserved from the drive's quota.
     package var byteCountReserved: UInt64
-    /// The link by which somebody without an account came. Exactly 32 bytes.
+    /// The link that the uploader used, if the uploader is a guest. Exactly 32 bytes.
     package var link: FixedBytes<32>?
-    /// The folder or the file that it is for.
-    package var node: UInt64
+    /// The upload's target folder or file.
+    package var item: UInt64
     /// At most 255 bytes.
     package var label: String?
     /// The size isn't known, so the reservation grows.
     package var isOpen: Bool?
-    /// Chunks whose bytes are still to come, in all pages.
+    /// The number of chunks whose bytes haven't arrived, over all pages.
     package var missingCount: UInt32?
     package var draft: FileDraft?
 
     package init(
         user: UInt64, expires: UInt64, byteCountReserved: UInt64, link: FixedBytes<32>? = nil,
-        node: UInt64, label: String? = nil, isOpen: Bool? = nil, missingCount: UInt32? = nil,
+        item: UInt64, label: String? = nil, isOpen: Bool? = nil, missingCount: UInt32? = nil,
         draft: FileDraft? = nil
     ) {
         self.user = user
         self.expires = expires
         self.byteCountReserved = byteCountReserved
         self.link = link
-        self.node = node
+        self.item = item
         self.label = label
         self.isOpen = isOpen
         self.missingCount = missingCount
@@ -859,7 +861,7 @@ package struct UploadMark: Message {
         link =
             unsafe try c.pointee.has_link != 0
             ? readFixedBytes(c.pointee.link, "UploadMark.link") : nil
-        node = unsafe c.pointee.node
+        item = unsafe c.pointee.item
         label =
             unsafe try c.pointee.label != nil
             ? readText(c.pointee.label, max: 255, "UploadMark.label") : nil
@@ -877,7 +879,7 @@ package struct UploadMark: Message {
             unsafe c.pointee.has_link = 1
             unsafe c.pointee.link = try arena.bytes(link, "UploadMark.link")
         }
-        unsafe c.pointee.node = node
+        unsafe c.pointee.item = item
         if let label {
             unsafe c.pointee.label = try arena.text(label, max: 255, "UploadMark.label")
         }
@@ -896,16 +898,17 @@ package struct UploadMark: Message {
     }
 }
 
-/// What an upload is to become.
+/// The metadata of the file that an upload will create or update.
 package struct FileDraft: Message {
-    /// Of the new file; absent for a new version. At most 1 KiB.
+    /// The new file's name; absent for a new version. At most 1 KiB.
     package var name: String?
     package var modified: UInt64?
     /// At most 255 bytes.
     package var type: String?
     /// Exactly 32 bytes.
     package var checksum: FixedBytes<32>?
-    /// Checked when the upload begins, and again when it is completed. At most 2 items.
+    /// The conditions are checked when the upload begins, and again when it is completed.
+    /// At most 2 items.
     package var conditions: [FileCondition]
     package var copiesOnConflict: Bool?
     /// POSIX permission bits.
@@ -1018,13 +1021,13 @@ package struct FileCondition: Message {
 
 /// One version of one file: the meaning of an ETag.
 package struct FileTag: Message {
-    package var node: UInt64
+    package var item: UInt64
     package var version: UInt64
     /// When the version was saved. After a restore or a rollback, its number is given out again.
     package var saved: UInt64
 
-    package init(node: UInt64, version: UInt64, saved: UInt64) {
-        self.node = node
+    package init(item: UInt64, version: UInt64, saved: UInt64) {
+        self.item = item
         self.version = version
         self.saved = saved
     }
@@ -1033,14 +1036,14 @@ package struct FileTag: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__FileTag.self)
-        node = unsafe c.pointee.node
+        item = unsafe c.pointee.item
         version = unsafe c.pointee.version
         saved = unsafe c.pointee.saved
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__file_tag__init, for: "FileTag")
-        unsafe c.pointee.node = node
+        unsafe c.pointee.item = item
         unsafe c.pointee.version = version
         unsafe c.pointee.saved = saved
         return unsafe Native(c)
@@ -1052,7 +1055,7 @@ package struct ManifestPage: Message {
     package var chunks: [UInt8]
     /// Where the first chunk begins in the file.
     package var start: UInt64
-    /// Of an upload: a byte for each chunk, 1 if its bytes are still to come. At most 1024 bytes.
+    /// For an upload: a byte for each chunk, 1 if its bytes are still to come. At most 1024 bytes.
     package var missing: [UInt8]?
 
     package init(chunks: [UInt8], start: UInt64, missing: [UInt8]? = nil) {
@@ -1123,7 +1126,7 @@ package struct RequestRow: Message {
 
 package struct Principal: Message {
     package var kind: PrincipalKind
-    /// Of a user or a group.
+    /// The number of a user or a group.
     package var number: UInt64?
     /// At most 253 bytes.
     package var domain: String?
@@ -1162,13 +1165,13 @@ package struct Principal: Message {
 package struct GrantRow: Message {
     package var principal: Principal
     package var role: AccessRole
-    /// From then on it is as if there were no grant.
+    /// The time from which the grant is ignored.
     package var expires: UInt64?
     package var grantedBy: UInt64
     package var granted: UInt64
-    /// The drive that has heard of it.
+    /// The drive that was notified of the grant.
     package var told: UInt64?
-    /// Given by an owner, and so able to restrict access. Grants by editors only add access.
+    /// An owner made the grant, so it can restrict access. Grants by editors only add access.
     package var isFirm: Bool?
 
     package init(
@@ -1219,18 +1222,18 @@ package struct GrantRow: Message {
     }
 }
 
-/// Something of another drive, as it was when it was shared.
+/// An item of another drive, as it was when it was shared.
 package struct SharedRow: Message {
     package var role: AccessRole
     /// At most 255 bytes.
     package var name: String
-    package var kind: NodeKind
+    package var kind: ItemKind
     package var grantedBy: UInt64
     package var granted: UInt64
     package var expires: UInt64?
 
     package init(
-        role: AccessRole, name: String, kind: NodeKind, grantedBy: UInt64, granted: UInt64,
+        role: AccessRole, name: String, kind: ItemKind, grantedBy: UInt64, granted: UInt64,
         expires: UInt64? = nil
     ) {
         self.role = role
@@ -1257,7 +1260,7 @@ package struct SharedRow: Message {
         let c = unsafe try arena.make(cairn__shared_row__init, for: "SharedRow")
         unsafe c.pointee.role = Cairn__AccessRole(rawValue: role.rawValue)
         unsafe c.pointee.name = try arena.text(name, max: 255, "SharedRow.name")
-        unsafe c.pointee.kind = Cairn__NodeKind(rawValue: kind.rawValue)
+        unsafe c.pointee.kind = Cairn__ItemKind(rawValue: kind.rawValue)
         unsafe c.pointee.granted_by = grantedBy
         unsafe c.pointee.granted = granted
         if let expires {
@@ -1268,16 +1271,16 @@ package struct SharedRow: Message {
     }
 }
 
-/// What another drive is told.
+/// A message to another drive.
 package struct DeliveryRow: Message {
-    package var node: UInt64
-    /// Absent: it is shared no more.
+    package var item: UInt64
+    /// Absent if the item is no longer shared.
     package var shared: SharedRow?
     /// The intended recipient. A drive ignores deliveries to other principals.
     package var principal: Principal?
 
-    package init(node: UInt64, shared: SharedRow? = nil, principal: Principal? = nil) {
-        self.node = node
+    package init(item: UInt64, shared: SharedRow? = nil, principal: Principal? = nil) {
+        self.item = item
         self.shared = shared
         self.principal = principal
     }
@@ -1286,7 +1289,7 @@ package struct DeliveryRow: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__DeliveryRow.self)
-        node = unsafe c.pointee.node
+        item = unsafe c.pointee.item
         shared = unsafe try c.pointee.shared != nil ? SharedRow(Native(c.pointee.shared)) : nil
         principal =
             unsafe try c.pointee.principal != nil ? Principal(Native(c.pointee.principal)) : nil
@@ -1294,7 +1297,7 @@ package struct DeliveryRow: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__delivery_row__init, for: "DeliveryRow")
-        unsafe c.pointee.node = node
+        unsafe c.pointee.item = item
         if let shared {
             unsafe c.pointee.shared = try shared.fill(arena).bound(to: Cairn__SharedRow.self)
         }
@@ -1306,27 +1309,27 @@ package struct DeliveryRow: Message {
 }
 
 package struct LinkRow: Message {
-    package var node: UInt64
+    package var item: UInt64
     package var role: AccessRole
     package var expires: UInt64?
-    /// What the gateway compares passwords with. At most 256 bytes.
+    /// The password hash, which the gateway checks. At most 256 bytes.
     package var password: [UInt8]?
     package var downloadCountMax: UInt64?
     package var downloadCount: UInt64
     package var isDisabled: Bool
     package var grantedBy: UInt64
     package var granted: UInt64
-    /// Made by an owner, so that it works below a folder that is closed to links.
+    /// An owner created the link, so it works below a folder where links are denied.
     package var isFirm: Bool?
-    /// To a folder: shows nothing, and takes new files.
+    /// For a folder link: guests can upload files, but can't see any.
     package var isUploadOnly: Bool?
 
     package init(
-        node: UInt64, role: AccessRole, expires: UInt64? = nil, password: [UInt8]? = nil,
+        item: UInt64, role: AccessRole, expires: UInt64? = nil, password: [UInt8]? = nil,
         downloadCountMax: UInt64? = nil, downloadCount: UInt64, isDisabled: Bool, grantedBy: UInt64,
         granted: UInt64, isFirm: Bool? = nil, isUploadOnly: Bool? = nil
     ) {
-        self.node = node
+        self.item = item
         self.role = role
         self.expires = expires
         self.password = password
@@ -1343,7 +1346,7 @@ package struct LinkRow: Message {
 
     package init(_ native: Native) throws(SchemaError) {
         let c = unsafe native.bound(to: Cairn__LinkRow.self)
-        node = unsafe c.pointee.node
+        item = unsafe c.pointee.item
         role = unsafe try readValue(c.pointee.role.rawValue, "LinkRow.role")
         expires = unsafe c.pointee.has_expires != 0 ? c.pointee.expires : nil
         password =
@@ -1362,7 +1365,7 @@ package struct LinkRow: Message {
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
         let c = unsafe try arena.make(cairn__link_row__init, for: "LinkRow")
-        unsafe c.pointee.node = node
+        unsafe c.pointee.item = item
         unsafe c.pointee.role = Cairn__AccessRole(rawValue: role.rawValue)
         if let expires {
             unsafe c.pointee.has_expires = 1
@@ -1395,9 +1398,9 @@ package struct LinkRow: Message {
 package struct CommentRow: Message {
     package var user: UInt64
     package var created: UInt64
-    /// When it was last changed, if ever.
+    /// The time of the last edit, if any.
     package var changed: UInt64?
-    /// The comment that it answers.
+    /// The comment that this comment replies to.
     package var replyTo: UInt64?
     /// At most 8 KiB.
     package var text: String
@@ -1484,17 +1487,17 @@ package struct DeviceRow: Message {
     }
 }
 
-/// What a shard has to do with a slot; without a row, nothing.
+/// A slot's state in this shard. A shard has no row for a slot that never concerned it.
 package struct SlotRow: Message {
     package var state: SlotState
-    /// The latest move in which this shard had a part; 0 for none.
+    /// The latest move in which this shard took part; 0 for none.
     package var move: UInt64
     /// The other shard of that move.
     package var other: UInt64?
-    /// Of the notes that are kept: the first, and that after the last.
+    /// The range of stored notes: the first, and one past the last. A note records a changed row.
     package var noteFirst: UInt64
     package var noteNext: UInt64
-    /// How much of what comes in is here.
+    /// The progress of the import.
     package var position: SlotPosition?
 
     package init(
@@ -1539,7 +1542,8 @@ package struct SlotRow: Message {
     }
 }
 
-/// How far a copy of a slot is: first all rows in the order of their keys, then what notes say.
+/// The progress of a slot's copy. All rows are copied in key order, and then the rows that have
+/// notes.
 package struct SlotPosition: Message {
     /// The last key that was copied; absent before the first. At most 4 KiB.
     package var key: [UInt8]?
@@ -1579,7 +1583,7 @@ package struct SlotPosition: Message {
 package struct SlotPair: Message {
     /// At most 4 KiB.
     package var key: [UInt8]
-    /// Absent: the row is no more. At most 128 KiB.
+    /// Absent if the row was deleted. At most 128 KiB.
     package var value: [UInt8]?
 
     package init(key: [UInt8], value: [UInt8]? = nil) {
@@ -1612,24 +1616,24 @@ package struct SlotPair: Message {
 package struct DriveAuditRow: Message {
     package var kind: DriveAuditKind
     package var time: UInt64
-    /// 0 for somebody without an account.
+    /// The account; 0 for a guest.
     package var user: UInt64
     package var device: UInt64?
     /// Where the request came from. At most 64 bytes.
     package var address: String?
-    package var node: UInt64?
-    /// The node's, as it was. At most 255 bytes.
+    package var item: UInt64?
+    /// The item's name at that time. At most 255 bytes.
     package var name: String?
     package var principal: Principal?
     package var role: AccessRole?
     /// SHA-256 of the link's token. Exactly 32 bytes.
     package var link: FixedBytes<32>?
-    /// Of a version or a device: which.
+    /// The number of the affected version or device.
     package var number: UInt64?
 
     package init(
         kind: DriveAuditKind, time: UInt64, user: UInt64, device: UInt64? = nil,
-        address: String? = nil, node: UInt64? = nil, name: String? = nil,
+        address: String? = nil, item: UInt64? = nil, name: String? = nil,
         principal: Principal? = nil, role: AccessRole? = nil, link: FixedBytes<32>? = nil,
         number: UInt64? = nil
     ) {
@@ -1638,7 +1642,7 @@ package struct DriveAuditRow: Message {
         self.user = user
         self.device = device
         self.address = address
-        self.node = node
+        self.item = item
         self.name = name
         self.principal = principal
         self.role = role
@@ -1657,7 +1661,7 @@ package struct DriveAuditRow: Message {
         address =
             unsafe try c.pointee.address != nil
             ? readText(c.pointee.address, max: 64, "DriveAuditRow.address") : nil
-        node = unsafe c.pointee.has_node != 0 ? c.pointee.node : nil
+        item = unsafe c.pointee.has_item != 0 ? c.pointee.item : nil
         name =
             unsafe try c.pointee.name != nil
             ? readText(c.pointee.name, max: 255, "DriveAuditRow.name") : nil
@@ -1684,9 +1688,9 @@ package struct DriveAuditRow: Message {
         if let address {
             unsafe c.pointee.address = try arena.text(address, max: 64, "DriveAuditRow.address")
         }
-        if let node {
-            unsafe c.pointee.has_node = 1
-            unsafe c.pointee.node = node
+        if let item {
+            unsafe c.pointee.has_item = 1
+            unsafe c.pointee.item = item
         }
         if let name {
             unsafe c.pointee.name = try arena.text(name, max: 255, "DriveAuditRow.name")
@@ -1710,28 +1714,28 @@ package struct DriveAuditRow: Message {
     }
 }
 
-/// What the owner of a drive wants to hear of without asking.
+/// A notification for the owner of a drive.
 package struct NoticeRow: Message {
     package var kind: NoticeKind
     package var time: UInt64
-    /// Who did it, if anybody.
+    /// The user who caused the notification, if any.
     package var user: UInt64?
-    /// The other drive, of what it shares.
+    /// For a share: the drive that has the item.
     package var drive: UInt64?
-    package var node: UInt64?
+    package var item: UInt64?
     /// At most 255 bytes.
     package var name: String?
     package var comment: UInt64?
 
     package init(
         kind: NoticeKind, time: UInt64, user: UInt64? = nil, drive: UInt64? = nil,
-        node: UInt64? = nil, name: String? = nil, comment: UInt64? = nil
+        item: UInt64? = nil, name: String? = nil, comment: UInt64? = nil
     ) {
         self.kind = kind
         self.time = time
         self.user = user
         self.drive = drive
-        self.node = node
+        self.item = item
         self.name = name
         self.comment = comment
     }
@@ -1744,7 +1748,7 @@ package struct NoticeRow: Message {
         time = unsafe c.pointee.time
         user = unsafe c.pointee.has_user != 0 ? c.pointee.user : nil
         drive = unsafe c.pointee.has_drive != 0 ? c.pointee.drive : nil
-        node = unsafe c.pointee.has_node != 0 ? c.pointee.node : nil
+        item = unsafe c.pointee.has_item != 0 ? c.pointee.item : nil
         name =
             unsafe try c.pointee.name != nil
             ? readText(c.pointee.name, max: 255, "NoticeRow.name") : nil
@@ -1763,9 +1767,9 @@ package struct NoticeRow: Message {
             unsafe c.pointee.has_drive = 1
             unsafe c.pointee.drive = drive
         }
-        if let node {
-            unsafe c.pointee.has_node = 1
-            unsafe c.pointee.node = node
+        if let item {
+            unsafe c.pointee.has_item = 1
+            unsafe c.pointee.item = item
         }
         if let name {
             unsafe c.pointee.name = try arena.text(name, max: 255, "NoticeRow.name")

@@ -4,25 +4,25 @@ internal import CProtobufC
 internal import CSchema
 
 package enum Outcome: UInt32, CaseIterable, Sendable {
-    /// Nothing happened and nothing will.
+    /// The request had no effect, and never will.
     case notDone = 1
-    /// It may have happened, or may still: retry with the same request id.
+    /// The request may have taken effect, or still may: retry with the same request id.
     case unknown = 2
 }
 
-/// An error as one node tells it to another, and as a gateway tells it to a client.
+/// An error as one node sends it to another, or a gateway to a client.
 package struct Failure: Message {
-    /// Stable, in lower_snake_case; programs decide by it. At most 64 bytes.
+    /// A stable error code in lower_snake_case, for programs to match on. At most 64 bytes.
     package var code: String
-    /// The error, its values, and the next step. At most 2 KiB.
+    /// A description of the error, with its values and the next step to take. At most 2 KiB.
     package var message: String
     /// Whether the request may have had an effect: the caller's retry depends on it.
     package var outcome: Outcome
     /// The values in `message`, for programs. At most 16 items.
     package var details: [Detail]
-    /// Nanoseconds until a retry makes sense; absent where a retry is of no use.
+    /// Nanoseconds until a retry makes sense; absent if retrying won't help.
     package var retryAfter: UInt64?
-    /// The trace under which the failing node logged it. Exactly 16 bytes.
+    /// The trace ID under which the failing node logged the error. Exactly 16 bytes.
     package var trace: FixedBytes<16>?
 
     package init(
@@ -74,7 +74,7 @@ package struct Failure: Message {
 }
 
 package struct Detail: Message {
-    /// In lower_snake_case. At most 64 bytes.
+    /// The detail's name, in lower_snake_case. At most 64 bytes.
     package var name: String
     /// At most 1 KiB.
     package var value: String

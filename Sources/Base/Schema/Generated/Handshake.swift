@@ -3,59 +3,61 @@
 internal import CProtobufC
 internal import CSchema
 
-/// Each class has its own connections, so that bulk never delays a heartbeat.
+/// The purpose of a connection. Each class has its own connections, so that bulk data never delays a
+/// heartbeat.
 package enum TrafficClass: UInt32, CaseIterable, Sendable {
     case consensus = 1
     case bulk = 2
 }
 
 package enum Refusal: UInt32, CaseIterable, Sendable {
-    /// No wire version in common.
+    /// The two nodes have no wire version in common.
     case version = 1
-    /// Another cluster.
+    /// The caller belongs to another cluster.
     case cluster = 2
-    /// The caller reached another node than it meant to.
+    /// The caller reached a different node than it intended.
     case callee = 3
-    /// The caller is not a member, or not any more.
+    /// The caller is not, or is no longer, a member of the cluster.
     case notAMember = 4
-    /// The caller's certificate is another node's.
+    /// The caller's certificate belongs to another node.
     case identity = 5
     /// The caller's store is older than the one its peers know.
     case incarnation = 6
-    /// Too many connections, or shutting down: worth another try later.
+    /// The node has too many connections, or is shutting down. The caller may retry later.
     case overloaded = 7
 }
 
-/// The first frame that the calling node sends on a connection. It must stay readable by every
-/// version there will ever be: fields are added as optional ones, and none is ever removed.
+/// The first frame that the calling node sends on a connection. It must stay readable by all future
+/// versions: fields are added as optional ones, and none is ever removed.
 package struct Hello: Message {
-    /// The oldest wire version that the caller speaks.
+    /// The oldest wire version that the caller supports.
     package var versionMin: UInt32
-    /// The newest wire version that the caller speaks.
+    /// The newest wire version that the caller supports.
     package var versionMax: UInt32
     /// The cluster that the caller belongs to. Exactly 16 bytes.
     package var cluster: FixedBytes<16>
-    /// The caller.
+    /// The caller's node ID.
     package var node: UInt64
-    /// Of the caller's store: a node that comes back with another disk has another incarnation.
+    /// The incarnation of the caller's store. A node that returns with another disk has a new
+    /// incarnation.
     package var incarnation: UInt64
-    /// The node that the caller means to reach; another one must refuse.
+    /// The node that the caller wants to reach. Any other node must refuse the connection.
     package var callee: UInt64
     /// What this connection is for.
     package var traffic: TrafficClass
-    /// The caller's software version, for logs and people; nothing is decided by it. At most 64 bytes.
+    /// The caller's software version, for logs and display only. At most 64 bytes.
     package var software: String
-    /// Abilities beyond the wire version, by name. At most 64 items of at most 64 bytes.
+    /// The names of optional features that the caller supports. At most 64 items of at most 64 bytes.
     package var features: [String]
-    /// How far the caller's journal was when its process began.
-    package var found: StoreMark?
-    /// How far the callee's was when the caller last heard of it.
-    package var remembered: StoreMark?
+    /// The position of the caller's journal when its process started.
+    package var found: JournalMark?
+    /// The position of the callee's journal, as last reported to the caller.
+    package var remembered: JournalMark?
 
     package init(
         versionMin: UInt32, versionMax: UInt32, cluster: FixedBytes<16>, node: UInt64,
         incarnation: UInt64, callee: UInt64, traffic: TrafficClass, software: String,
-        features: [String] = [], found: StoreMark? = nil, remembered: StoreMark? = nil
+        features: [String] = [], found: JournalMark? = nil, remembered: JournalMark? = nil
     ) {
         self.versionMin = versionMin
         self.versionMax = versionMax
@@ -85,9 +87,9 @@ package struct Hello: Message {
         features = unsafe try readList(
             c.pointee.features, count: c.pointee.n_features, max: 64, "Hello.features"
         ) { item throws(SchemaError) in unsafe try readText(item, max: 64, "Hello.features") }
-        found = unsafe try c.pointee.found != nil ? StoreMark(Native(c.pointee.found)) : nil
+        found = unsafe try c.pointee.found != nil ? JournalMark(Native(c.pointee.found)) : nil
         remembered =
-            unsafe try c.pointee.remembered != nil ? StoreMark(Native(c.pointee.remembered)) : nil
+            unsafe try c.pointee.remembered != nil ? JournalMark(Native(c.pointee.remembered)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -104,23 +106,23 @@ package struct Hello: Message {
             features, max: 64, "Hello.features"
         ) { item throws(SchemaError) in unsafe try arena.text(item, max: 64, "Hello.features") }
         if let found {
-            unsafe c.pointee.found = try found.fill(arena).bound(to: Cairn__StoreMark.self)
+            unsafe c.pointee.found = try found.fill(arena).bound(to: Cairn__JournalMark.self)
         }
         if let remembered {
             unsafe c.pointee.remembered = try remembered.fill(arena).bound(
-                to: Cairn__StoreMark.self)
+                to: Cairn__JournalMark.self)
         }
         return unsafe Native(c)
     }
 }
 
-/// How far the journal of a node was durable.
-package struct StoreMark: Message {
-    /// Of the node's store.
+/// The position through which a node's journal was durable.
+package struct JournalMark: Message {
+    /// The incarnation of the node's store.
     package var incarnation: UInt64
-    /// Of the node's process; another one after each start.
+    /// A random ID of the node's process, which changes with each start.
     package var life: UInt64
-    /// Of the last batch.
+    /// The sequence number of the last durable batch.
     package var sequence: UInt64
 
     package init(incarnation: UInt64, life: UInt64, sequence: UInt64) {
@@ -129,17 +131,17 @@ package struct StoreMark: Message {
         self.sequence = sequence
     }
 
-    package static let layout = unsafe Layout(cairn__store_mark__init)
+    package static let layout = unsafe Layout(cairn__journal_mark__init)
 
     package init(_ native: Native) throws(SchemaError) {
-        let c = unsafe native.bound(to: Cairn__StoreMark.self)
+        let c = unsafe native.bound(to: Cairn__JournalMark.self)
         incarnation = unsafe c.pointee.incarnation
         life = unsafe c.pointee.life
         sequence = unsafe c.pointee.sequence
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
-        let c = unsafe try arena.make(cairn__store_mark__init, for: "StoreMark")
+        let c = unsafe try arena.make(cairn__journal_mark__init, for: "JournalMark")
         unsafe c.pointee.incarnation = incarnation
         unsafe c.pointee.life = life
         unsafe c.pointee.sequence = sequence
@@ -152,7 +154,7 @@ package enum HelloReplyAnswer: Equatable, Sendable {
     case refused(Refused)
 }
 
-/// The answer to Hello, and the only frame before an answer that accepts.
+/// The reply to Hello. No other frame is sent until a reply has accepted the connection.
 package struct HelloReply: Message {
     package var answer: HelloReplyAnswer
 
@@ -187,26 +189,27 @@ package struct HelloReply: Message {
     }
 }
 
-/// From the next frame on, both sides speak `version` and use the features that both have named.
+/// Accepts a connection. From the next frame on, both sides speak `version` and use the features
+/// that both have named.
 package struct Accepted: Message {
-    /// The newest wire version that both sides speak.
+    /// The newest wire version that both sides support.
     package var version: UInt32
     /// The answering node.
     package var node: UInt64
-    /// Of the answering node's store.
+    /// The incarnation of the answering node's store.
     package var incarnation: UInt64
     /// The answering node's software version. At most 64 bytes.
     package var software: String
     /// The answering node's own features. At most 64 items of at most 64 bytes.
     package var features: [String]
-    /// How far the answering node's journal was when its process began.
-    package var found: StoreMark?
-    /// How far the caller's was when the answering node last heard of it.
-    package var remembered: StoreMark?
+    /// The position of the answering node's journal when its process started.
+    package var found: JournalMark?
+    /// The position of the caller's journal, as last reported to the answering node.
+    package var remembered: JournalMark?
 
     package init(
         version: UInt32, node: UInt64, incarnation: UInt64, software: String,
-        features: [String] = [], found: StoreMark? = nil, remembered: StoreMark? = nil
+        features: [String] = [], found: JournalMark? = nil, remembered: JournalMark? = nil
     ) {
         self.version = version
         self.node = node
@@ -228,9 +231,9 @@ package struct Accepted: Message {
         features = unsafe try readList(
             c.pointee.features, count: c.pointee.n_features, max: 64, "Accepted.features"
         ) { item throws(SchemaError) in unsafe try readText(item, max: 64, "Accepted.features") }
-        found = unsafe try c.pointee.found != nil ? StoreMark(Native(c.pointee.found)) : nil
+        found = unsafe try c.pointee.found != nil ? JournalMark(Native(c.pointee.found)) : nil
         remembered =
-            unsafe try c.pointee.remembered != nil ? StoreMark(Native(c.pointee.remembered)) : nil
+            unsafe try c.pointee.remembered != nil ? JournalMark(Native(c.pointee.remembered)) : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -243,24 +246,24 @@ package struct Accepted: Message {
             features, max: 64, "Accepted.features"
         ) { item throws(SchemaError) in unsafe try arena.text(item, max: 64, "Accepted.features") }
         if let found {
-            unsafe c.pointee.found = try found.fill(arena).bound(to: Cairn__StoreMark.self)
+            unsafe c.pointee.found = try found.fill(arena).bound(to: Cairn__JournalMark.self)
         }
         if let remembered {
             unsafe c.pointee.remembered = try remembered.fill(arena).bound(
-                to: Cairn__StoreMark.self)
+                to: Cairn__JournalMark.self)
         }
         return unsafe Native(c)
     }
 }
 
-/// The answering node closes the connection after it.
+/// Refuses a connection. The answering node closes the connection after this message.
 package struct Refused: Message {
     package var reason: Refusal
     /// The reason in words, with the values that explain it. At most 1 KiB.
     package var message: String
-    /// The oldest wire version that the answering node speaks.
+    /// The oldest wire version that the answering node supports.
     package var versionMin: UInt32
-    /// The newest wire version that the answering node speaks.
+    /// The newest wire version that the answering node supports.
     package var versionMax: UInt32
 
     package init(reason: Refusal, message: String, versionMin: UInt32, versionMax: UInt32) {

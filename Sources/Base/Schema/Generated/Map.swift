@@ -130,11 +130,11 @@ package struct MapRemove: Message {
     }
 }
 
-/// The transaction is not done unless the key has this value.
+/// A condition: the transaction fails unless the key has this value.
 package struct MapExpect: Message {
     /// At most 4 KiB.
     package var key: [UInt8]
-    /// Absent: the key is expected not to be there. At most 1 MiB.
+    /// If absent, the key must not exist. At most 1 MiB.
     package var value: [UInt8]?
 
     package init(key: [UInt8], value: [UInt8]? = nil) {
@@ -163,7 +163,7 @@ package struct MapExpect: Message {
     }
 }
 
-/// Reads what the steps before have left.
+/// Reads a key, including the effects of the transaction's earlier steps.
 package struct MapGet: Message {
     /// At most 4 KiB.
     package var key: [UInt8]
@@ -187,10 +187,10 @@ package struct MapGet: Message {
 }
 
 package struct MapOutcome: Message {
-    /// False: `differing_step` found something else than it expected, and nothing was done.
+    /// False if the condition at `differing_step` failed. The transaction then had no effect.
     package var isDone: Bool
     package var differingStep: UInt32?
-    /// For each get, in their order. At most 1024 items.
+    /// The result of each get, in order. At most 1024 items.
     package var values: [MapValue]
 
     package init(isDone: Bool, differingStep: UInt32? = nil, values: [MapValue] = []) {
@@ -226,7 +226,7 @@ package struct MapOutcome: Message {
 }
 
 package struct MapValue: Message {
-    /// Absent: the key is not there. At most 1 MiB.
+    /// Absent if the key doesn't exist. At most 1 MiB.
     package var value: [UInt8]?
 
     package init(value: [UInt8]? = nil) {
@@ -294,9 +294,9 @@ package struct MapQuery: Message {
 package struct MapRange: Message {
     /// The first key. At most 4 KiB.
     package var lower: [UInt8]
-    /// The key before which the range ends; absent: it has no end. At most 4 KiB.
+    /// The exclusive upper bound. If absent, the range is unbounded. At most 4 KiB.
     package var upper: [UInt8]?
-    /// Of pairs.
+    /// The maximum number of pairs to return.
     package var countMax: UInt32
     package var isDescending: Bool
 
@@ -335,7 +335,7 @@ package struct MapRange: Message {
 package struct MapPairs: Message {
     /// At most 4096 items.
     package var pairs: [MapPut]
-    /// There are more in the range than were asked for, or than fit.
+    /// True if the range has more pairs than were requested, or than fit in the answer.
     package var isCut: Bool
 
     package init(pairs: [MapPut] = [], isCut: Bool) {

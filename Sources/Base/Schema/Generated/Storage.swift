@@ -4,14 +4,14 @@ internal import CProtobufC
 internal import CSchema
 
 package enum StorageFailureCode: UInt32, CaseIterable, Sendable {
-    /// The caller knows an old placement only.
+    /// The caller's placement is out of date.
     case stale = 1
-    /// This node knows an old placement only.
+    /// This node's placement is out of date.
     case behind = 2
     case missing = 3
     case damaged = 4
     case full = 5
-    /// Too many chunks are under way.
+    /// Too many chunks are in flight.
     case busy = 6
     case disk = 7
     case malformed = 8
@@ -30,11 +30,11 @@ package enum StorageCallCall: Equatable, Sendable {
     case problems(ListProblems)
 }
 
-/// Calls to a storage node, on links of their own, so that chunks never delay a heartbeat. A message
-/// begins with the length of its head in two bytes, little-endian. The head follows, which is a
-/// StorageCall or a StorageReply, and then raw bytes of a chunk.
+/// A request to a storage node. These use separate connections, so that chunks never delay a
+/// heartbeat. A message starts with the length of its head in two bytes, little-endian. Then come
+/// the head, which is a StorageCall or a StorageReply, and the raw bytes of a chunk.
 package struct StorageCall: Message {
-    /// Chosen by the caller, and repeated in the reply.
+    /// The request ID, which the caller chooses and the reply repeats.
     package var ticket: UInt64
     package var call: StorageCallCall
 
@@ -119,13 +119,13 @@ package struct StoreChunk: Message {
     /// SHA-256 of the chunk. Exactly 32 bytes.
     package var chunk: FixedBytes<32>
     package var byteCount: UInt32
-    /// Of the piece in the chunk.
+    /// The offset of this piece in the chunk.
     package var offset: UInt32
     /// CRC-32C of the whole chunk.
     package var checksum: UInt32
     /// The latest placement that the caller knows.
     package var epoch: UInt64
-    /// A copy for repair, not an upload.
+    /// Whether this is a repair write instead of an upload.
     package var forUpkeep: Bool?
 
     package init(
@@ -167,13 +167,13 @@ package struct StoreChunk: Message {
     }
 }
 
-/// Some bytes of a chunk, or all of them.
+/// Reads a range of a chunk.
 package struct ReadChunk: Message {
     /// Exactly 32 bytes.
     package var chunk: FixedBytes<32>
     package var offset: UInt32
     package var byteCount: UInt32
-    /// For repair, which people's requests don't wait for.
+    /// Whether this is a repair read, which yields to user requests.
     package var forUpkeep: Bool
     /// No other node has the chunk, so it is sent at full speed even if this node is busy.
     package var isLastCopy: Bool?
@@ -240,10 +240,10 @@ package struct StatChunks: Message {
     }
 }
 
-/// The chunks of a partition, in the order of their names.
+/// Lists the chunks of a partition, in hash order.
 package struct ListChunks: Message {
     package var partition: UInt32
-    /// The last name that the caller knows. Exactly 32 bytes.
+    /// The last hash that the caller knows. Exactly 32 bytes.
     package var after: FixedBytes<32>?
     package var epoch: UInt64
 
@@ -276,7 +276,7 @@ package struct ListChunks: Message {
     }
 }
 
-/// Another owner has missed the chunk and is to get it from this node.
+/// Hinted handoff: another owner missed the chunk, and this node must send it later.
 package struct OweChunk: Message {
     /// Exactly 32 bytes.
     package var chunk: FixedBytes<32>
@@ -303,7 +303,7 @@ package struct OweChunk: Message {
     }
 }
 
-/// Compares what owners have: a digest of each partition.
+/// Requests a digest of each partition, to compare replicas.
 package struct DigestChunks: Message {
 
     package init() {
@@ -320,7 +320,8 @@ package struct DigestChunks: Message {
     }
 }
 
-/// Chunks that no shard seems to refer to. They count as missing from now on, and can be read.
+/// Marks chunks that seem unreferenced for deletion. They are then reported as missing, but can
+/// still be read.
 package struct CondemnChunks: Message {
     /// 32 bytes for each chunk. At most 32768 bytes.
     package var chunks: [UInt8]
@@ -347,11 +348,11 @@ package struct CondemnChunks: Message {
     }
 }
 
-/// Nobody refers to the chunks. Those that were stored again since they were condemned stay.
+/// Deletes unreferenced chunks, except those that were stored again since they were condemned.
 package struct DeleteChunks: Message {
     /// 32 bytes for each chunk. At most 32768 bytes.
     package var chunks: [UInt8]
-    /// Of the condemnations: 8 bytes for each chunk, little-endian. At most 8192 bytes.
+    /// The condemnation numbers: 8 bytes for each chunk, little-endian. At most 8192 bytes.
     package var numbers: [UInt8]
     package var epoch: UInt64
 
@@ -415,7 +416,7 @@ package enum StorageReplyReply: Equatable, Sendable {
 
 package struct StorageReply: Message {
     package var ticket: UInt64
-    /// People keep the node busy, so repair has to slow down.
+    /// Whether the node is under user load, so that repair must slow down.
     package var isBusy: Bool?
     package var reply: StorageReplyReply
 
@@ -510,9 +511,9 @@ package struct ChunkDone: Message {
     }
 }
 
-/// Bytes that were asked for follow. The last piece ends the answer.
+/// A piece of the requested range, whose bytes follow. The last piece ends the reply.
 package struct ChunkPiece: Message {
-    /// Of this piece among those bytes.
+    /// The offset of this piece in the requested range.
     package var offset: UInt32
     /// CRC-32C of the whole chunk, if all of it was asked for.
     package var checksum: UInt32?
@@ -567,7 +568,7 @@ package struct ChunkLengths: Message {
 }
 
 package struct ChunkNames: Message {
-    /// 36 bytes for each chunk: its name and, little-endian, its length. At most 36864 bytes.
+    /// 36 bytes for each chunk: its hash and, little-endian, its length. At most 36864 bytes.
     package var chunks: [UInt8]
     package var hasMore: Bool
 
@@ -593,8 +594,8 @@ package struct ChunkNames: Message {
 }
 
 package struct ChunkDigests: Message {
-    /// 12 bytes for each partition, little-endian: how many chunks there are, and the exclusive or of 8 bytes
-    /// of their names. At most 49152 bytes.
+    /// 12 bytes for each partition, little-endian: how many chunks there are, and the XOR of 8 bytes
+    /// of their hashes. At most 49152 bytes.
     package var digests: [UInt8]
     package var epoch: UInt64
 
@@ -641,14 +642,14 @@ package struct ChunkNumbers: Message {
     }
 }
 
-/// What a node has of a chunk. Times are nanoseconds since 1970.
+/// The state of a chunk on one node. Times are nanoseconds since 1970.
 package struct ChunkState: Message {
-    /// Absent if it isn't stored.
+    /// The chunk's size. Absent if the chunk isn't stored.
     package var byteCount: UInt32?
     package var condemnedUntil: UInt64?
-    /// When it was deleted. Its bytes are kept for some days.
+    /// When the chunk was deleted. Its bytes are retained for some days.
     package var deleted: UInt64?
-    /// The length of these bytes.
+    /// The size of the deleted chunk.
     package var byteCountDeleted: UInt32?
 
     package init(
@@ -694,34 +695,35 @@ package struct ChunkState: Message {
     }
 }
 
-/// How a node's chunks are. Of each partition, the first owner counts the copies.
+/// A node's storage statistics. The first owner of each partition counts its replicas.
 package struct StorageReport: Message {
     package var chunkCount: UInt64
     package var byteCount: UInt64
     package var byteCountFree: UInt64
-    /// Partitions that this node counts, and when it looked at the one that it hasn't looked at for longest;
-    /// 0 if it hasn't looked at all of them under the placement that it knows now.
+    /// The number of partitions that this node counts, and the time of the oldest check among them.
+    /// The time is 0 until all are checked under the current placement.
     package var partitionCount: UInt32
     package var checked: UInt64
-    /// Of these partitions, chunks that an owner lacks or can't tell.
+    /// The chunks in these partitions that an owner lacks or has not confirmed.
     package var belowTargetCount: UInt64
-    /// Chunks without a good copy, which only a backup can bring back. At most 100 items of at most 64 bytes.
+    /// Chunks without a good replica, which only a backup can bring back.
+    /// At most 100 items of at most 64 bytes.
     package var lost: [String]
-    /// Since the start: copies that this node has made good, and bytes of them.
+    /// The number and total size of the replicas that this node has repaired since it started.
     package var repairedCount: UInt64
     package var repairedByteCount: UInt64
-    /// Since when every chunk has been read again at least once; 0 if that isn't done yet.
+    /// When the last complete scrub began; 0 if none has finished.
     package var verified: UInt64
-    /// Since the start.
+    /// The chunks that were scrubbed, and found damaged, since the node started.
     package var verifiedCount: UInt64
     package var damagedCount: UInt64
-    /// Garbage: condemned, and deleted but kept for some days.
+    /// Garbage: chunks that are condemned, and chunks that are deleted but still retained.
     package var condemnedCount: UInt64
     package var deletedCount: UInt64
     package var deletedByteCount: UInt64
     /// Partitions that this node is still to take over from former owners.
     package var awaitedCount: UInt32
-    /// About how many chunks this node has still to get, and how long that takes at the pace so far.
+    /// Estimates of the chunks that this node must still fetch, and of the time that this will take.
     package var missingCount: UInt64?
     package var secondsLeft: UInt64?
     /// When the counters above began at zero.
@@ -878,7 +880,7 @@ package struct ListProblems: Message {
     }
 }
 
-/// What an administrator should know about a node.
+/// A node's problems and statistics, for the administration page.
 package struct NodeProblems: Message {
     /// At most 12 items of at most 4096 bytes.
     package var sentences: [String]

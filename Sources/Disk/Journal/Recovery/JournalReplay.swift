@@ -193,7 +193,8 @@ struct JournalReplay {
                 .damagedSectors(
                     file: path(segment), sector: tail, count: missing.positions.count))
             accept(
-                RecoveredBatch(header: begun, directory: directory), segment, damaged: missing.positions)
+                RecoveredBatch(header: begun, directory: directory), segment,
+                damaged: missing.positions)
             return true
         }
         if let laterStart = survey.laterStart {

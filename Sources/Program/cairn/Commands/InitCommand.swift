@@ -6,7 +6,8 @@ internal import Node
 
 func makeCluster(_ settings: Settings) async throws {
     let path = settings[InitKeys.data]
-    var founding = ClusterBootstrap(nodeName: settings[InitKeys.name], addresses: LocalNodes.addresses)
+    var founding = ClusterBootstrap(
+        nodeName: settings[InitKeys.name], addresses: LocalNodes.addresses)
     founding.versions = ServerKeys.versions(settings)
     let folder = try DataFolder(path)
     let made = try await founding.found(in: folder)

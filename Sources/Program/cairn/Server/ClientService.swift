@@ -97,7 +97,8 @@ final class ClientService: Sendable {
         // Half of the file descriptors are reserved for files and peers, without which a node
         // exits.
         let countMax = min(
-            settings[ServerKeys.connectionsMax], (ProcessStatistics().descriptorCountMax ?? .max) / 2)
+            settings[ServerKeys.connectionsMax],
+            (ProcessStatistics().descriptorCountMax ?? .max) / 2)
         server.connectionCountMax = (countMax + serverCount - 1) / serverCount
         server.byteCountHeaderMax = settings[ServerKeys.requestHeaderMax]
         server.byteCountConnection = max(server.byteCountConnection, 2 * server.byteCountHeaderMax)

@@ -56,7 +56,8 @@ package struct Setting: Sendable {
     package static let all = [
         lockTime, loginFailureCount, passwordLength, quota, secondFactor, sessionTime, auditCount,
         auditTime, clusterTitle, garbageCollectionInterval, linksAllowed, nodeLostTime, repairRate,
-        repairRateBusy, requestsOfAccount, requestsOfAddress, scrubTime, replicaCount, concurrentMovesMax,
+        repairRateBusy, requestsOfAccount, requestsOfAddress, scrubTime, replicaCount,
+        concurrentMovesMax,
         manualUpgrades,
     ]
 

@@ -88,7 +88,9 @@ extension Transaction {
 
     /// The actor's right from grants; nil if there is none, or a denial. Ignores the account's own
     /// grant on the item `except`.
-    func grantedRight(on walk: AncestorWalk, exceptOwnOn except: UInt64? = nil) throws(Failure) -> AccessRight? {
+    func grantedRight(on walk: AncestorWalk, exceptOwnOn except: UInt64? = nil) throws(Failure)
+        -> AccessRight?
+    {
         guard actor.user != 0 else { return nil }
         let places = try grantSources(on: walk)
         let right = try right(by: places, exceptOwnOn: except)

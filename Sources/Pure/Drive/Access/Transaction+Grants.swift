@@ -148,7 +148,9 @@ extension Transaction {
     /// Checks the actor's permission to grant (invariants 1 and 2). Returns the actor's own right
     /// on the item.
     @discardableResult
-    private func requireMayGrant(_ role: AccessRole, on walk: AncestorWalk) throws(Failure) -> AccessRight {
+    private func requireMayGrant(_ role: AccessRole, on walk: AncestorWalk) throws(Failure)
+        -> AccessRight
+    {
         let own = isOwner ? AccessRight(role: .owner) : try grantedRight(on: walk)
         guard let own, own.role.includes(.editor) else {
             throw refusal(.forbidden, item: walk.number)
@@ -176,7 +178,9 @@ extension Transaction {
     }
 
     /// Whether the nearest grant by an owner to exactly this principal is a denial.
-    private func isDeniedByOwner(_ principal: Principal, of walk: AncestorWalk) throws(Failure) -> Bool {
+    private func isDeniedByOwner(_ principal: Principal, of walk: AncestorWalk) throws(Failure)
+        -> Bool
+    {
         for step in walk.steps where step.item.grantCount ?? 0 > 0 {
             if let grant = try liveGrant(to: principal, on: step.number), grant.isFirm == true {
                 return grant.role == .denied

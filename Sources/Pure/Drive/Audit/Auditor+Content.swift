@@ -8,7 +8,9 @@ extension Auditor {
         var manifests = UnorderedChecksum()
         try auditVersions(&manifests)
         try auditManifests(&manifests)
-        if manifests != UnorderedChecksum() { report("manifests count other versions than there are") }
+        if manifests != UnorderedChecksum() {
+            report("manifests count other versions than there are")
+        }
         try forEach(.kept) { (key, _, fullKey) throws(Failure) in
             guard let file = key.ordered(), let number = key.ordered(),
                 try rows.bytes(at: rows.keys.version(file, number)) != nil

@@ -37,7 +37,9 @@ package final class Auditor {
                 let auditor = Auditor(rows, drive: drive)
                 try auditor.audit()
                 problems += auditor.problems
-                if references.removeValue(forKey: drive) ?? UnorderedChecksum() != auditor.references {
+                if references.removeValue(forKey: drive) ?? UnorderedChecksum()
+                    != auditor.references
+                {
                     problems.append("drive \(drive): references to chunks are wrong")
                 }
             } catch {

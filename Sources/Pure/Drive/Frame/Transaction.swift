@@ -139,7 +139,9 @@ final class Transaction: TypedRows {
         private let rows: Rows
         private let ancestors: AncestorCache?
 
-        fileprivate init(_ drive: UInt64, _ workspace: TransactionWorkspace, _ ancestors: AncestorCache?) {
+        fileprivate init(
+            _ drive: UInt64, _ workspace: TransactionWorkspace, _ ancestors: AncestorCache?
+        ) {
             rows = .drive(drive, workspace)
             self.ancestors = ancestors
         }

@@ -134,7 +134,8 @@ extension Transaction {
         try changeFolder(item.parent, height: height) { (folder) throws(Failure) in
             // The folder of deleted items is never listed.
             guard item.parent != WellKnownItem.doomed else { return folder.childCount += 1 }
-            guard item.parent == WellKnownItem.trash || folder.childCount < limits.childCountMax else {
+            guard item.parent == WellKnownItem.trash || folder.childCount < limits.childCountMax
+            else {
                 throw refusal(.folderFull, item: item.parent, limit: UInt64(limits.childCountMax))
             }
             folder.childCount += 1

@@ -123,7 +123,8 @@ extension Replica {
                 .tooLarge(byteCount: byteCount, byteCountMax: settings.messageByteCountMax))
         }
         if isQuiescent { wake(&effects) }
-        proposals.forwarded.append(PendingProposals.ForwardedProposal(id: id, count: commands.count))
+        proposals.forwarded.append(
+            PendingProposals.ForwardedProposal(id: id, count: commands.count))
         send(.propose(id, commands), to: leader, &effects)
     }
 
@@ -141,7 +142,8 @@ extension Replica {
             }
             let later = proposals.appended.firstIndex { $0.last > last }
             proposals.appended.insert(
-                PendingProposals.AppendedProposal(id: id, last: last), at: later ?? proposals.appended.endIndex)
+                PendingProposals.AppendedProposal(id: id, last: last),
+                at: later ?? proposals.appended.endIndex)
         }
         effects.answers.append(ProposalAnswer(id: id, outcome: outcome))
     }

@@ -184,7 +184,9 @@ extension Replica {
         guard !readers.asked.isEmpty, let leader, leader != id else { return }
         readers.attemptTicks += 1
         // The request or its answer was lost, so retry as a new attempt.
-        if readers.attemptTicks >= max(2, settings.electionTicks / 2) { requestReadIndex(leader, &effects) }
+        if readers.attemptTicks >= max(2, settings.electionTicks / 2) {
+            requestReadIndex(leader, &effects)
+        }
     }
 
     /// Refuses pending reads after the leader has changed or is lost, so that their callers retry.

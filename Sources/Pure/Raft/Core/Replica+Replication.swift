@@ -38,7 +38,8 @@ extension Replica {
                 // There are no new entries. Send an empty append to update the commit index, or as
                 // a probe.
                 let sent = peers[position].commitSent
-                if peers[position].mode == .probe || (sent < commit && sent < peers[position].match) {
+                if peers[position].mode == .probe || (sent < commit && sent < peers[position].match)
+                {
                     append([], byteCount: 0, after: previous, previousTerm, to: position, &effects)
                 }
                 return
@@ -47,7 +48,8 @@ extension Replica {
             let (entries, byteCount) = log.window.entries(
                 from: next, through: log.last, byteCountMax: settings.messageByteCountMax)
             append(
-                entries, byteCount: byteCount, after: previous, previousTerm, to: position, &effects)
+                entries, byteCount: byteCount, after: previous, previousTerm, to: position, &effects
+            )
         }
     }
 
@@ -99,11 +101,14 @@ extension Replica {
     mutating func logReadToSend(
         _ read: LogRead, to member: NodeID, _ entries: Entries, _ effects: inout Effects
     ) {
-        guard role == .leader, let position = position(of: member), peers[position].awaitsLogRead else {
+        guard role == .leader, let position = position(of: member), peers[position].awaitsLogRead
+        else {
             return
         }
         peers[position].awaitsLogRead = false
-        guard peers[position].next == read.first, peers[position].mayReceive(settings) else { return }
+        guard peers[position].next == read.first, peers[position].mayReceive(settings) else {
+            return
+        }
         guard isCurrent(entries, from: read.first) else {
             // The entries were compacted during the read, or are unreadable. A snapshot covers
             // them.
@@ -117,7 +122,8 @@ extension Replica {
             return fail("\(read) returned \(byteCount) bytes")
         }
         append(
-            entries, byteCount: byteCount, after: read.first - 1, previousTerm, to: position, &effects)
+            entries, byteCount: byteCount, after: read.first - 1, previousTerm, to: position,
+            &effects)
     }
 
     /// Whether entries that were read from disk still match this log.
@@ -185,7 +191,8 @@ extension Replica {
             peers[position].replicate(from: answer.received + 1)
         }
         peers[position].advance(to: answer.match)
-        if peers[position].mode == .snapshot && peers[position].match >= peers[position].snapshotFloor
+        if peers[position].mode == .snapshot
+            && peers[position].match >= peers[position].snapshotFloor
             && log.term(at: peers[position].match) != nil
         {
             peers[position].replicate(from: peers[position].match + 1)
@@ -242,7 +249,8 @@ extension Replica {
 
     mutating func unreachable(_ member: NodeID) {
         if member == leader { return handleLeaderDisconnect() }
-        guard role == .leader, let position = position(of: member), peers[position].mode == .replicate
+        guard role == .leader, let position = position(of: member),
+            peers[position].mode == .replicate
         else { return }
         peers[position].probe(from: peers[position].match + 1)
         // Pause appends until the member answers again. Heartbeats are enough until then.

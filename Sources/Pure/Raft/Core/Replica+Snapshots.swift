@@ -125,7 +125,8 @@ extension Replica {
         if let built { effects.snapshots.append(.release(built.description.id)) }
         built = BuiltSnapshot(description: SnapshotDescription(base: base, byteCount: byteCount))
         guard role == .leader else { return }
-        for position in peers.indices where peers[position].mode == .snapshot && !peers[position].isWitness {
+        for position in peers.indices
+        where peers[position].mode == .snapshot && !peers[position].isWitness {
             offerSnapshot(position, &effects)
         }
     }

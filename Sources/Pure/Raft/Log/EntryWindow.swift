@@ -85,7 +85,8 @@ struct EntryWindow: Hashable, Sendable {
             ? (batch.entries, batch.byteCount)
             : Self.cut(batch.entries, from: index, through: last, byteCountMax: byteCountMax)
         // Small batches are sent together: messages cost more than copying references.
-        while position + 1 < batches.count, let end = run.last?.index, end == batches[position].last,
+        while position + 1 < batches.count, let end = run.last?.index,
+            end == batches[position].last,
             end < last
         {
             position += 1

@@ -216,6 +216,8 @@ private struct SizeMarks: Hashable, Sendable {
     }
 
     mutating func compact(through index: LogIndex) {
-        if let position = marks.lastIndex(where: { $0.index <= index }) { marks.removeFirst(position) }
+        if let position = marks.lastIndex(where: { $0.index <= index }) {
+            marks.removeFirst(position)
+        }
     }
 }

@@ -21,7 +21,8 @@ extension API {
         return .json(try await described(stat(path, below: root, call), root.drive, call))
     }
 
-    private func stat(_ path: String, below folder: ItemID, _ call: APICall) async throws -> StatAnswer
+    private func stat(_ path: String, below folder: ItemID, _ call: APICall) async throws
+        -> StatAnswer
     {
         let names = path.split(separator: "/").joined(separator: "/")
         let query = StatQuery(item: folder.number, path: names.isEmpty ? nil : names)

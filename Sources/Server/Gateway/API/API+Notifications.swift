@@ -49,7 +49,9 @@ extension API {
         return page
     }
 
-    private func described(_ notice: Notice, isSeen: Bool, _ call: APICall) async throws -> JSONValue {
+    private func described(_ notice: Notice, isSeen: Bool, _ call: APICall) async throws
+        -> JSONValue
+    {
         let row = notice.row
         let id = FeedCursor(sequence: notice.sequence, time: row.time).text(epoch: epoch)
         var members: [(String, JSONValue.Content)] = [

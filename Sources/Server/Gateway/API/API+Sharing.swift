@@ -298,7 +298,9 @@ extension API {
         return .json(object(members))
     }
 
-    private func linkedItem(_ link: Authenticator.Link, from address: String) async throws -> ItemInfo {
+    private func linkedItem(_ link: Authenticator.Link, from address: String) async throws
+        -> ItemInfo
+    {
         let (item, drive) = (link.row.item, link.code.drive)
         var reader = Requester(guestFrom: address)
         guard link.row.isUploadOnly == true else {
@@ -308,7 +310,8 @@ extension API {
         // An upload-only link can't read, so its folder is looked up with the rights that back the
         // link.
         reader.actor = Schema.Actor(
-            user: link.row.isFirm == true ? PrincipalDrives.account(ofDrive: drive) : link.row.grantedBy,
+            user: link.row.isFirm == true
+                ? PrincipalDrives.account(ofDrive: drive) : link.row.grantedBy,
             groups: link.actor.groups, domain: link.actor.domain)
         let stat = try await files.stat(item, in: drive, reader)
         guard stat.role == .editor || stat.role == .owner else { throw Authenticator.noLink }
@@ -407,7 +410,8 @@ extension Requester {
     /// Acts as the drive's owner, for the gateway's own queries. It never creates the drive, whose
     /// quota isn't known.
     init(ownerOf drive: UInt64) {
-        self.init(account: PrincipalDrives.account(ofDrive: drive), name: "", drive: 0, byteCountMax: 0)
+        self.init(
+            account: PrincipalDrives.account(ofDrive: drive), name: "", drive: 0, byteCountMax: 0)
     }
 }
 

@@ -151,7 +151,9 @@ package struct API: Sendable {
         return session
     }
 
-    private func session(of request: Request, for route: Route) async throws -> Authenticator.Session? {
+    private func session(of request: Request, for route: Route) async throws -> Authenticator
+        .Session?
+    {
         if Self.openPaths.contains(route.path) { return nil }
         guard let link = try await logins.link(of: request) else {
             return try await logins.session(of: request)

@@ -168,7 +168,8 @@ package final class Authenticator: Sendable {
             if let newDisplayName, newDisplayName != account.row.newDisplayName {
                 // The update comes first, so it checks the revision.
                 change.update = UpdateAccount(
-                    account: account.account, revision: account.row.revision, displayName: newDisplayName
+                    account: account.account, revision: account.row.revision,
+                    displayName: newDisplayName
                 )
                 change.password?.revision = nil
             }

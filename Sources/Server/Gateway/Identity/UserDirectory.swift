@@ -95,7 +95,9 @@ final class UserDirectory: ControlClient {
             guard try await allDomains().contains(where: { $0.name == domain }) else {
                 throw Self.unknown("no administrator has added the domain \(domain)")
             }
-            return (Principal(kind: .domain, domain: domain), PrincipalDrives.drive(ofDomain: domain))
+            return (
+                Principal(kind: .domain, domain: domain), PrincipalDrives.drive(ofDomain: domain)
+            )
         }
         if parts.count == 2, parts[0] == "group" {
             let query = GroupQuery(name: parts[1].lowercased())

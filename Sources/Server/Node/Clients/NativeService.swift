@@ -41,7 +41,8 @@ package final class NativeService: Sendable {
     private let registry: Registry
     private let listener = Mutex<(any Listener)?>(nil)
     /// The authenticated connections, including those checked only against this node's local data.
-    private let links = Mutex<[ObjectIdentifier: (link: NativeConnection, secret: AccountSecret)]>([:])
+    private let links = Mutex<[ObjectIdentifier: (link: NativeConnection, secret: AccountSecret)]>(
+        [:])
     private let unauthenticatedRequestCount = Mutex(0)
 
     package init(

@@ -67,7 +67,9 @@ package struct NodeAdmission: Sendable {
     }
 
     private func read(_ request: [UInt8]) throws -> SigningRequest {
-        do { return try SigningRequest(der: request) } catch { throw ControlError(code: .malformed) }
+        do { return try SigningRequest(der: request) } catch {
+            throw ControlError(code: .malformed)
+        }
     }
 
     /// Signs this node's own certificate. Returns nil without the CA's key.

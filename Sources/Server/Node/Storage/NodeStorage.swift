@@ -119,7 +119,8 @@ package final class NodeStorage: Sendable {
         guard let lostTime = try? await control.duration(of: .nodeLostTime) else { return }
         await disk.serve(until: began + lostTime * 2 / 3)
         guard let scrubInterval = try? await control.duration(of: .scrubTime),
-            let garbageCollectionInterval = try? await control.duration(of: .garbageCollectionInterval),
+            let garbageCollectionInterval = try? await control.duration(
+                of: .garbageCollectionInterval),
             let repairRate = try? await control.number(of: .repairRate),
             let repairRateBusy = try? await control.number(of: .repairRateBusy)
         else { return }
@@ -160,7 +161,8 @@ package final class NodeStorage: Sendable {
 
     private init(
         _ client: StorageClient, _ endpoint: Endpoint, _ disk: StorageNode,
-        _ maintenance: StorageMaintenance, _ control: ControlGroup, _ groups: StorageMaintenance.Groups,
+        _ maintenance: StorageMaintenance, _ control: ControlGroup,
+        _ groups: StorageMaintenance.Groups,
         _ node: UInt64, _ members: Members, _ cluster: ClusterID
     ) {
         self.groups = groups

@@ -330,7 +330,8 @@ package struct GroupReconciler: Sendable {
     package var isKnown: Bool { map?.node(own).map(isKnown) ?? false }
 
     /// Removes replicas that are no longer needed (invariant 3).
-    private mutating func removeUnneeded(_ map: ClusterMap, _ view: View, into steps: inout [Step]) {
+    private mutating func removeUnneeded(_ map: ClusterMap, _ view: View, into steps: inout [Step])
+    {
         let members = map.members
         for group in view.replicas.keys.sorted() {
             guard let replica = view.replicas[group] else { continue }

@@ -42,7 +42,8 @@ package final class DriveWatch: Sendable {
             return nil
         }
         guard drives.count < Self.changedCountMax else { return ChangeNotification() }
-        return ChangeNotification(changed: drives.sorted().reduce(into: []) { $0.append(fixed: $1) })
+        return ChangeNotification(
+            changed: drives.sorted().reduce(into: []) { $0.append(fixed: $1) })
     }
 
     func hear(_ news: ChangeNotification) {

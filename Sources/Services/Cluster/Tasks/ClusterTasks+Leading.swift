@@ -75,7 +75,9 @@ extension ClusterTasks: HostHooks, RequestClient {
 
     /// Sends a request of the reconciler to the control group.
     func ask(_ question: ReconcilerRequest) {
-        ask(PendingRequest(group: GroupMachines.control, leadership: 0, question: .reconciler(question)))
+        ask(
+            PendingRequest(
+                group: GroupMachines.control, leadership: 0, question: .reconciler(question)))
     }
 
     private func ask(_ asked: PendingRequest) {

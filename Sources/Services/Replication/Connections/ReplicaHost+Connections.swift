@@ -130,7 +130,9 @@ extension ReplicaHost {
     }
 
     func tickConnections() {
-        for stranger in unauthenticated where tick >= stranger.deadlineTick { stranger.link.abort() }
+        for stranger in unauthenticated where tick >= stranger.deadlineTick {
+            stranger.link.abort()
+        }
         for node in peers.keys.sorted() {
             guard let peer = peers[node] else { continue }
             tickBulk(peer)
@@ -306,7 +308,9 @@ extension ReplicaHost {
                 nil
             }
         if let refusal {
-            if refusal == .version { reportVersionMismatch(node, hello.versionMin, hello.versionMax) }
+            if refusal == .version {
+                reportVersionMismatch(node, hello.versionMin, hello.versionMax)
+            }
             let refused = Refused(
                 reason: refusal, message: "node \(identity.node) refuses: \(refusal)",
                 versionMin: versions.min, versionMax: versions.max)
@@ -480,7 +484,9 @@ extension ReplicaHost {
     }
 
     /// A message that the connection refuses is lost, as on any network.
-    private func send(_ kind: FrameKind, _ message: some Schema.Message, on link: any MessageConnection) {
+    private func send(
+        _ kind: FrameKind, _ message: some Schema.Message, on link: any MessageConnection
+    ) {
         frame.removeAll(keepingCapacity: true)
         do throws(SchemaError) {
             try coder.encode(message, into: &frame)

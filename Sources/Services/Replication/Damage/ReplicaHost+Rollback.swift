@@ -24,7 +24,9 @@ extension ReplicaHost {
 
     /// The sequence number of the last journal batch that a peer has reported, or 0 if there is
     /// none.
-    package func lastReportedSequence(from node: NodeID) -> UInt64 { peers[node]?.mark?.sequence ?? 0 }
+    package func lastReportedSequence(from node: NodeID) -> UInt64 {
+        peers[node]?.mark?.sequence ?? 0
+    }
 
     /// Records the store and the process at the other end of a peer's new connection.
     func meet(_ node: NodeID, _ found: JournalMark?) {

@@ -48,7 +48,8 @@ extension ReplicaHost {
     private static let logByteCountMax = 1 << 20
 
     package func openExport(
-        of group: UInt64, whenOpen: @escaping @Sendable (Result<ExportedState, RequestRefusal>) -> Void
+        of group: UInt64,
+        whenOpen: @escaping @Sendable (Result<ExportedState, RequestRefusal>) -> Void
     ) {
         guard let slot = groups[group], !hasFailed else {
             return whenOpen(.failure(.noGroup(group)))
@@ -80,7 +81,8 @@ extension ReplicaHost {
     }
 
     package func readExport(
-        _ page: ExportPage, whenDone: @escaping @Sendable (Result<ExportedPage, RequestRefusal>) -> Void
+        _ page: ExportPage,
+        whenDone: @escaping @Sendable (Result<ExportedPage, RequestRefusal>) -> Void
     ) {
         guard let source = exports[page.export]?.source, !isStopping, !hasFailed else {
             return whenDone(.failure(.refused(reason: "the export is no longer open on this node")))

@@ -100,12 +100,14 @@ extension ReplicaHost {
             return client.answered(
                 ticket, .refused(.tooLarge(byteCount: bytes.count, max: byteCountMax)))
         }
-        guard entryByteCount + byteCountUnproposed + bytes.count <= settings.entryByteCountMax else {
+        guard entryByteCount + byteCountUnproposed + bytes.count <= settings.entryByteCountMax
+        else {
             return client.answered(
                 ticket,
                 .refused(
                     .overloaded(
-                        waiting: entryByteCount + byteCountUnproposed, max: settings.entryByteCountMax,
+                        waiting: entryByteCount + byteCountUnproposed,
+                        max: settings.entryByteCountMax,
                         retryAfter: settings.tick * 4)))
         }
         byteCountUnproposed += bytes.count
@@ -126,7 +128,8 @@ extension ReplicaHost {
         let slot: Group
         do { slot = try admitting(group) } catch { return client.answered(ticket, .refused(error)) }
         slot.requests.readers.append(
-            PendingRead(group: group, query: query, awaited: awaited, waiter: waiter(ticket, client)))
+            PendingRead(
+                group: group, query: query, awaited: awaited, waiter: waiter(ticket, client)))
         slot.requests.waitingCount += 1
         asking.insert(group)
         scheduleRound()
@@ -151,7 +154,9 @@ extension ReplicaHost {
     }
 
     /// Returns the group if it can accept another request.
-    private func admitting(_ group: UInt64, evenIfHalted: Bool = false) throws(RequestRefusal) -> Group {
+    private func admitting(_ group: UInt64, evenIfHalted: Bool = false) throws(RequestRefusal)
+        -> Group
+    {
         guard !fenced.contains(group) else {
             throw .rebuilding(group, retryAfter: settings.tick * 4)
         }

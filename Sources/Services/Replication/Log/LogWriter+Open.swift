@@ -86,7 +86,8 @@ extension LogWriter {
     }
 
     private static func openReplica(
-        _ group: UInt64, _ state: OpenedState, _ origin: CoreParameters, _ journal: Journal, _ batch: Batch
+        _ group: UInt64, _ state: OpenedState, _ origin: CoreParameters, _ journal: Journal,
+        _ batch: Batch
     ) throws -> InitialState {
         while true {
             batch.removeAll()  // discards leftovers of an attempt that ran out of space

@@ -45,7 +45,8 @@ package actor LogWriter {
     }
 
     init(
-        journal: sending Journal, sequenceFound: UInt64, origin: CoreParameters, files: any FileSystem,
+        journal: sending Journal, sequenceFound: UInt64, origin: CoreParameters,
+        files: any FileSystem,
         settings: JournalSettings, lane: any Lane
     ) {
         self.lane = lane

@@ -91,7 +91,8 @@ extension Applier {
         }
     }
 
-    private func finishInstalling(_ number: UInt64, _ step: SnapshotInstallation) throws(StoreError) {
+    private func finishInstalling(_ number: UInt64, _ step: SnapshotInstallation) throws(StoreError)
+    {
         let keys = GroupKeys(group: number)
         guard let applied = step.applied, let group = Group(keys, applied, on: store),
             group.base == step.description.base, group.digest == step.digest

@@ -390,7 +390,9 @@ package actor Applier {
         applied.reserveCapacity(entries.count)
         for entry in entries {
             precondition(entry.index == group.base.index + 1, "entries are applied in order")
-            if case .withheld = entry.payload { throw WithheldEntry(group: number, index: entry.index) }
+            if case .withheld = entry.payload {
+                throw WithheldEntry(group: number, index: entry.index)
+            }
             group.isAhead = true
             group.base.index = entry.index
             group.base.term = entry.term

@@ -174,7 +174,9 @@ package enum Sessions {
     }
 
     /// Evicts answers, lowest number first, until the rest fit.
-    private static func evictAnswers(_ session: UInt64, _ state: inout GroupState) throws(StoreError) {
+    private static func evictAnswers(_ session: UInt64, _ state: inout GroupState)
+        throws(StoreError)
+    {
         guard var known = state.sessions[session] else { return }
         while known.byteCount > answerByteCountMax, let lowest = known.lowest,
             lowest < known.highest

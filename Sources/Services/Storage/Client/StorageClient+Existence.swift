@@ -35,7 +35,8 @@ extension StorageClient {
     }
 
     private func ask(
-        _ questions: [ReplicaTally.Question], _ count: ReplicaTally, _ epoch: UInt64, _ deadline: Instant
+        _ questions: [ReplicaTally.Question], _ count: ReplicaTally, _ epoch: UInt64,
+        _ deadline: Instant
     ) {
         for (node, places) in questions {
             Task(executorPreference: lane) {

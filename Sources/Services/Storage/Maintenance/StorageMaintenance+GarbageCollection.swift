@@ -133,7 +133,8 @@ extension StorageMaintenance {
         guard let times = await groups.times() else { return }
         let due = times.upperBound + UInt64(settings.condemnedTime.nanoseconds)
         garbage.condemned.append(
-            GarbageCollectorState.CondemnedBatch(chunks: chunks, numbers: numbers, epoch: view.epoch, due: due))
+            GarbageCollectorState.CondemnedBatch(
+                chunks: chunks, numbers: numbers, epoch: view.epoch, due: due))
         garbage.waiting.formUnion(chunks)
     }
 

@@ -78,7 +78,8 @@ extension StorageMaintenance {
         guard let known = try? await node.byteCounts(of: names, view.epoch) else { return false }
         let missing = names.indices.filter { known[$0] == nil }.map { names[$0] }
         let wanted = missing.map { id in
-            MissingChunk(id: id, byteCount: chunks[id] ?? 0, copyCount: lists.count { $0[id] != nil })
+            MissingChunk(
+                id: id, byteCount: chunks[id] ?? 0, copyCount: lists.count { $0[id] != nil })
         }
         return await fetch(wanted, view).values.allSatisfy { $0 == .lost }
     }

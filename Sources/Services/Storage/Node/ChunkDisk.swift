@@ -135,7 +135,9 @@ actor AsyncChunkReader {
             pool.buffer(capacity: $0) ?? AlignedBuffer(capacity: $0)
         }
         guard let reading else { return nil }
-        while inSlices, reader.readSlice(of: reading) { await lane.sleep(ForegroundLoad.slicePause) }
+        while inSlices, reader.readSlice(of: reading) {
+            await lane.sleep(ForegroundLoad.slicePause)
+        }
         return try reader.finish(reading)
     }
 

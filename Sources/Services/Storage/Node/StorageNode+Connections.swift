@@ -68,7 +68,9 @@ extension StorageNode {
             at: endpoint, settings: StorageFrame.linkSettings, on: lane,
             accept: { [weak self] link in
                 guard let self, isMember(link) else { return nil }
-                assumeIsolated { $0.callers[ObjectIdentifier(link)] = InboundStorageConnection(link) }
+                assumeIsolated {
+                    $0.callers[ObjectIdentifier(link)] = InboundStorageConnection(link)
+                }
                 return InboundConnectionHandler(self)
             }, refused: refused)
         self.listener = listener
@@ -89,7 +91,8 @@ extension StorageNode {
         carryOut(call, message.extracting(start...), caller)
     }
 
-    private func carryOut(_ call: StorageCall, _ bytes: RawSpan, _ caller: InboundStorageConnection) {
+    private func carryOut(_ call: StorageCall, _ bytes: RawSpan, _ caller: InboundStorageConnection)
+    {
         let ticket = call.ticket
         switch call.call {
         case .store(let piece): take(piece, bytes, ticket, caller)
@@ -99,7 +102,8 @@ extension StorageNode {
                 guard read.range.upperBound <= chunk.byteCount else { throw .malformed }
                 let isThrottled = node.demand.throttles(read.purpose)
                 caller.leaving.append(
-                    .init(ticket: ticket, chunk: chunk, range: read.range, isThrottled: isThrottled))
+                    .init(ticket: ticket, chunk: chunk, range: read.range, isThrottled: isThrottled)
+                )
                 node.sendPieces(to: caller)
                 return nil
             }
@@ -181,7 +185,9 @@ extension StorageNode {
         }
     }
 
-    private func send(_ reply: StorageReplyReply, _ ticket: UInt64, _ caller: InboundStorageConnection) {
+    private func send(
+        _ reply: StorageReplyReply, _ ticket: UInt64, _ caller: InboundStorageConnection
+    ) {
         // The send is refused only if the connection is closed, or the caller never reads.
         let outcome = frame.send(
             StorageReply(ticket: ticket, isBusy: demand.isBusy, reply: reply), on: caller.link)

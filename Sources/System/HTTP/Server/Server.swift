@@ -134,7 +134,9 @@ package import World
             // We decode targets ourselves, one segment at a time.
             unsafe arguments.unescape = { _, _, text in unsafe strlen(text!) }
             unsafe arguments.log = log
-            if settings.certificate != nil { unsafe arguments.certificate = Self.provideCertificate }
+            if settings.certificate != nil {
+                unsafe arguments.certificate = Self.provideCertificate
+            }
             unsafe arguments.priorities = unsafe priorities
             unsafe arguments.socket = listener
             unsafe arguments.connection_count_max = countMax

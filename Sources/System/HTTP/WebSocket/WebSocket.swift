@@ -180,8 +180,7 @@ package import World
             closeUntil = server.now + nanoseconds(server.settings.webSocket.closeTimeout)
         }
         watchForMore()
-        if wantsDrained, session.byteCountUnsent <= server.settings.webSocket.highWatermark / 4
-        {
+        if wantsDrained, session.byteCountUnsent <= server.settings.webSocket.highWatermark / 4 {
             wantsDrained = false
             handler?.webSocketDrained(self)
         }
@@ -220,11 +219,14 @@ package import World
         } else if session.byteCountUnsent > 0, taken + nanoseconds(settings.sendTimeout) < now {
             server.report(.clientTooSlow(.webSocketReading))
             ended(.abnormal, "the peer is not reading")
-        } else if isPinged, lastReceiveTime + nanoseconds(settings.pingInterval + settings.pongTimeout) < now
+        } else if isPinged,
+            lastReceiveTime + nanoseconds(settings.pingInterval + settings.pongTimeout) < now
         {
             server.report(.clientTooSlow(.webSocketPong))
             ended(.abnormal, "the peer did not answer the ping")
-        } else if !isPinged, lastReceiveTime + nanoseconds(settings.pingInterval) < now, session.isOpen {
+        } else if !isPinged, lastReceiveTime + nanoseconds(settings.pingInterval) < now,
+            session.isOpen
+        {
             isPinged = session.ping()
             flush()
         }

@@ -74,7 +74,8 @@ package enum SmallFile {
 
     /// Creates a folder if it doesn't exist. Only its owner can enter it, unless `isWorldReadable`. This
     /// call blocks.
-    package static func makeFolder(_ path: String, isWorldReadable: Bool = false) throws(FileError) {
+    package static func makeFolder(_ path: String, isWorldReadable: Bool = false) throws(FileError)
+    {
         guard unsafe mkdir(path, isWorldReadable ? 0o755 : 0o700) == 0 || errno == EEXIST else {
             throw FileError("create the folder", path, code: errno)
         }

@@ -69,7 +69,8 @@ struct ClusterBackup {
     private func carryOut(
         _ run: BackupRun, _ members: BackupMembers<Endpoint>
     ) async throws -> CreatedBackup {
-        try await withThrowingTaskGroup { (asking: inout ThrowingTaskGroup<CompletedRequest, any Error>) in
+        try await withThrowingTaskGroup {
+            (asking: inout ThrowingTaskGroup<CompletedRequest, any Error>) in
             var run = run
             var effects = BackupRun.Effects()
             run.begin(into: &effects)
@@ -95,7 +96,9 @@ struct ClusterBackup {
                 while askCount < Self.askCountMax, !asks.isEmpty {
                     let ask = asks.removeFirst()
                     askCount += 1
-                    asking.addTask { CompletedRequest(ask: ask, answer: try await answer(ask, members)) }
+                    asking.addTask {
+                        CompletedRequest(ask: ask, answer: try await answer(ask, members))
+                    }
                 }
                 guard let asked = try await asking.next() else {
                     preconditionFailure("an unfinished run has a pending request")

@@ -271,13 +271,16 @@ struct RecoverCommand {
         let unled = "no leader has been elected yet"
         switch snapshot.health(of: group, without: lost) {
         case .led, .electing: return nil
-        case .ledByUnreachableNode(let leader): return "node \(leader) leads it, and can't be reached"
+        case .ledByUnreachableNode(let leader):
+            return "node \(leader) leads it, and can't be reached"
         case .unheard(let members):
             return "nodes \(list(members)) have not reported their state, and are not listed as "
                 + "lost; start them, or stop them and list them too"
         case .hopeless(let why): throw Refused(description: "group \(group): \(why)")
         case .lost(let survey):
-            guard let home = snapshot.reports[survey.leader.rawValue]?.endpoint else { return unled }
+            guard let home = snapshot.reports[survey.leader.rawValue]?.endpoint else {
+                return unled
+            }
             let voters = survey.plan.voters.map { member in
                 RecoveryVoter(
                     node: member.id.rawValue, incarnation: member.incarnation?.rawValue ?? 0)

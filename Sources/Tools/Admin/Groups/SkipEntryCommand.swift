@@ -101,7 +101,9 @@ struct SkipEntryCommand {
     }
 
     /// Returns the halted members if the entry may be skipped.
-    private func check(_ nodes: [ClusterStatus.Node], _ group: ClusterStatus.Group) throws -> NodeSet {
+    private func check(_ nodes: [ClusterStatus.Node], _ group: ClusterStatus.Group) throws
+        -> NodeSet
+    {
         var survey = SkipSafetyCheck(of: LogIndex(index))
         for node in nodes {
             guard let replica = replica(on: node) else { continue }

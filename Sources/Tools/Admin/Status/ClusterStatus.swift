@@ -316,7 +316,9 @@ struct ClusterStatus: Sendable {
             let verb = downCount == 1 ? "is" : "are"
             return "\(downCount) of \(nodes.count) nodes \(verb) unreachable"
         }
-        if let node = nodes.first(where: { !$0.isDrained && !$0.isJoiningAndReachable && !$0.isWell }) {
+        if let node = nodes.first(where: {
+            !$0.isDrained && !$0.isJoiningAndReachable && !$0.isWell
+        }) {
             return "node \(node.number) is \(node.health)"
         }
         if storage.fullCount > 0 { return "disk space is low" }

@@ -14,7 +14,8 @@ extension StorageSummary {
         return
             "about \(missingCount) replicas (\(shortByteCount(missingCount * byteCountEach))) "
             + "remain to be copied, \(100 * most / missingCount)% of them to one node"
-            + (secondsLeft.map { "; at this rate that takes \(approximateDuration(Double($0)))" } ?? "")
+            + (secondsLeft.map { "; at this rate that takes \(approximateDuration(Double($0)))" }
+                ?? "")
     }
 
     /// Nil once the count and the search have finished.

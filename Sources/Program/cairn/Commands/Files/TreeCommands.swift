@@ -108,7 +108,9 @@ struct TreeCommands {
                 guard !Self.endsInDots(path) else {
                     throw FileCommandError("the path ends in . or ..; write the folder's name")
                 }
-                if settings[Keys.ignoresMissing], try client.itemIfExists(at: path) == nil { return }
+                if settings[Keys.ignoresMissing], try client.itemIfExists(at: path) == nil {
+                    return
+                }
                 try client.ask("DELETE", "files/\(client.item(at: path).id)\(query)")
             }
         }
