@@ -124,8 +124,8 @@ import Testing
                 "free"
             ),
             ("IO error: While pwrite: /d/12.sst: Disk quota exceeded", .full, "free"),
-            ("IO error: While open a file: /d/12.sst: Permission denied", .failed, "look"),
-            ("IO error: While fdatasync: /d/12.sst: Input/output error", .failed, "look"),
+            ("IO error: While open a file: /d/12.sst: Permission denied", .failed, "check"),
+            ("IO error: While fdatasync: /d/12.sst: Input/output error", .failed, "check"),
             (
                 "IO error: While pread offset 0 len 9: /d/1.sst: Input/output error", .corrupt,
                 "rebuild"

@@ -68,7 +68,7 @@ import Testing
             #expect(try anna.cairn("ls").code == 0)
             let all = ["admin", "settings", "set", "account.require-two-factor", "true"]
             #expect(try server.cairn(all).code == 0)
-            #expect(try anna.cairn("ls").talk.contains("set up yours first"))
+            #expect(try anna.cairn("ls").talk.contains("two-factor authentication is required"))
             #expect(try client.ask("GET", "me")["name"]?.string == "anna")
             #expect(server.stop() == 0)
         }
