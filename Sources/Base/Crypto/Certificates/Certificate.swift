@@ -13,7 +13,7 @@ package struct Validity: Hashable, Sendable {
     }
 }
 
-/// An X.509 certificate. It is untrusted until `TrustAnchors` has verified it.
+/// An X.509 certificate. Parsing does not verify it; the TLS handshake does.
 ///
 /// `@unchecked Sendable` because nothing is changed after `init`, which makes OpenSSL fill its
 /// caches for the certificate.
@@ -198,15 +198,6 @@ package struct Validity: Hashable, Sendable {
 }
 
 extension WallTime {
-    /// The date in readable form: `2026-11-21T07:29:36Z`.
-    var date: String {
-        var (seconds, parts) = unsafe (self.seconds, tm())
-        unsafe gmtime_r(&seconds, &parts)
-        var text = [CChar](repeating: 0, count: 32)
-        let count = unsafe strftime(&text, text.count, "%Y-%m-%dT%H:%M:%SZ", &parts)
-        return String(decoding: text[..<count].map { UInt8(bitPattern: $0) }, as: UTF8.self)
-    }
-
     /// Whole seconds since 1970, rounded down.
     var seconds: Int {
         let (quotient, remainder) = nanosecondsSince1970.quotientAndRemainder(

@@ -1,8 +1,11 @@
-internal import COpenSSL
-package import World
+import Glibc
+import World
 
-/// Why a certificate was refused, with its subject for the log.
-package enum CertificateRejection: Error, Hashable, Sendable, CustomStringConvertible {
+internal import COpenSSL
+@testable import Crypto
+
+/// Why a certificate was refused, with its subject.
+enum CertificateRejection: Error, Hashable, Sendable, CustomStringConvertible {
     case expired(subject: String, Validity)
     case notYetValid(subject: String, Validity)
     /// No chain leads from the certificate to a trusted authority. `reason` comes from OpenSSL.
@@ -16,7 +19,7 @@ package enum CertificateRejection: Error, Hashable, Sendable, CustomStringConver
     /// The certificate has a bad signature, bad extensions or a weak key.
     case invalid(subject: String, reason: String)
 
-    package var description: String {
+    var description: String {
         switch self {
         case .expired(let subject, let validity):
             """
@@ -48,12 +51,12 @@ package enum CertificateRejection: Error, Hashable, Sendable, CustomStringConver
     }
 }
 
-/// The trusted authorities. There are several while an authority is being replaced.
+/// Verifies certificates with OpenSSL against trusted authorities, without a TLS handshake.
 ///
 /// `@unchecked Sendable` because the store is not changed after `init` and OpenSSL locks what it
 /// caches inside.
-@safe package final class TrustAnchors: @unchecked Sendable {
-    package enum Use: Sendable {
+@safe final class TrustAnchors: @unchecked Sendable {
+    enum Use: Sendable {
         case client
         case server
     }
@@ -63,7 +66,7 @@ package enum CertificateRejection: Error, Hashable, Sendable, CustomStringConver
 
     private let store: OpaquePointer
 
-    package init(_ authorities: [Certificate]) throws(CryptoError) {
+    init(_ authorities: [Certificate]) throws(CryptoError) {
         unsafe store = try unsafe attempt("create a certificate store") { unsafe X509_STORE_new() }
         for authority in authorities {
             guard authority.isAuthority else {
@@ -79,7 +82,7 @@ package enum CertificateRejection: Error, Hashable, Sendable, CustomStringConver
 
     /// Throws unless a chain that is valid at `now` leads from the certificate to a trusted
     /// authority.
-    package func verify(
+    func verify(
         _ certificate: Certificate, intermediates: [Certificate] = [], for use: Use,
         at now: WallTime
     ) throws(CertificateRejection) {
@@ -109,7 +112,7 @@ package enum CertificateRejection: Error, Hashable, Sendable, CustomStringConver
     }
 
     /// Verifies the certificate of a peer in this cluster, and returns the node's identity.
-    package func verifyNode(
+    func verifyNode(
         _ certificate: Certificate, intermediates: [Certificate] = [], clusterID: String,
         for use: Use, at now: WallTime
     ) throws(CertificateRejection) -> NodeIdentity {
@@ -153,5 +156,16 @@ package enum CertificateRejection: Error, Hashable, Sendable, CustomStringConver
         default:
             return .invalid(subject: culprit.subject, reason: reason)
         }
+    }
+}
+
+extension WallTime {
+    /// The date in readable form: `2026-11-21T07:29:36Z`.
+    var date: String {
+        var (seconds, parts) = unsafe (self.seconds, tm())
+        unsafe gmtime_r(&seconds, &parts)
+        var text = [CChar](repeating: 0, count: 32)
+        let count = unsafe strftime(&text, text.count, "%Y-%m-%dT%H:%M:%SZ", &parts)
+        return String(decoding: text[..<count].map { UInt8(bitPattern: $0) }, as: UTF8.self)
     }
 }
