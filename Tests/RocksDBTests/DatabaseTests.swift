@@ -250,13 +250,12 @@ import Testing
     @Test func `a rate limiter slows only file writes`() throws {
         let limiter = RateLimiter(byteCountPerSecond: 100 << 20)
         let database = try Database(at: folder("db")) { $0.rateLimiter = limiter }
-        Database.setBackgroundThreads(compaction: 2, flush: 1)
         try database.put([("a", "1")])
         try database.flush()
         #expect(try database.get("a") == "1")
     }
 
-    @Test func `ranges are measured, and whole files of them deleted`() throws {
+    @Test func `ranges are measured, compacted and deleted`() throws {
         let database = try Database(at: folder("db"))
         let family = database.family()
         for part in ["a", "b"] {
@@ -279,11 +278,5 @@ import Testing
         batch.delete("a"..<"b", in: family)
         try database.write(&batch)
         #expect(try database.keys().count == 2000)
-        try "a".withSpan { lower in
-            try "c".withSpan { upper in
-                try database.deleteFiles(from: lower, to: upper, in: family)
-            }
-        }
-        #expect(try database.keys().isEmpty)
     }
 }

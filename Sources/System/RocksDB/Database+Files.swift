@@ -62,22 +62,6 @@ extension Database {
         }
     }
 
-    /// Deletes the files whose keys all lie between `lower` and `upper`. This frees space at once,
-    /// whereas a batch's `delete(from:to:)` waits for compaction. Snapshots lose the keys too, so
-    /// use it only for data that has no readers.
-    package func deleteFiles(
-        from lower: RawSpan, to upper: RawSpan, in family: ColumnFamily
-    ) throws(StoreError) {
-        try unsafe lower.withChars { lower, lowerCount throws(StoreError) in
-            try unsafe upper.withChars { upper, upperCount throws(StoreError) in
-                try unsafe checked("delete files of \(path)") {
-                    unsafe rocksdb_delete_file_in_range_cf(
-                        handle, native(family), lower, lowerCount, upper, upperCount, $0)
-                }
-            }
-        }
-    }
-
     /// Rewrites the keys from `lower` to `upper` (empty: no bound) into the last level, dropping
     /// deleted and overwritten values. The C API reports no errors; see `backgroundErrorCount`.
     package func compact(

@@ -60,14 +60,4 @@ extension Database {
         }
         return statistics
     }
-
-    /// Sets the number of compaction and flush threads, which all databases of the process share.
-    /// Opening a database raises it to satisfy `backgroundJobCountMax`.
-    package static func setBackgroundThreads(compaction: Int, flush: Int) {
-        // The default environment is shared by the process. This object only refers to it.
-        let environment = unsafe rocksdb_create_default_env()
-        defer { unsafe rocksdb_env_destroy(environment) }
-        unsafe rocksdb_env_set_background_threads(environment, Int32(compaction))
-        unsafe rocksdb_env_set_high_priority_background_threads(environment, Int32(flush))
-    }
 }

@@ -35,9 +35,6 @@ package enum Sessions {
     /// The precision of `last seen`, in nanoseconds. It is coarse, so that few requests have to
     /// update the session's rows.
     private static let refreshInterval = timeout / 16
-    /// Nanoseconds after which an idle client should renew its session. This allows for two lost
-    /// renewals, and for differences between the leaders' clocks.
-    package static let renewInterval = timeout / 4
     /// The maximum number of sessions that one command expires, so that no command takes long.
     private static let expiredCountMax = 8
 

@@ -34,7 +34,6 @@ enum IOResult {
         return code == 0 && info.tcpi_rtt > 0 ? .microseconds(Int64(info.tcpi_rtt)) : nil
     }
 
-    var isEncrypted: Bool { tls != nil }
     var peer: PeerName { tls?.peer ?? PeerName("") }
     var peerKey: [UInt8] { tls?.peerKey ?? [] }
 
