@@ -1,25 +1,37 @@
 /// A fixed number of bytes, stored inline. Used for IDs, digests and tokens.
 package struct FixedBytes<let byteCount: Int>: Hashable, Sendable {
-    private var storage: [byteCount of UInt8]
+    package let bytes: [byteCount of UInt8]
+
+    package init(bytes: [byteCount of UInt8]) {
+        self.bytes = bytes
+    }
 
     package init(_ byte: (Int) -> UInt8) {
-        storage = .init(byte)
+        bytes = .init(byte)
+    }
+
+    /// The array must have exactly `byteCount` bytes.
+    package init(array: [UInt8]) {
+        precondition(array.count == Self.byteCount, "the array has the wrong length")
+        bytes = .init { array[$0] }
     }
 
     /// Returns nil unless there are exactly `byteCount` bytes.
     package init?(_ bytes: RawSpan) {
         guard bytes.byteCount == Self.byteCount else { return nil }
-        storage = .init { unsafe bytes.unsafeLoad(fromByteOffset: $0, as: UInt8.self) }
+        self.bytes = .init { unsafe bytes.unsafeLoad(fromByteOffset: $0, as: UInt8.self) }
     }
 
-    package subscript(index: Int) -> UInt8 { storage[index] }
+    package subscript(index: Int) -> UInt8 { bytes[index] }
+
+    package var array: [UInt8] { (0..<Self.byteCount).map { bytes[$0] } }
 
     package func withBytes<Result>(_ body: (RawSpan) -> Result) -> Result {
-        unsafe body(storage.span.bytes)
+        unsafe body(bytes.span.bytes)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
-        for index in 0..<byteCount where left.storage[index] != right.storage[index] {
+        for index in 0..<byteCount where left.bytes[index] != right.bytes[index] {
             return false
         }
         return true
@@ -27,7 +39,7 @@ package struct FixedBytes<let byteCount: Int>: Hashable, Sendable {
 
     package func hash(into hasher: inout Hasher) {
         for index in 0..<Self.byteCount {
-            hasher.combine(storage[index])
+            hasher.combine(bytes[index])
         }
     }
 }
@@ -36,8 +48,8 @@ extension FixedBytes: CustomStringConvertible {
     /// The bytes in lower-case hexadecimal.
     package var description: String {
         (0..<Self.byteCount).reduce(into: "") { text, index in
-            if storage[index] < 16 { text += "0" }
-            text += String(storage[index], radix: 16)
+            if bytes[index] < 16 { text += "0" }
+            text += String(bytes[index], radix: 16)
         }
     }
 }

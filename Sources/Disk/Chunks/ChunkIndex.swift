@@ -219,7 +219,7 @@ struct ChunkIndex: Sendable {
         let last = progress.last ?? Digest(bytes: .init(repeating: 0))
         batch.put(
             Self.verification,
-            last.withBytes { [UInt8](copying: $0) } + progress.began.littleEndianBytes)
+            last.array + progress.began.littleEndianBytes)
         try write(batch)
     }
 
@@ -242,7 +242,7 @@ struct ChunkIndex: Sendable {
     private static func holeKey(_ place: ChunkLocation) -> [UInt8] { [7] + place.bytes }
 
     private static func key(_ table: UInt8, _ id: Digest) -> [UInt8] {
-        [table] + id.withBytes { [UInt8](copying: $0) }
+        [table] + id.array
     }
 }
 

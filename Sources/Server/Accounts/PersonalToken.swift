@@ -18,6 +18,6 @@ package struct PersonalToken: Sendable {
     package init(text: String) {
         self.text = text
         let digest = unsafe SHA256.digest(of: Array(text.utf8).span.bytes)
-        hash = FixedBytes { digest.bytes[$0] }
+        hash = FixedBytes(bytes: digest.bytes)
     }
 }

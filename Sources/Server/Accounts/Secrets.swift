@@ -13,8 +13,7 @@ package enum Secrets {
 
     /// The cluster stores only this hash. A secret of 256 random bits needs no slow hash function.
     package static func hash(_ secret: [UInt8]) -> [UInt8] {
-        let digest = unsafe SHA256.digest(of: secret.span.bytes)
-        return (0..<Digest.byteCount).map { digest.bytes[$0] }
+        unsafe SHA256.digest(of: secret.span.bytes).array
     }
 
     /// Derives the secret that gives the owner of a node's data directory full rights on that node.
@@ -37,7 +36,7 @@ extension ControlCommandBody {
         let hash = Secrets.hash(secret)
         return .createAccountToken(
             CreateAccountToken(
-                account: account, kind: .administrator, hash: FixedBytes { hash[$0] }, name: name,
+                account: account, kind: .administrator, hash: FixedBytes(array: hash), name: name,
                 isReadOnly: false))
     }
 }

@@ -27,7 +27,7 @@ extension BackupArchive {
         guard !chunks.isEmpty else { return }
         let bytes = chunks.flatMap(\.array)
         let sum = try put(bytes)
-        manifest.absent = BackupBlob(sum: FixedBytes { sum[$0] }, byteCount: UInt64(bytes.count))
+        manifest.absent = BackupBlob(sum: FixedBytes(array: sum), byteCount: UInt64(bytes.count))
     }
 
     /// Collects the chunks of several backups, and reads each shared blob only once.
@@ -60,10 +60,6 @@ extension BackupArchive {
 }
 
 extension Digest {
-    init(_ array: [UInt8]) { self.init(bytes: .init { array[$0] }) }
-
-    package var array: [UInt8] { withBytes { [UInt8](copying: $0) } }
-
     /// Splits concatenated digests of 32 bytes each.
     fileprivate static func split(_ bytes: [UInt8]) -> [Digest] {
         stride(from: 0, through: bytes.count - byteCount, by: byteCount).map { start in

@@ -1,3 +1,4 @@
+internal import Crypto
 internal import Replication
 internal import Schema
 

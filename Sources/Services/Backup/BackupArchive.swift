@@ -152,7 +152,7 @@ package struct BackupArchive: Sendable {
         guard damaged.isEmpty else { return (0, damaged) }
         let stored = try sums()
         func isNamed(_ sum: [UInt8]) -> Bool {
-            named.contains(sum) || chunks.ids.contains(Digest(sum))
+            named.contains(sum) || chunks.ids.contains(Digest(array: sum))
         }
         let unnamed = stored.filter { !isNamed($0) }.map { path(of: $0) }.sorted()
         let aside = try sums(aside: true).filter { stored.contains($0) || !isNamed($0) }
@@ -176,7 +176,7 @@ package struct BackupArchive: Sendable {
                     name.hasSuffix(Self.aside) == aside
                 else { return nil }
                 return Digest(hex: String(aside ? name.dropLast(Self.aside.utf8.count) : name))?
-                    .withBytes { [UInt8](copying: $0) }
+                    .array
             })
     }
 
@@ -302,13 +302,9 @@ package enum BackupError: Error, CustomStringConvertible {
 }
 
 func sum(of bytes: [UInt8]) -> [UInt8] {
-    unsafe SHA256.digest(of: bytes.span.bytes).withBytes { [UInt8](copying: $0) }
+    unsafe SHA256.digest(of: bytes.span.bytes).array
 }
 
 func hex(_ bytes: [UInt8]) -> String {
     bytes.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
-}
-
-extension FixedBytes {
-    var array: [UInt8] { (0..<Self.byteCount).map { self[$0] } }
 }

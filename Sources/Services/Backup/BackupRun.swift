@@ -335,8 +335,7 @@ package struct BackupRun: Sendable {
     }
 
     private static func fixedSum(of bytes: [UInt8]) -> FixedBytes<32> {
-        let sum = Backup.sum(of: bytes)
-        return FixedBytes { sum[$0] }
+        FixedBytes(array: Backup.sum(of: bytes))
     }
 
     // MARK: States

@@ -58,7 +58,7 @@ extension Files {
                 seen.formUnion(part.map(\.id))
             } else {
                 let query = KnownChunksQuery(
-                    chunks: part.flatMap { chunk in chunk.id.withBytes { [UInt8](copying: $0) } })
+                    chunks: part.flatMap { $0.id.array })
                 let answer = try await ask(.knownChunks(query), in: order.drive, person)
                 guard case .knownChunks(let known) = answer else {
                     throw DriveError(code: .malformed)
@@ -224,7 +224,7 @@ extension Files {
                 .otherContent, "the chunk order differs from the one declared at the start")
         }
         let draft = mark.draft ?? FileDraft()
-        let stated = draft.checksum.map { bytes in Digest(bytes: .init { bytes[$0] }) }
+        let stated = draft.checksum.map { Digest(bytes: $0.bytes) }
         if let stated { try check(stated, completion.checksum) }
         var checksum = try self.checksum(of: chunks, stated: stated ?? completion.checksum)
         do throws(any Error) { try await checkStored(chunks) } catch let error as StorageError

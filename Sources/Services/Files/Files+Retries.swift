@@ -23,7 +23,7 @@ package struct IdempotencyKey: Sendable {
         unsafe sha.update(bytes.span.bytes)
         let hash = sha.finish()
         var key = self
-        key.digest = FixedBytes { hash.bytes[$0] }
+        key.digest = FixedBytes(bytes: hash.bytes)
         return key
     }
 

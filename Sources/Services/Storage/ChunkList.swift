@@ -1,5 +1,4 @@
 package import Crypto
-internal import KeyValue
 
 /// Encodes lists of chunks for commands and messages: 36 bytes for each, its hash and its
 /// little-endian length.
@@ -8,7 +7,7 @@ package enum ChunkList {
 
     package static func encoded(_ chunks: some Sequence<(id: Digest, byteCount: Int)>) -> [UInt8] {
         chunks.flatMap { chunk in
-            chunk.id.withBytes { [UInt8](copying: $0) }
+            chunk.id.array
                 + StorageNode.littleEndian(UInt32(truncatingIfNeeded: chunk.byteCount))
         }
     }

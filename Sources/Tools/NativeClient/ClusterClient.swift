@@ -305,6 +305,6 @@ package actor ClusterClient {
 extension AccessToken {
     fileprivate var accountSecret: AccountSecret? {
         guard kind == .admin else { return nil }
-        return AccountSecret(account: account, secret: FixedBytes { secret[$0] })
+        return AccountSecret(account: account, secret: FixedBytes(array: secret))
     }
 }

@@ -8,6 +8,12 @@ package struct Digest: Hashable, Comparable, Sendable, CustomStringConvertible {
         self.bytes = bytes
     }
 
+    /// The array must have exactly 32 bytes.
+    package init(array: [UInt8]) {
+        precondition(array.count == Digest.byteCount, "the array has the wrong length")
+        bytes = .init { array[$0] }
+    }
+
     /// Returns nil unless there are exactly 32 bytes.
     package init?(copying bytes: RawSpan) {
         guard bytes.byteCount == Digest.byteCount else { return nil }
@@ -41,6 +47,8 @@ package struct Digest: Hashable, Comparable, Sendable, CustomStringConvertible {
     package func append(to array: inout [UInt8]) {
         unsafe bytes.span.withUnsafeBufferPointer { unsafe array.append(contentsOf: $0) }
     }
+
+    package var array: [UInt8] { withBytes { [UInt8](copying: $0) } }
 
     package var hex: String { hexString(bytes.span) }
 

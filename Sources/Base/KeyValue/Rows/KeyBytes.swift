@@ -25,7 +25,7 @@ extension [UInt8] {
     }
 
     package init<let byteCount: Int>(_ bytes: FixedBytes<byteCount>) {
-        self = bytes.withBytes { [UInt8](copying: $0) }
+        self = bytes.array
     }
 }
 

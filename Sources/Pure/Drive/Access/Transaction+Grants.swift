@@ -338,7 +338,7 @@ extension Transaction {
         try scan(keys.linked(item)) { (rest, _) throws(Failure) in
             let bytes = Array(rest)
             guard bytes.count == 32 else { throw damaged("a link", keys.linked(item) + rest) }
-            tokens.append(FixedBytes { bytes[$0] })
+            tokens.append(FixedBytes(array: bytes))
             return true
         }
         return tokens

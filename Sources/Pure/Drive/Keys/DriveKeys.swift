@@ -198,7 +198,7 @@ package struct DriveKeys: Sendable {
     func data(_ manifest: UInt64) -> [UInt8] { key(.data, manifest) }
 
     func request(_ id: FixedBytes<16>, by user: UInt64) -> [UInt8] {
-        key(.request, of: user) + id.withBytes { [UInt8](copying: $0) }
+        key(.request, of: user) + id.array
     }
 
     /// The prefix for one user's requests in the order of time. `guest` is nil for the owner.
@@ -221,11 +221,11 @@ package struct DriveKeys: Sendable {
     }
 
     func link(_ token: FixedBytes<32>) -> [UInt8] {
-        table(.link) + token.withBytes { [UInt8](copying: $0) }
+        table(.link) + token.array
     }
 
     func linked(_ item: UInt64, _ token: FixedBytes<32>) -> [UInt8] {
-        linked(item) + token.withBytes { [UInt8](copying: $0) }
+        linked(item) + token.array
     }
 
     func linked(_ item: UInt64) -> [UInt8] { key(.linked, item) }

@@ -433,7 +433,7 @@ struct ShareID {
     var text: String {
         let suffix =
             switch target {
-            case .link(let token): "l" + (0..<32).map { hexDigits(token[$0]) }.joined()
+            case .link(let token): "l" + token.hex
             case .person(let principal):
                 switch principal.kind {
                 case .user: "u\(principal.number ?? 0)"
@@ -458,18 +458,13 @@ struct ShareID {
         case "a": target = .person(Principal(kind: .link))
         case "l":
             guard let digest = Digest(hex: value) else { throw Self.unknown }
-            target = .link(FixedBytes { digest.bytes[$0] })
+            target = .link(FixedBytes(bytes: digest.bytes))
         default: throw Self.unknown
         }
     }
 
     private static let unknown = HTTPError(
         status: 404, code: "no_share", message: "this is no id of a share")
-}
-
-private func hexDigits(_ byte: UInt8) -> String {
-    let text = String(byte, radix: 16)
-    return byte < 16 ? "0" + text : text
 }
 
 extension AccessRole {

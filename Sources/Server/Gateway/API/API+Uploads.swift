@@ -170,7 +170,7 @@ extension API {
     /// Finds only files of one chunk. `files/upload/init` deduplicates larger files chunk by chunk.
     func checkHash(_ call: APICall) async throws -> Response {
         let id = try Digest(stated: await call.body().required("checksum"))
-        let query = KnownChunksQuery(chunks: (0..<32).map { id.bytes[$0] })
+        let query = KnownChunksQuery(chunks: id.array)
         let answer = try await files.ask(
             .knownChunks(query), in: call.person.drive, call.person)
         guard case .knownChunks(let found) = answer else { throw DriveError(code: .malformed) }

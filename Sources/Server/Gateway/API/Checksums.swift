@@ -5,9 +5,9 @@ internal import Schema
 
 // Checksums in requests and responses. Headers follow RFC 9530.
 extension FixedBytes where byteCount == 32 {
-    var hex: String { Digest(bytes: .init { self[$0] }).hex }
+    var hex: String { Digest(bytes: bytes).hex }
 
-    var reprDigest: String { "sha-256=:\(Base64.encode((0..<32).map { self[$0] })):" }
+    var reprDigest: String { "sha-256=:\(Base64.encode(array)):" }
 }
 
 extension Digest {
@@ -39,7 +39,7 @@ extension APICall {
                 guard member.hasPrefix("sha-256=:"), member.hasSuffix(":"),
                     let bytes = Base64.decode(member.dropFirst(9).dropLast()), bytes.count == 32
                 else { return nil }
-                return Digest(bytes: .init { bytes[$0] })
+                return Digest(array: bytes)
             }
             guard !digests.isEmpty, digests.count == members.count else {
                 throw HTTPError(

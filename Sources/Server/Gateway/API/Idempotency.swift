@@ -36,7 +36,7 @@ struct Idempotency {
         let digest = Self.code(of: head.map { Array($0.utf8) } + [body], credential)
         self.credential = credential
         key = IdempotencyKey(
-            id: FixedBytes { id.bytes[$0] }, digest: FixedBytes { digest.bytes[$0] })
+            id: FixedBytes { id.bytes[$0] }, digest: FixedBytes(bytes: digest.bytes))
     }
 
     /// Returns the nonce, the tag and the ciphertext.

@@ -72,7 +72,7 @@ extension Authenticator {
         } else {
             let hash = Secrets.hash(Array(code.utf8))
             use = .useRecoveryCode(
-                UseRecoveryCode(account: account, code: FixedBytes { hash[$0] }))
+                UseRecoveryCode(account: account, code: FixedBytes(array: hash)))
         }
         do { _ = try await command(use, address) } catch is ControlError { return false }
         return true

@@ -10,7 +10,7 @@ struct LinkCode {
 
     var token: FixedBytes<32> {
         let digest = unsafe SHA256.digest(of: Array(text.utf8).span.bytes)
-        return FixedBytes { digest.bytes[$0] }
+        return FixedBytes(bytes: digest.bytes)
     }
 
     init?(_ text: String) {

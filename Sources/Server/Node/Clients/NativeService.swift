@@ -130,8 +130,8 @@ package final class NativeService: Sendable {
             .unauthorized,
             "this token was revoked, or its account is no longer an active administrator; use "
                 + "another token")
-        let shown = (0..<32).map { secret.secret[$0] }
-        let query = AccountQuery(token: fixed(Secrets.hash(shown)))
+        let shown = secret.secret.array
+        let query = AccountQuery(token: FixedBytes(array: Secrets.hash(shown)))
         if secret.account == 0 { return admission.isOwners(shown) ? nil : refusal }
         do {
             // The timeout is longer than an election, and shorter than a client waits to be

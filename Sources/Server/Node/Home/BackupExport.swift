@@ -1,6 +1,7 @@
 package import Backup
 internal import Cluster
 internal import Control
+internal import Crypto
 internal import Glibc
 internal import Platform
 internal import Replication

@@ -45,7 +45,7 @@ package struct ClusterAuthority: Sendable {
     }
 
     /// SHA-256 of the certificate in DER. Tokens carry it.
-    package var fingerprint: [UInt8] { bytes(signer.certificate.fingerprint) }
+    package var fingerprint: [UInt8] { signer.certificate.fingerprint.array }
 
     /// A certificate for a key that the node has proved to hold.
     package struct Issued: Sendable {
@@ -70,7 +70,7 @@ package struct ClusterAuthority: Sendable {
             to: request.request.publicKey, commonName: subject, names: names,
             validity: Self.validity(life, from: now))
         return Issued(
-            pem: try certificate.pem(), fingerprint: bytes(certificate.fingerprint),
+            pem: try certificate.pem(), fingerprint: certificate.fingerprint.array,
             expires: UInt64(clamping: certificate.validity.to.nanosecondsSince1970))
     }
 
@@ -105,7 +105,7 @@ extension CertificateAge {
 
 /// The fingerprint that tokens carry: SHA-256 of the DER form of this PEM certificate.
 package func fingerprint(ofAuthority certificate: String) throws -> [UInt8] {
-    bytes(try unsafe Certificate(pem: Array(certificate.utf8).span.bytes).fingerprint)
+    try unsafe Certificate(pem: Array(certificate.utf8).span.bytes).fingerprint.array
 }
 
 /// A certificate request, signed with the node's key.
@@ -142,7 +142,7 @@ package struct SigningRequest: Sendable {
     package var keyHash: [UInt8] {
         get throws {
             let key = try request.publicKey.der()
-            return bytes(unsafe SHA256.digest(of: key.span.bytes))
+            return unsafe SHA256.digest(of: key.span.bytes).array
         }
     }
 }
@@ -151,8 +151,4 @@ private func text(of key: PrivateKey) throws -> String {
     try key.pem().withBytes { bytes in
         unsafe bytes.withUnsafeBytes { unsafe String(decoding: $0, as: UTF8.self) }
     }
-}
-
-private func bytes(_ digest: Digest) -> [UInt8] {
-    (0..<Digest.byteCount).map { digest.bytes[$0] }
 }

@@ -53,9 +53,9 @@ package struct ClusterBootstrap {
         let identity = Schema.NodeIdentity(
             name: nodeName, roles: .all, addresses: addresses.map(NodeAddress.init), weight: 100,
             incarnation: record.incarnation.rawValue, versionMin: versions.min,
-            versionMax: versions.max, key: fixed(try request.keyHash),
+            versionMax: versions.max, key: FixedBytes(array: try request.keyHash),
             certificate: NodeCertificate(
-                fingerprint: fixed(issued.fingerprint), expires: issued.expires))
+                fingerprint: FixedBytes(array: issued.fingerprint), expires: issued.expires))
         let account = try await begin(
             folder, record, identity, tls: TLS(certificates.credentials), secret)
         record.hasStarted = true
@@ -96,9 +96,4 @@ package struct ClusterBootstrap {
     }
 
     private var now: WallTime { SystemClock.shared.wallTime() }
-}
-
-func fixed(_ bytes: [UInt8]) -> FixedBytes<32> {
-    precondition(bytes.count == 32)
-    return FixedBytes { bytes[$0] }
 }

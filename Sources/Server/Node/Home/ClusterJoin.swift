@@ -37,7 +37,7 @@ package struct ClusterJoin {
         let answer = try await client.ask(
             .join(
                 ClientJoin(
-                    secret: fixed(token.secret), request: try request.der,
+                    secret: FixedBytes(array: token.secret), request: try request.der,
                     name: nodeName ?? "node-" + String(incarnation.rawValue & 0xffffff, radix: 16),
                     roles: roles, addresses: addresses.map(NodeAddress.init),
                     incarnation: incarnation.rawValue, versionMin: versions.min,

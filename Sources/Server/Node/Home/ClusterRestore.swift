@@ -54,7 +54,7 @@ package struct ClusterRestore {
         let identity = Schema.NodeIdentity(
             name: nodeName, roles: .all, addresses: addresses.map(NodeAddress.init), weight: 100,
             incarnation: incarnation.rawValue, versionMin: FormatVersions.program.min,
-            versionMax: FormatVersions.program.max, key: fixed(try request.keyHash))
+            versionMax: FormatVersions.program.max, key: FixedBytes(array: try request.keyHash))
         let lane = try EventLoop(name: "restore", mayBlock: true)
         let disk = try NodeStorage.place(in: folder)
         let (founder, lost) = try await onLane(lane) {
@@ -162,7 +162,8 @@ package struct ClusterRestore {
                 AddCertificate(
                     node: number,
                     certificate: NodeCertificate(
-                        fingerprint: fixed(issued.fingerprint), expires: issued.expires))),
+                        fingerprint: FixedBytes(array: issued.fingerprint), expires: issued.expires)
+                )),
             applier)
         try perform(
             .setNodeState(SetNodeState(node: number, state: .active, isForced: false)), applier)

@@ -38,9 +38,10 @@ package struct NodeAdmission: Sendable {
         let identity = Schema.NodeIdentity(
             name: join.name, roles: join.roles, addresses: join.addresses, weight: 100,
             incarnation: join.incarnation, versionMin: join.versionMin,
-            versionMax: join.versionMax, key: fixed(try request.keyHash))
-        let secret = (0..<AccessToken.secretByteCount).map { join.secret[$0] }
-        let register = RegisterNode(tokenHash: fixed(Secrets.hash(secret)), node: identity)
+            versionMax: join.versionMax, key: FixedBytes(array: try request.keyHash))
+        let secret = join.secret.array
+        let register = RegisterNode(
+            tokenHash: FixedBytes(array: Secrets.hash(secret)), node: identity)
         let admitted = try await registry.admit(register, from: remote) {
             try sign(request, for: NodeID($0), by: authority)
         }
@@ -54,7 +55,9 @@ package struct NodeAdmission: Sendable {
     package func renew(_ renew: ClientRenew, from remote: String) async throws -> String {
         guard let authority else { throw NoSigner() }
         let request = try read(renew.request)
-        return try await registry.renew(renew.node, key: fixed(request.keyHash), from: remote) {
+        return try await registry.renew(
+            renew.node, key: FixedBytes(array: request.keyHash), from: remote
+        ) {
             try sign(request, for: NodeID(renew.node), by: authority)
         }
     }
@@ -83,7 +86,7 @@ package struct NodeAdmission: Sendable {
         let issued = try authority.issue(
             for: request, to: node, at: SystemClock.shared.wallTime(), life: life)
         let record = NodeCertificate(
-            fingerprint: fixed(issued.fingerprint), expires: issued.expires)
+            fingerprint: FixedBytes(array: issued.fingerprint), expires: issued.expires)
         return (issued.pem, record)
     }
 }

@@ -279,7 +279,7 @@ package actor NodeMaintenance {
     private func updatePeerAddresses(_ nodes: [ClusterNodeInfo]) async throws {
         let keys = Dictionary(
             uniqueKeysWithValues: nodes.map { item in
-                (NodeID(item.node), (0..<32).map { item.row.key[$0] })
+                (NodeID(item.node), item.row.key.array)
             })
         await replicas.look { $0.setPeerKeys(keys) }
         var peers: [NodeID: Endpoint] = [:]

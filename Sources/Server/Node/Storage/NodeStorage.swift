@@ -80,7 +80,7 @@ package final class NodeStorage: Sendable {
         let control = ControlGroup(replicas)
         let (shards, clock) = (replicas.client, SystemClock.shared)
         @Sendable func areReferenced(_ chunks: [Digest], isOfFiles: Bool) async -> [Bool]? {
-            let ids = chunks.map { id in (0..<32).map { id.bytes[$0] } }
+            let ids = chunks.map(\.array)
             return await shards.areReferenced(
                 ids, isOfFiles: isOfFiles, until: clock.now() + .seconds(30))
         }
@@ -94,7 +94,7 @@ package final class NodeStorage: Sendable {
             referencedChunks: { last in
                 await shards.referencedChunks(
                     after: last?.fixed, until: clock.now() + .seconds(30)
-                )?.map { name in Digest(bytes: .init { name[$0] }) }
+                )?.map { Digest(array: $0) }
             },
             areInFiles: { await areReferenced($0, isOfFiles: true) })
         let maintenance = StorageMaintenance(of: disk, maintenanceClient, asked)
@@ -145,7 +145,7 @@ package final class NodeStorage: Sendable {
 
     /// Finds where a chunk is stored, and whether a file refers to it.
     func locate(_ chunk: FixedBytes<32>) async -> LocatedChunk {
-        let id = Digest(bytes: .init { chunk[$0] })
+        let id = Digest(bytes: chunk.bytes)
         let view = await client.view
         let owners = Set(view?.owners(of: id) ?? [])
         let states = await client.states(of: id)
@@ -201,7 +201,7 @@ package final class NodeStorage: Sendable {
                 uniqueKeysWithValues: present.map { item in
                     (
                         ClusterAuthority.peerName(of: NodeID(item.node), in: cluster),
-                        (0..<32).map { item.row.key[$0] }
+                        item.row.key.array
                     )
                 })
         }

@@ -42,11 +42,10 @@ struct ExportPages {
         let (most, goal) = (8 * blockByteCount, blockByteCount)
         func end() {
             let sum = unsafe SHA256.digest(of: pairs.span.bytes)
-            let bytes = sum.withBytes { [UInt8](copying: $0) }
-            let isKnown = known.contains(bytes)
+            let isKnown = known.contains(sum.array)
             blocks.append(
                 ExportedBlock(
-                    sum: FixedBytes { bytes[$0] }, byteCount: UInt32(pairs.count),
+                    sum: FixedBytes(bytes: sum.bytes), byteCount: UInt32(pairs.count),
                     keyLast: keyLast, body: isKnown ? nil : pairs))
             if !isKnown { bodyByteCount += pairs.count }
             readByteCount += pairs.count

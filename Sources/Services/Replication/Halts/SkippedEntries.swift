@@ -32,7 +32,7 @@ enum SkippedEntries {
     static let answer: [UInt8] = [0] + Array("skipped".utf8)
 
     static func hash(_ operation: ArraySlice<UInt8>) -> [UInt8] {
-        unsafe SHA256.digest(of: operation.span.bytes).withBytes { [UInt8](copying: $0) }
+        unsafe SHA256.digest(of: operation.span.bytes).array
     }
 
     /// Applies the refusal that stands for a skipped entry.

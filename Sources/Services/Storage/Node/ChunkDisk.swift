@@ -194,6 +194,6 @@ struct OwedReplicas {
     private static func key(_ chunk: Digest, _ node: UInt64) -> [UInt8] {
         var key: [UInt8] = [3]
         key.append(fixed: node)
-        return key + chunk.withBytes { [UInt8](copying: $0) }
+        return key + chunk.array
     }
 }

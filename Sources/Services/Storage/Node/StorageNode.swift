@@ -407,7 +407,7 @@ extension Digest {
             bytes: .init { $0 == 0 ? UInt8(start >> 8) : $0 == 1 ? UInt8(start & 255) : 255 })
     }
 
-    init(_ bytes: FixedBytes<32>) { self.init(bytes: .init { bytes[$0] }) }
+    init(_ bytes: FixedBytes<32>) { self.init(bytes: bytes.bytes) }
 
-    package var fixed: FixedBytes<32> { FixedBytes { bytes[$0] } }
+    package var fixed: FixedBytes<32> { FixedBytes(bytes: bytes) }
 }

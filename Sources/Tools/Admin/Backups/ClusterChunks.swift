@@ -27,7 +27,7 @@ struct ClusterChunks: ChunkSource {
     }
 
     func isInFile(_ chunk: Digest) async throws -> Bool {
-        let question = ClientLocate(chunk: FixedBytes { chunk.bytes[$0] })
+        let question = ClientLocate(chunk: FixedBytes(bytes: chunk.bytes))
         guard case .located(let found) = try await cluster.ask(.locate(question)) else {
             return true
         }

@@ -77,7 +77,7 @@ struct TokenCommands {
         let now = try await cluster.time()
         let given = NodeRoles(roles)
         let create = CreateToken(
-            hash: FixedBytes { hash[$0] }, roles: given, useCount: UInt32(useCount),
+            hash: FixedBytes(array: hash), roles: given, useCount: UInt32(useCount),
             expires: now + UInt64(lifetime.nanoseconds), notes: notes)
         // Do this first: a failure after creating the token would leave a token that nobody has
         // seen.

@@ -285,7 +285,7 @@ struct StorageCommands {
         guard let id = Digest(hex: admin.settings[Self.chunk]) else {
             throw UsageError(description: "a chunk's hash must be 64 hex digits")
         }
-        let question = ClientRequestBody.locate(ClientLocate(chunk: FixedBytes { id.bytes[$0] }))
+        let question = ClientRequestBody.locate(ClientLocate(chunk: FixedBytes(bytes: id.bytes)))
         guard case .located(let found) = try await admin.cluster.ask(question) else {
             throw AdminCommands.Refused(description: "the node doesn't know where chunks are")
         }
