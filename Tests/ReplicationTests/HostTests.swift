@@ -100,7 +100,7 @@ import World
         subject.openSession()
         subject.simulator.run(for: .seconds(600))
         let waiting = Mutex(0)
-        subject.enter { host in waiting.withLock { $0 = host.jobs.count + host.jobsHeld.count } }
+        subject.enter { host in waiting.withLock { $0 = host.stateQueue.count } }
         #expect(waiting.withLock { $0 } <= 1)
         subject.isFull = false
         let before = subject.setAsideCount

@@ -39,14 +39,8 @@ extension Peer {
 }
 
 extension ReplicaHost {
-    func armForCommits() {
-        guard !areCommitsDue else { return }
-        areCommitsDue = true
-        commitTimer?.arm(after: settings.commitDelay)
-    }
-
     func commitsAreDue() {
-        areCommitsDue = false
+        commitTimer.fired()
         // Usually no held message is left, because they went out with other messages.
         guard !hasFailed, peers.values.contains(where: { !$0.commits.isEmpty }) else { return }
         for peer in peers.values { peer.enqueueCommits() }

@@ -117,7 +117,9 @@ extension ReplicaHost {
             refused: { [weak self] remote, reason in
                 guard let self else { return }
                 whenNoticed(.linkRefused(remote, reason))
-                lane.run { [weak self] in self?.assumeIsolated { $0.rejectedConnectionCount += 1 } }
+                lane.run { [weak self] in
+                    self?.assumeIsolated { $0.trafficCounters.rejectedConnection() }
+                }
             })
     }
 
@@ -208,14 +210,14 @@ extension ReplicaHost {
                 cluster: identity.cluster.bytes, node: identity.node.rawValue,
                 incarnation: identity.incarnation.rawValue, callee: node.rawValue,
                 traffic: traffic, software: "", features: [],
-                found: found, remembered: remembered(of: node)), on: link)
+                found: journalPosition.found, remembered: remembered(of: node)), on: link)
     }
 
     fileprivate func received(
         _ message: RawSpan, on link: any MessageConnection, dialled: NodeID?
     ) {
         guard !hasFailed else { return }
-        byteCountReceived += message.byteCount
+        trafficCounters.received(byteCount: message.byteCount)
         guard message.byteCount > 0,
             let kind = unsafe FrameKind(rawValue: message.unsafeLoad(as: UInt8.self))
         else { return link.abort() }
@@ -336,7 +338,7 @@ extension ReplicaHost {
                     Accepted(
                         version: min(versions.max, hello.versionMax), node: identity.node.rawValue,
                         incarnation: identity.incarnation.rawValue, software: "", features: [],
-                        found: found, remembered: remembered(of: node)))),
+                        found: journalPosition.found, remembered: remembered(of: node)))),
             on: link)
         if !isBulk { becomeReady(node) }
     }
@@ -404,7 +406,7 @@ extension ReplicaHost {
         guard let peer = peers[node], peer.isReady,
             peer.byteCountQueued < settings.byteCountQueuedMax
         else { return }
-        if peer.holdsBack(message, at: tick) { return armForCommits() }
+        if peer.holdsBack(message, at: tick) { return commitTimer.arm(after: settings.commitDelay) }
         peer.enqueue(message)
         scheduleRound()
     }
@@ -439,14 +441,11 @@ extension ReplicaHost {
     }
 
     private func sendRound(_ messages: [GroupMessage], on link: any MessageConnection) {
-        sentRoundCount += 1
-        sentMessageCount += messages.count
+        trafficCounters.sentRound(messageCount: messages.count)
         let count = isStopping ? Peer.stoppingCount : UInt32(truncatingIfNeeded: ledCount)
-        // After a rollback, peers must remember the lost position until the journal has durably
-        // recorded the loss.
         let round = Round(
-            messages: messages, leaderCount: count, disk: diskState.wire,
-            sequence: sequence > 0 && disownedThrough == nil ? sequence : nil)
+            messages: messages, leaderCount: count, disk: disk.reported.wire,
+            sequence: journalPosition.sequenceToReport)
         send(.round, round, on: link)
     }
 
@@ -494,7 +493,7 @@ extension ReplicaHost {
             preconditionFailure("limits are checked when entries are proposed: \(error)")
         }
         let head = [kind.rawValue]
-        byteCountSent += head.count + frame.count
+        trafficCounters.sent(byteCount: head.count + frame.count)
         _ = unsafe link.send(head.span.bytes, frame.span.bytes)
     }
 

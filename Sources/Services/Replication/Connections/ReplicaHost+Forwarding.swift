@@ -35,7 +35,7 @@ extension ReplicaHost {
     /// Whether this node votes in the group and has its state. A replica that is joining, leaving,
     /// halted or being rebuilt would keep clients waiting.
     package func serves(_ group: UInt64) -> Bool {
-        guard let slot = groups[group], !fenced.contains(group), haltedEntry(of: group) == nil
+        guard let slot = groups[group], !damaged.isFenced(group), haltedEntry(of: group) == nil
         else { return false }
         let own = identity.node
         return slot.ask {

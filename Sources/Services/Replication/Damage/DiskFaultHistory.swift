@@ -85,25 +85,22 @@ extension DiskState {
 extension ReplicaHost {
     /// False if the disk is too full for another entry. The node then leaves leadership to other
     /// nodes where possible.
-    var takesWrites: Bool { !isLogFull && !isStoreFull && !isFlushFull }
+    var takesWrites: Bool { !logQueue.isFull && !stateQueue.isFull && !stateFlush.isFull }
 
     /// The journal has been busy with one batch for too long.
     var isDiskStalled: Bool {
-        isLogBusy && tick - logSubmitTick >= settings.raft.diskStallTicks
+        guard let busyTicks = logQueue.busyTicks(at: tick) else { return false }
+        return busyTicks >= settings.raft.diskStallTicks
     }
 
     /// Updates and reports the disk's state. Called on every tick.
     func checkDisk() -> DiskHealth {
-        disk.note(isDiskStalled ? .slow : nil, at: tick)
-        let record = disk.state(at: tick)
-        let state = takesWrites ? record : .full
-        if state != diskState {
-            diskState = state
-            tell(.diskIs(state))
+        if disk.update(isStalled: isDiskStalled, isFull: !takesWrites, at: tick) {
+            tell(.diskIs(disk.reported))
         }
         return DiskHealth(
-            probeAgeTicks: isLogBusy ? tick - logSubmitTick : 0, takesWrites: takesWrites,
-            isOnProbation: record != .well)
+            probeAgeTicks: logQueue.busyTicks(at: tick) ?? 0, takesWrites: takesWrites,
+            isOnProbation: disk.isOnProbation(at: tick))
     }
 
     /// Peers that report a bad disk.

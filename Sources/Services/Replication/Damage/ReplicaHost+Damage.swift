@@ -19,32 +19,26 @@ internal import Raft
 /// work of steps 2 and 3. Reports of the old core's work arrive before those of steps 1 and 2, find
 /// no core, and are ignored.
 extension ReplicaHost {
-    /// A replica whose core was dropped, and that waits for the journal.
-    struct RetiringReplica {
-        let isWiped: Bool
-        /// The applier skips all further jobs of the replica.
-        var isGivenUp: Bool
-    }
-
     func fence(_ group: UInt64, _ damage: Damage, isGivenUp: Bool = false) {
         guard !hasFailed, let core = groups[group]?.core else {
-            if isGivenUp { retiring[group]?.isGivenUp = true }
+            if isGivenUp { damaged.retiring[group]?.isGivenUp = true }
             return
         }
         guard let isCopied = damage.affectsState ? core.isCopied : true else {
-            if isGivenUp { givenUp[group] = damage }
+            if isGivenUp { damaged.givenUp[group] = damage }
             return spare(group)
         }
         let isNeeded = !isCopied
-        if isNeeded, core.baseIndex > .zero || damagedCopies.contains(group) && !isGivenUp {
+        if isNeeded, core.baseIndex > .zero || damaged.isOnlyCopy(group) && !isGivenUp {
             return keep(group, damage, isGivenUp)
         }
-        fencedCount += 1
-        if damage.isDiskFault { disk.note(.damaged, at: tick) }
+        damaged.countRepair()
+        if damage.isDiskFault { disk.noteDamage(at: tick) }
         tell(.fenced(group: group, damage))
-        fenced.insert(group)  // first, so that a caller that retries at once is told to wait
+        damaged.fence(group)  // first, so that a caller that retries at once is told to wait
         dropReplica(group)
-        retiring[group] = RetiringReplica(isWiped: damage.affectsState, isGivenUp: isGivenUp)
+        damaged.retiring[group] = DamagedReplicas.RetiringReplica(
+            isWiped: damage.affectsState, isGivenUp: isGivenUp)
         hand(
             .note(
                 group, core.durableIndex, core.term(at: core.durableIndex) ?? .zero,
@@ -55,8 +49,8 @@ extension ReplicaHost {
     /// still served. If a command has hit the damage, the replica goes out of service, and its data
     /// stays untouched.
     private func keep(_ group: UInt64, _ damage: Damage, _ isGivenUp: Bool) {
-        if isGivenUp { fenced.insert(group) }
-        if damagedCopies.insert(group).inserted || isGivenUp {
+        if isGivenUp { damaged.fence(group) }
+        if damaged.noteOnlyCopy(group) || isGivenUp {
             tell(.onlyCopyDamaged(group: group, damage, isGivenUp: isGivenUp))
         }
         spare(group)
@@ -67,23 +61,23 @@ extension ReplicaHost {
     /// The damage will be found again. `fenceAbandoned` handles states that can't apply commands any
     /// more.
     private func spare(_ group: UInt64) {
-        disk.note(.damaged, at: tick)
-        if checking == group { checking = nil }
+        disk.noteDamage(at: tick)
+        stateChecks.cancel(group)
         step(group, .snapshotBuilt(.zero, byteCount: nil))
     }
 
     func fenceAbandoned() {
-        for (group, damage) in givenUp.sorted(by: { $0.key < $1.key })
+        for (group, damage) in damaged.givenUp.sorted(by: { $0.key < $1.key })
         where groups[group]?.core.isCopied != nil {
-            givenUp[group] = nil
+            damaged.givenUp[group] = nil
             fence(group, damage, isGivenUp: true)
         }
     }
 
     /// Handles a last copy that can't be rebuilt, because its log is incomplete.
     func keepDamagedCopy(_ group: UInt64, from index: LogIndex) {
-        guard let retirement = retiring.removeValue(forKey: group) else { return }
-        damagedCopies.insert(group)
+        guard let retirement = damaged.retiring.removeValue(forKey: group) else { return }
+        damaged.noteOnlyCopy(group)
         tell(
             .onlyCopyDamaged(
                 group: group, .logUnreadable(from: index), isGivenUp: retirement.isGivenUp))
@@ -95,7 +89,7 @@ extension ReplicaHost {
     /// far behind would need them, and it gets a snapshot instead.
     func handleCorruptEntries(_ group: UInt64, from index: LogIndex) {
         guard let core = groups[group]?.core else { return }
-        disk.note(.damaged, at: tick)
+        disk.noteDamage(at: tick)
         tell(.logRotted(group: group, from: index))
         if index > core.applied { fence(group, .logUnreadable(from: index)) }
     }
@@ -104,16 +98,14 @@ extension ReplicaHost {
     func dropReplica(_ group: UInt64) {
         guard let slot = groups.removeValue(forKey: group) else { return }
         groupsChanged()
-        givenUp[group] = nil
+        damaged.givenUp[group] = nil
         forgetEntries(of: slot)
-        flushing.remove(group)
+        stateFlush.forget(group)
         dropWork(of: group)
         abandon(slot.requests)
         abandon(slot.changes)
-        for (ticket, reader) in tickets.sorted(by: { $0.key.number < $1.key.number })
-        where reader.group == group {
-            tickets[ticket] = nil
-            patience[ticket] = nil
+        for (ticket, reader) in queries.all(of: group) {
+            queries.remove(ticket)
             reader.waiter.client.answered(reader.waiter.ticket, .unknown)
         }
     }
@@ -130,7 +122,7 @@ extension ReplicaHost {
 
     /// Step 3: starts the new core once both lanes have finished with the replica.
     func reopen(_ group: UInt64, _ restart: InitialState) {
-        guard fenced.remove(group) != nil else { return }
+        guard damaged.unfence(group) else { return }
         var restart = restart
         // The peers' replicas may be quiet and their connections are open, so nothing else would
         // wake them.

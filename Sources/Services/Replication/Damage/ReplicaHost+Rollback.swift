@@ -45,12 +45,7 @@ extension ReplicaHost {
 
     /// Checks a peer's mark of this node's journal for a rollback.
     func take(_ remembered: JournalMark?, from node: NodeID) {
-        guard let remembered, let found, remembered.incarnation == found.incarnation else { return }
-        let own = remembered.life == found.life ? max(sequence, found.sequence) : found.sequence
-        // No journal reaches 2^47 batches, so such a mark is invalid.
-        guard remembered.sequence > own, remembered.sequence < 1 << 47 else { return }
-        self.found?.sequence = remembered.sequence
-        disownedThrough = remembered.sequence
+        guard let remembered, let own = journalPosition.detectRollback(remembered) else { return }
         tell(.rolledBack(found: own, remembered: remembered.sequence, by: node))
         for group in groupNumbers { fence(group, .logWentBack) }
         scheduleRound()
@@ -60,18 +55,13 @@ extension ReplicaHost {
 
     /// Saves the peers' journal marks when they are due and have changed. Called on every tick.
     func saveMarks() {
-        guard tick >= markTick, !isSavingMarks else { return }
-        markTick = tick + settings.markTicks
+        guard savedMarks.startIfDue(at: tick, every: settings.markTicks) else { return }
         let marks = peers.compactMapValues(\.mark)
-        guard marks != savedMarks else { return }
-        isSavingMarks = true
+        guard savedMarks.beginSaving(marks) else { return }
         snapshotLane.run { [files = world.files, host = self] in
             // A failed write, as on a full disk, is retried next time.
             let isKept = (try? JournalMarksFile.write(marks, to: files)) != nil
-            host.enter { host in
-                host.isSavingMarks = false
-                if isKept { host.savedMarks = marks }
-            }
+            host.enter { $0.savedMarks.endSaving(isKept ? marks : nil) }
         }
     }
 

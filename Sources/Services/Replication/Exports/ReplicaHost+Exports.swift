@@ -136,7 +136,7 @@ extension ReplicaHost {
                 $0.replaceSkipped(in: log, from: first, of: group, whenDone: whenDone)
             }
         }
-        logExports.append(export)
+        logQueue.append(export)
         scheduleRound()
     }
 
@@ -148,7 +148,7 @@ extension ReplicaHost {
 
     func endExports() {
         for number in exports.keys.sorted() { isNotOpen(number, .stopping) }
-        for export in logExports { export.whenDone(.failure(.stopping)) }
-        logExports = []
+        for export in logQueue.exports { export.whenDone(.failure(.stopping)) }
+        logQueue.dropExports()
     }
 }

@@ -23,7 +23,7 @@ extension ReplicaHost {
 
     private func refusal(of group: UInt64) -> GroupError? {
         if isStopping || hasFailed { return .stopping }
-        if changing[group] != nil || fenced.contains(group) { return .changing(group) }
+        if changing[group] != nil || damaged.isFenced(group) { return .changing(group) }
         return nil
     }
 
@@ -85,7 +85,7 @@ extension ReplicaHost {
 
     func done(_ task: GroupTask, _ outcome: GroupTask.Outcome) {
         switch (task, outcome) {
-        case (_, .tryAgain): groupTasks.append(task)  // retried at the next tick
+        case (_, .tryAgain): logQueue.append(task)  // retried at the next tick
         case (.forget(let numbers, let through), .done):
             removed.forget(numbers, through: through)
             isForgettingRemoved = false
@@ -97,7 +97,7 @@ extension ReplicaHost {
             keepDamagedCopy(group, from: index)
         case (_, .lost): preconditionFailure("only a note needs the log")
         case (.note(let group, _, _, _), .done):
-            guard let retirement = retiring.removeValue(forKey: group) else { break }
+            guard let retirement = damaged.retiring.removeValue(forKey: group) else { break }
             enqueue(.retire(group, isWiped: retirement.isWiped))
         case (.create(let group, _, _), .refused(let error)):
             changing.removeValue(forKey: group)?(.noRoom(reason: "\(error)"))

@@ -39,12 +39,12 @@ extension ReplicaHost {
             }
         }
         guard var gate = gates.removeValue(forKey: group) else {
-            for entries in effects.applies { jobs.append(.apply(group, entries)) }
+            for entries in effects.applies { stateQueue.append(.apply(group, entries)) }
             return
         }
         gate.waiting += effects.applies
         let released = gate.release(by: slot.core)
-        if !released.isEmpty { jobs.append(.apply(group, released)) }
+        if !released.isEmpty { stateQueue.append(.apply(group, released)) }
         // A snapshot contains all entries that were handed out before it.
         for case .install in effects.snapshots { gate.waiting = [] }
         if let index = gate.haltedAt, index <= slot.core.applied {

@@ -47,8 +47,9 @@ package enum LeaderBalance {
 extension ReplicaHost {
     func balanceLeaders() {
         ledCount = groupNumbers.count { groups[$0]?.core.role == .leader }
-        guard settings.balanceTicks > 0, tick >= balanceTick, !isStopping else { return }
-        balanceTick = tick + settings.balanceTicks
+        guard settings.balanceTicks > 0, !isStopping,
+            balancing.startIfDue(at: tick, every: settings.balanceTicks)
+        else { return }
         var counts = [identity.node: ledCount]
         for (node, peer) in peers { counts[node] = peer.ledCount }
         var candidates: [LeaderBalance.Candidate] = []
@@ -71,7 +72,7 @@ extension ReplicaHost {
         }
         let handover = LeaderBalance.handover(
             of: identity.node, counts: counts,
-            unfit: diskState == .well ? unfitPeers : unfitPeers.union([identity.node]),
+            unfit: disk.reported == .well ? unfitPeers : unfitPeers.union([identity.node]),
             candidates: candidates, draw: world.random.next())
         guard let (group, target) = handover else { return }
         observer?.balanced(group, to: target)

@@ -25,49 +25,39 @@ extension ReplicaHost {
 
     /// Queues a task to run after the writes that groups have made so far.
     func hand(_ task: GroupTask) {
-        groupTasks.append(task)
+        logQueue.append(task)
         scheduleRound()
     }
 
     func submitToLog() {
-        let isProbeDue = tick - lastWriteTick >= settings.probeTicks
-        guard !isLogBusy, let log,
-            !writes.isEmpty || !logReads.isEmpty || !reopenings.isEmpty || !groupTasks.isEmpty
-                || isProbeDue || disownedThrough != nil || !logExports.isEmpty
+        let isProbeDue = logQueue.ticksSinceWrite(at: tick) >= settings.probeTicks
+        let disownedThrough = journalPosition.disownedThrough
+        guard !logQueue.isBusy, let log, logQueue.hasWork || isProbeDue || disownedThrough != nil
         else { return }
-        isLogBusy = true
-        logSubmitTick = tick
-        let (batch, reads, reopenings, tasks) = (writes, logReads, reopenings, groupTasks)
-        writes = []
-        logReads = []
-        self.reopenings = []
-        groupTasks = []
-        let exports = logExports
-        logExports = []
+        let batch = logQueue.beginBatch(at: tick)
         // Scrubbing runs along with other journal work, or with each probe on an idle node.
         var scrubByteCount = 0
-        if tick >= scrubTick {
-            scrubTick = tick + settings.scrubTicks
-            scrubByteCount = settings.scrubByteCount / (batch.isEmpty ? 1 : 16)
+        if scrubbing.startIfDue(at: tick, every: settings.scrubTicks) {
+            scrubByteCount = settings.scrubByteCount / (batch.writes.isEmpty ? 1 : 16)
         }
-        let (lane, host, disownedThrough) = (lane, self, disownedThrough)
+        let (lane, host) = (lane, self)
         logLane.run { [scrubByteCount] in
             do {
                 let done = try log.assumeIsolated { log in
                     let began = log.clock.now()
-                    var done = LogBatchResult(writes: batch, reads: [])
-                    if batch.isEmpty && isProbeDue { done.hasSpace = try log.probe() }
-                    done.left = try log.write(batch)
-                    for (group, read) in reads {
+                    var done = LogBatchResult(writes: batch.writes, reads: [])
+                    if batch.writes.isEmpty && isProbeDue { done.hasSpace = try log.probe() }
+                    done.left = try log.write(batch.writes)
+                    for (group, read) in batch.reads {
                         done.reads.append((group, read, try log.read(read, of: group)))
                     }
-                    for export in exports {
+                    for export in batch.exports {
                         done.exports.append((export, try log.read(export.read, of: export.group)))
                     }
                     if let disownedThrough {
                         done.isDisowned = try log.disown(through: disownedThrough)
                     }
-                    for (group, found) in reopenings {
+                    for (group, found) in batch.reopenings {
                         let restart =
                             done.isDisowned == false ? nil : try log.reopen(group, found)
                         done.restarts.append((group, found, restart))
@@ -75,7 +65,7 @@ extension ReplicaHost {
                             done.decisions[group] = try log.decisions(of: group, restart)
                         }
                     }
-                    for task in tasks { done.tasks.append((task, try log.carryOut(task))) }
+                    for task in batch.tasks { done.tasks.append((task, try log.carryOut(task))) }
                     if scrubByteCount > 0 {
                         done.rotten = try log.scrub(byteCountMax: scrubByteCount)
                     }
@@ -103,12 +93,10 @@ extension ReplicaHost {
     }
 
     private func logIsDone(_ done: LogBatchResult) {
-        isLogBusy = false
-        sequence = done.sequence
+        logQueue.endBatch(isWritten: done.left.places.isEmpty, hasSpace: done.hasSpace, at: tick)
+        journalPosition.advance(to: done.sequence)
+        if done.isDisowned == true { journalPosition.lossWasRecorded() }
         measure(done)
-        if done.isDisowned == true { disownedThrough = nil }
-        isLogFull = !done.left.places.isEmpty || !done.hasSpace
-        if done.left.places.isEmpty { lastWriteTick = tick }
         var numbers: [UInt64: WriteNumber] = [:]
         var left = done.left.places[...]
         var undone: [GroupWrite] = []
@@ -120,7 +108,7 @@ extension ReplicaHost {
             left.removeFirst()
             if groups[write.group] != nil { undone.append(write) }
         }
-        writes.insert(contentsOf: undone, at: 0)
+        logQueue.retry(undone)
         for (group, number) in numbers.sorted(by: { $0.key < $1.key }) {
             step(group, .persisted(number))
             if let slot = groups[group] {
@@ -143,11 +131,11 @@ extension ReplicaHost {
         for (export, found) in done.exports { export.finish(found) }
         for (group, found, restart) in done.restarts {
             note(done.decisions[group] ?? [], of: group)
-            if let restart { reopen(group, restart) } else { reopenings.append((group, found)) }
+            if let restart { reopen(group, restart) } else { logQueue.reopen(group, found) }
         }
         for (task, outcome) in done.tasks { self.done(task, outcome) }
         for (group, index) in done.rotten { handleCorruptEntries(group, from: index) }
         // A full journal is tried again with the next tick.
-        if !isLogFull && !(writes.isEmpty && logReads.isEmpty) { scheduleRound() }
+        if !logQueue.isFull && logQueue.hasWritesOrReads { scheduleRound() }
     }
 }

@@ -100,22 +100,21 @@ extension ReplicaHost {
             return client.answered(
                 ticket, .refused(.tooLarge(byteCount: bytes.count, max: byteCountMax)))
         }
-        guard entryByteCount + byteCountUnproposed + bytes.count <= settings.entryByteCountMax
+        guard entryByteCount + newRequests.byteCount + bytes.count <= settings.entryByteCountMax
         else {
             return client.answered(
                 ticket,
                 .refused(
                     .overloaded(
-                        waiting: entryByteCount + byteCountUnproposed,
+                        waiting: entryByteCount + newRequests.byteCount,
                         max: settings.entryByteCountMax,
                         retryAfter: settings.tick * 4)))
         }
-        byteCountUnproposed += bytes.count
         begin(slot)
         slot.requests.commands.append(bytes)
         slot.requests.commandWaiters.append(waiter(ticket, client))
         slot.requests.waitingCount += 1
-        asking.insert(group)
+        newRequests.addCommand(to: group, byteCount: bytes.count)
         scheduleRound()
     }
 
@@ -131,7 +130,7 @@ extension ReplicaHost {
             PendingRead(
                 group: group, query: query, awaited: awaited, waiter: waiter(ticket, client)))
         slot.requests.waitingCount += 1
-        asking.insert(group)
+        newRequests.addQuery(to: group)
         scheduleRound()
     }
 
@@ -144,7 +143,8 @@ extension ReplicaHost {
             return client.answered(ticket, .refused(error))
         }
         let read = ReadTicket(number: nextNumber())
-        tickets[read] = PendingRead(group: group, query: query, waiter: waiter(ticket, client))
+        queries.add(
+            PendingRead(group: group, query: query, waiter: waiter(ticket, client)), as: read)
         enqueue(.query(group, read, query))
     }
 
@@ -157,7 +157,7 @@ extension ReplicaHost {
     private func admitting(_ group: UInt64, evenIfHalted: Bool = false) throws(RequestRefusal)
         -> Group
     {
-        guard !fenced.contains(group) else {
+        guard !damaged.isFenced(group) else {
             throw .rebuilding(group, retryAfter: settings.tick * 4)
         }
         if isStopping { throw .stopping }
@@ -182,11 +182,8 @@ extension ReplicaHost {
     }
 
     func proposePending() {
-        guard !asking.isEmpty else { return }
-        let asked = asking.sorted()
-        asking.removeAll(keepingCapacity: true)
-        byteCountUnproposed = 0
-        for group in asked {
+        guard !newRequests.isEmpty else { return }
+        for group in newRequests.takeGroups() {
             guard let slot = groups[group] else { continue }
             if !slot.requests.commands.isEmpty { propose(group, slot) }
             let readers = slot.requests.readers
@@ -330,10 +327,11 @@ extension ReplicaHost {
             switch read.outcome {
             case .ready:
                 let ticket = ReadTicket(number: nextNumber())
-                tickets[ticket] = PendingRead(
-                    group: group, query: reader.query, waiter: reader.waiter)
+                queries.add(
+                    PendingRead(group: group, query: reader.query, waiter: reader.waiter),
+                    as: ticket)
                 if let awaited = reader.awaited {
-                    patience[ticket] = tickNow + Int(awaited.patience / settings.tick)
+                    queries.setDeadline(tickNow + Int(awaited.patience / settings.tick), of: ticket)
                 }
                 enqueue(.query(group, ticket, reader.query, reader.awaited))
             case .refused:
@@ -347,14 +345,13 @@ extension ReplicaHost {
     }
 
     func finish(_ ticket: ReadTicket, _ answer: Answer) {
-        guard let reader = tickets.removeValue(forKey: ticket) else { return }
-        patience[ticket] = nil
+        guard let reader = queries.remove(ticket) else { return }
         self.answer(reader.group, reader.waiter, answer)
     }
 
     /// Refuses a read that became ready while the state was being replaced.
     func refuse(_ ticket: ReadTicket) {
-        guard let reader = tickets[ticket] else { return }
+        guard let reader = queries[ticket] else { return }
         finish(ticket, .refused(.rebuilding(reader.group, retryAfter: settings.tick * 4)))
     }
 
@@ -384,10 +381,9 @@ extension ReplicaHost {
 
     /// Ends the waiting queries that have timed out, or all of them when the node stops.
     private func expireWaitingQueries() {
-        for (ticket, deadlineTick) in patience.sorted(by: { $0.key.number < $1.key.number })
-        where isStopping || deadlineTick <= tick {
-            patience[ticket] = nil
-            if let group = tickets[ticket]?.group { enqueue(.endWaiting(group, ticket)) }
+        for (ticket, deadlineTick) in queries.waiting where isStopping || deadlineTick <= tick {
+            queries.setDeadline(nil, of: ticket)
+            if let group = queries[ticket]?.group { enqueue(.endWaiting(group, ticket)) }
         }
     }
 

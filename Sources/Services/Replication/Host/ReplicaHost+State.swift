@@ -7,16 +7,7 @@ internal import World
 /// Flushes run concurrently.
 extension ReplicaHost {
     func submitToState() {
-        guard !isStateBusy, let state, !jobs.isEmpty else { return }
-        if !jobsHeld.isEmpty {
-            // Only reads run until the next tick. Writes are held back, in order.
-            jobsHeld += jobs.filter(\.isWriting)
-            jobs.removeAll(where: \.isWriting)
-            guard !jobs.isEmpty else { return }
-        }
-        isStateBusy = true
-        let batch = jobs
-        jobs = []
+        guard let state, let batch = stateQueue.beginBatch() else { return }
         let (lane, stateLane, host, stateFolder) = (lane, stateLane, self, stateFolder)
         stateLane.run {
             do {
@@ -33,12 +24,12 @@ extension ReplicaHost {
     }
 
     private func stateIsDone(_ outcome: Applier.Outcome, in time: Duration) {
-        isStateBusy = false
+        stateQueue.endBatch(isFull: outcome.isFull)
         stateStatistics = outcome.statistics
         meter?.stateWorked(outcome.work(in: time))
-        isStoreFull = outcome.isFull
         timeSeen = max(timeSeen, outcome.timeLatest)
-        jobsHeld = outcome.left.filter { $0.group.map(mayWrite) ?? true } + jobsHeld
+        let unfinished = outcome.left.filter { $0.group.map(mayWrite) ?? true }
+        stateQueue.hold(unfinished)
         for report in outcome.reports where !hasFailed {
             if let meter, case .applied(let group, _, _, let entries) = report {
                 meter.applied(group, entries, in: time)
@@ -46,20 +37,18 @@ extension ReplicaHost {
             take(report)
         }
         if outcome.isFlushDue, takesWrites { beginFlush() }
-        if !jobs.isEmpty { scheduleRound() }
+        if stateQueue.hasJobs { scheduleRound() }
     }
 
     func beginFlush() {
-        guard !isFlushing else { return }
-        isFlushing = true
-        isStateDirty = false
-        jobs.append(.setAside)
+        if stateFlush.begin() { stateQueue.append(.setAside) }
     }
 
     private func flush(_ places: [(group: UInt64, through: LogIndex)]) {
         guard let state else { return }
         // A core may be dropped and replaced before the flush ends.
-        flushing = Set(places.map(\.group).filter { groups[$0] != nil })
+        let covered = Set(places.map(\.group).filter { groups[$0] != nil })
+        stateFlush.cover(covered)
         let (lane, flushLane, host, stateFolder) = (lane, flushLane, self, stateFolder)
         flushLane.run {
             do {
@@ -69,9 +58,8 @@ extension ReplicaHost {
                 lane.run {
                     host.assumeIsolated { host in
                         host.meter?.flushed(in: time)
-                        host.isFlushing = false
-                        host.isFlushFull = false
-                        for (group, index) in places where host.flushing.contains(group) {
+                        host.stateFlush.succeeded()
+                        for (group, index) in places where host.stateFlush.covers(group) {
                             host.step(group, .flushed(index))
                         }
                     }
@@ -84,22 +72,21 @@ extension ReplicaHost {
     }
 
     private func notFlushed(_ error: any Error) {
-        isFlushing = false
-        guard isOutOfSpace(error) else { return fail(.device, "\(error)") }
-        isFlushFull = true
-        isStateDirty = true
+        let isFull = isOutOfSpace(error)
+        stateFlush.failed(isOutOfSpace: isFull)
+        if !isFull { fail(.device, "\(error)") }
     }
 
     /// Whether an unfinished job may be retried. Its replica may have been fenced in the meantime.
     private func mayWrite(_ group: UInt64) -> Bool {
-        groups[group] != nil || fenced.contains(group) || changing[group] != nil
+        groups[group] != nil || damaged.isFenced(group) || changing[group] != nil
     }
 
     private func take(_ report: StateReport) {
         observer?.took(report)
         switch report {
         case .applied(let group, let index, let time, let entries):
-            isStateDirty = true
+            stateFlush.markDirty()
             let now = world.clock.now()
             groups[group]?.clock.note(time, at: now)
             if let slot = groups[group] { note(.applied, through: index, of: slot) }
@@ -110,7 +97,7 @@ extension ReplicaHost {
         case .answered(let ticket, let bytes): finish(ticket, .done(bytes))
         case .writtenOut: break
         case .setAside(let places, let isAll):
-            if !isAll { isStateDirty = true }
+            if !isAll { stateFlush.markDirty() }
             flush(places)
         case .notAnswered(let ticket): refuse(ticket)
         case .captured(let source, .snapshot): enqueue(.build(source))
@@ -122,16 +109,17 @@ extension ReplicaHost {
             isNotOpen(number, .rebuilding(group, retryAfter: settings.tick * 4))
         case .notCaptured(let group, .snapshot):
             step(group, .snapshotBuilt(.zero, byteCount: nil))
-        case .notCaptured(_, .check): checking = nil
+        case .notCaptured(_, .check): stateChecks.cancel()
         case .notCaptured(let group, .comparison(let place)): pull(group, place, PullOptions())
-        case .installing(let group): if groups[group] != nil { installing.insert(group) }
+        case .installing(let group):
+            if groups[group] != nil { snapshotQueue.continueInstalling(group) }
         case .installed(let group, let id):
             failReplacedBySnapshot(group)
             step(group, .snapshotInstalled(id))
             hooks?.heard(ChangeNotification())
         case .digest(let group, let index, let digest): compare(group, index, digest)
         case .inconsistent(let group, let reason):
-            guard inconsistencies.updateValue(reason, forKey: group) != reason else { break }
+            guard damaged.noteInconsistency(reason, of: group) else { break }
             tell(.inconsistent(group: group, reason: reason))
         case .damaged(let group, .withheld, _):
             // Replaying the log would fail in the same way.

@@ -46,8 +46,8 @@ extension ReplicaHost {
     package var statistics: HostStatistics {
         var statistics = HostStatistics()
         statistics.groups = groupNumbers.compactMap(status)
-        statistics.fenced = fenced.sorted()
-        statistics.installing = installing.sorted()
+        statistics.fenced = damaged.fenced.sorted()
+        statistics.installing = snapshotQueue.installing.sorted()
         statistics.peers = peers.sorted { $0.key < $1.key }.map { node, peer in
             HostStatistics.Peer(
                 node: node, isConnected: peer.isReady, byteCountQueued: peer.byteCountQueued,
@@ -60,18 +60,32 @@ extension ReplicaHost {
         statistics.entryByteCountMax = settings.entryByteCountMax
         statistics.sentFrameCount = sentRoundCount
         statistics.sentMessageCount = sentMessageCount
-        statistics.byteCountSent = byteCountSent
-        statistics.byteCountReceived = byteCountReceived
+        statistics.byteCountSent = trafficCounters.byteCountSent
+        statistics.byteCountReceived = trafficCounters.byteCountReceived
         statistics.rejectedConnectionCount = rejectedConnectionCount
         statistics.journal = journalStatistics
         statistics.state = stateStatistics
         statistics.checkedGroupCount = checkedCount
-        statistics.disk = diskState
+        statistics.disk = disk.reported
         statistics.isClockOff = clockDiffers
         statistics.clusterVersion = clusterVersion
         statistics.isStopping = isStopping
         return statistics
     }
+
+    /// The number of times that a replica was fenced for repair.
+    package var fencedCount: Int { damaged.repairCount }
+
+    /// The number of finished checks of a group's state.
+    package var checkedCount: Int { stateChecks.finishedCount }
+
+    /// The number of incoming connections that were rejected, for example for a wrong certificate
+    /// or an incomplete handshake.
+    package var rejectedConnectionCount: Int { trafficCounters.rejectedConnectionCount }
+
+    /// The frames sent to peers, and the groups' messages in them.
+    package var sentRoundCount: Int { trafficCounters.sentRoundCount }
+    package var sentMessageCount: Int { trafficCounters.sentMessageCount }
 
     // MARK: Stages of commands
 

@@ -5,16 +5,14 @@ package import World
 extension ReplicaHost {
     func timePassed() {
         guard !hasFailed else { return }
-        tick += armedTicks
-        // Set this first, because the work below may call `endIdlePause`.
-        armedTicks = 1
-        let diskStateBefore = diskState
+        // This comes first, because the work below may call `endIdlePause`.
+        ticker.fired()
+        let diskStateBefore = disk.reported
         let health = checkDisk()
         // A quiet leader has to wake up to transfer its leadership.
-        let wakesLeaders = isDiskStalled || diskState != .well && diskState != diskStateBefore
-        // Retries the held jobs in their original order.
-        jobs = jobsHeld + jobs
-        jobsHeld = []
+        let wakesLeaders =
+            isDiskStalled || disk.reported != .well && disk.reported != diskStateBefore
+        stateQueue.retryHeld()
         for group in groupNumbers {
             guard let core = groups[group]?.core else { continue }
             if core.isQuiescent {
@@ -30,11 +28,10 @@ extension ReplicaHost {
         }
         // A flush lets a full journal drop entries, and also retries a full store.
         let isFlushDue =
-            takesWrites ? tick % settings.flushTicks == 0 && isStateDirty : tick % 10 == 0
+            takesWrites ? tick % settings.flushTicks == 0 && stateFlush.isDirty : tick % 10 == 0
         if isFlushDue { beginFlush() }
         advanceSnapshots()
-        if tick >= housekeepingTick {
-            housekeepingTick = tick + 8
+        if housekeeping.startIfDue(at: tick, every: 8) {
             expireRequests()
             balanceLeaders()
             distributeBudgets()
@@ -46,13 +43,12 @@ extension ReplicaHost {
         tickConnections()
         fenceAbandoned()
         saveMarks()
-        if tick >= dateTick {
-            dateTick = tick + settings.dateTicks
-            tickClock()
-        }
+        if dateExchange.startIfDue(at: tick, every: settings.dateTicks) { tickClock() }
         let rests = isIdle
         arm(ticks: rests ? settings.idleTicks : 1)
-        if !rests || tick - lastWriteTick >= settings.idleProbeTicks { scheduleRound() }
+        if !rests || logQueue.ticksSinceWrite(at: tick) >= settings.idleProbeTicks {
+            scheduleRound()
+        }
     }
 
     /// Recomputes each group's limits when the number of groups, or of awake groups, has changed.
@@ -68,9 +64,7 @@ extension ReplicaHost {
     }
 
     func arm(ticks: Int) {
-        armedAt = world.clock.now()
-        armedTicks = ticks
-        timer?.arm(after: settings.tick * ticks)
+        ticker.arm(ticks: ticks, of: settings.tick, at: world.clock.now())
     }
 
     /// Counts the ticks that a core missed while this node was stalled. The core needs the count
@@ -88,11 +82,9 @@ extension ReplicaHost {
     /// True if no work is in progress and every group is quiet. Until input arrives, only the
     /// connections need periodic work.
     private var isIdle: Bool {
-        writes.isEmpty && logReads.isEmpty && jobs.isEmpty && !isLogBusy && !isLogFull
-            && !isStateBusy && !isStateDirty && !isFlushing && !isRoundDue && tickets.isEmpty
-            && snapshotJobs.isEmpty && !isSnapshotLaneBusy && !hasSnapshotTasks
-            && installing.isEmpty && jobsHeld.isEmpty && takesWrites && reopenings.isEmpty
-            && fenced.isEmpty && unauthenticated.isEmpty && changing.isEmpty && stopping == nil
+        logQueue.isIdle && stateQueue.isIdle && stateFlush.isIdle && snapshotQueue.isIdle
+            && queries.isEmpty && damaged.fenced.isEmpty && takesWrites && !isRoundDue
+            && unauthenticated.isEmpty && changing.isEmpty && !isStopping
             && groups.values.allSatisfy {
                 $0.core.isQuiescent && $0.requests.waitingCount == 0 && $0.changes.isEmpty
             }
@@ -101,15 +93,13 @@ extension ReplicaHost {
 
     /// The current tick. Unlike `tick`, it also advances during an idle pause.
     var tickNow: Int {
-        guard armedTicks > 1 else { return tick }
-        let rested = (world.clock.now() - armedAt).nanoseconds / settings.tick.nanoseconds
-        return tick + Int(max(0, min(rested, Int64(armedTicks))))
+        ticker.isPaused ? ticker.tickInPause(of: settings.tick, at: world.clock.now()) : tick
     }
 
     /// Ends an idle pause because input has arrived.
     func endIdlePause() {
-        guard armedTicks > 1 else { return }
-        tick = tickNow
+        guard ticker.isPaused else { return }
+        ticker.interruptPause(of: settings.tick, at: world.clock.now())
         arm(ticks: 1)
     }
 

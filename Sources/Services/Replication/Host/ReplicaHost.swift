@@ -37,9 +37,6 @@ package actor ReplicaHost {
     /// Groups that were removed from this node, and must not be founded again.
     var removed = RemovedGroups()
     var isForgettingRemoved = false
-    /// Groups with new requests since the last round, and the total size of the new commands.
-    var asking: Set<UInt64> = []
-    var byteCountUnproposed = 0
     /// The size of all groups' entries in memory.
     private(set) var entryByteCount = 0
     /// The limits that each group was last given.
@@ -53,67 +50,31 @@ package actor ReplicaHost {
 
     // MARK: Time
 
-    var timer: (any LaneTimer)?
-    /// Sends the commit notifications that were held back.
-    var commitTimer: (any LaneTimer)?
-    var areCommitsDue = false
-    package internal(set) var tick = 0
-    /// When the timer was armed, and for how many ticks. That is more than one tick on an idle
-    /// node.
-    var armedAt = Instant(nanoseconds: 0)
-    var armedTicks = 1
-    /// When to check next for expired requests and for changed leaders.
-    var housekeepingTick = 0
+    var ticker = TickTimer()
+    /// Checks for expired requests and for changed leaders.
+    var housekeeping = PeriodicTask()
+    var balancing = PeriodicTask()
     /// The number of groups that this node led when they were last counted.
     var ledCount = 0
-    var balanceTick = 0
     var clusterClock = ClusterClock()
     var clockDiffers = false
-    /// When to send this node's date to its peers next.
-    var dateTick = 0
+    /// Sends this node's date to its peers.
+    var dateExchange = PeriodicTask()
 
-    var disk: DiskFaultHistory
-    /// The disk state that was last reported to peers and observers.
-    var diskState = DiskState.well
+    // MARK: Damage
+
+    var disk: DiskMonitor
+    var damaged = DamagedReplicas()
+    var journalPosition = JournalPosition()
+    var savedMarks = SavedMarks()
 
     // MARK: The log
 
     var log: LogWriter?
     let logLane: any Lane
-    var writes: [GroupWrite] = []
-    var logReads: [(group: UInt64, read: LogRead)] = []
-    /// Replicas that are out of service because of damage.
-    var fenced: Set<UInt64> = []
-    /// Fenced replicas that wait for the journal.
-    var retiring: [UInt64: RetiringReplica] = [:]
-    var reopenings: [(group: UInt64, found: OpenedState)] = []
-    /// Damaged replicas without another copy that have been reported.
-    var damagedCopies: Set<UInt64> = []
-    /// The damage of groups that have stopped applying entries, while it is unknown whether another
-    /// copy exists.
-    var givenUp: [UInt64: Damage] = [:]
-    /// The last reported reason for each group whose rows contradict each other.
-    var inconsistencies: [UInt64: String] = [:]
-    package var fencedCount = 0
-    var groupTasks: [GroupTask] = []
-    /// The sequence number of the last batch that is known to be durable, or 0 if unknown.
-    package internal(set) var sequence: UInt64 = 0
-    /// The journal's position when this process opened it.
-    var found: JournalMark?
-    /// The marks of the peers' journals, as last saved to disk.
-    var savedMarks: [NodeID: JournalMark] = [:]
-    var markTick = 0
-    var isSavingMarks = false
-    /// When to scrub the next part of the journal.
-    var scrubTick = 0
-    /// After a rollback: the last batch that the journal has lost, until the journal has recorded
-    /// the loss.
-    var disownedThrough: UInt64?
-    var isLogBusy = false
-    var isLogFull = false
-    var lastWriteTick = 0
-    /// When the log received its current batch.
-    var logSubmitTick = 0
+    var logQueue = LogQueue()
+    /// Scrubs the next part of the journal.
+    var scrubbing = PeriodicTask()
 
     // MARK: The state
 
@@ -121,18 +82,8 @@ package actor ReplicaHost {
     var stateFolder: StateFolder?
     let stateLane: any Lane
     let flushLane: any Lane
-    var jobs: [StateJob] = []
-    var isStateBusy = false
-    var isStateDirty = false
-    /// True from setting the state aside until its flush ends. Only one flush runs at a time.
-    var isFlushing = false
-    /// The groups in the running flush, except those whose cores were dropped since.
-    var flushing: Set<UInt64> = []
-    /// Whether the store ran out of space in its last write, and in its last flush.
-    var isStoreFull = false
-    var isFlushFull = false
-    /// Jobs to retry at the next tick.
-    var jobsHeld: [StateJob] = []
+    var stateQueue = StateQueue()
+    var stateFlush = StateFlush()
     /// The gates of groups that are halted or about to skip an entry. Usually there are none.
     var gates: [UInt64: EntryGate] = [:]
 
@@ -140,18 +91,10 @@ package actor ReplicaHost {
 
     var snapshots: SnapshotManager?
     let snapshotLane: any Lane
-    var snapshotJobs: [SnapshotJob] = []
-    var isSnapshotLaneBusy = false
-    var hasSnapshotTasks = false
+    var snapshotQueue = SnapshotQueue()
+    var stateChecks = StateChecks()
     /// The options of the snapshot pull that the core is handling now.
     var pullTerms = PullOptions()
-    /// Groups whose state is being replaced. The installation continues at the next tick.
-    var installing: Set<UInt64> = []
-    /// The group whose state is being checked, the group checked last, and the number of checks.
-    var checking: UInt64?
-    var checkedLast: UInt64 = 0
-    var checkTick = 0
-    package var checkedCount = 0
 
     // MARK: Other groups
 
@@ -163,13 +106,11 @@ package actor ReplicaHost {
     // MARK: Exports
 
     var exports: [UInt64: Export] = [:]
-    var logExports: [LogExport] = []
 
     // MARK: Callers and peers
 
-    var tickets: [ReadTicket: PendingRead] = [:]
-    /// The deadlines of queries that wait for a changed answer.
-    var patience: [ReadTicket: Int] = [:]
+    var newRequests = NewRequests()
+    var queries = RunningQueries()
     var numberNext: UInt64
     var peers: [NodeID: Peer]
     /// The highest node number that the cluster is known to have assigned. Numbers are never
@@ -180,14 +121,8 @@ package actor ReplicaHost {
     /// SHA-256 of the public keys of other nodes, as far as they are known (`setPeerKeys`).
     var peerKeys: [NodeID: [UInt8]] = [:]
     var unauthenticated: [UnauthenticatedConnection] = []
-    /// The number of incoming connections that were rejected, for example for a wrong certificate
-    /// or an incomplete handshake.
-    package internal(set) var rejectedConnectionCount = 0
-    /// Counters for metrics: the frames sent to peers, and the groups' messages in them.
-    package internal(set) var sentRoundCount = 0
-    package internal(set) var sentMessageCount = 0
-    var byteCountSent = 0
-    var byteCountReceived = 0
+    var commitTimer = CommitTimer()
+    var trafficCounters = TrafficCounters()
     /// The latest statistics from the journal and the state.
     var journalStatistics: Statistics?
     var stateStatistics = Applier.Statistics()
@@ -252,7 +187,7 @@ package actor ReplicaHost {
         self.snapshotLane = snapshotLane
         self.whenFailed = whenFailed
         self.whenNoticed = whenNoticed
-        disk = DiskFaultHistory(probationTicks: settings.diskProbationTicks)
+        disk = DiskMonitor(probationTicks: settings.diskProbationTicks)
         share = settings.raft.share
         self.peerName = peerName
         self.peers = peers.mapValues { Peer(endpoint: $0) }
@@ -266,15 +201,15 @@ package actor ReplicaHost {
         in stateFolder: StateFolder, snapshots: SnapshotManager, marks: [NodeID: JournalMark],
         isDiskDamaged: Bool, at endpoint: Endpoint
     ) throws {
-        if isDiskDamaged { disk.note(.damaged, at: tick) }
+        if isDiskDamaged { disk.noteDamage(at: tick) }
         self.log = log
         self.state = state
         self.stateFolder = stateFolder
-        found = JournalMark(
-            incarnation: identity.incarnation.rawValue, life: world.random.next(),
-            sequence: log.sequenceFound)
-        sequence = log.sequenceFound == .max ? 0 : log.sequenceFound
-        savedMarks = marks
+        journalPosition.open(
+            at: JournalMark(
+                incarnation: identity.incarnation.rawValue, life: world.random.next(),
+                sequence: log.sequenceFound))
+        savedMarks = SavedMarks(marks)
         for (node, peer) in peers { peer.mark = marks[node] }
         self.removed = removed
         self.snapshots = snapshots
@@ -282,13 +217,11 @@ package actor ReplicaHost {
         groupsChanged()
         distributeBudgets()
         try listen(at: endpoint)
-        let timer = lane.makeTimer { [weak self] in self?.assumeIsolated { $0.timePassed() } }
-        self.timer = timer
-        commitTimer = lane.makeTimer { [weak self] in
-            self?.assumeIsolated { $0.commitsAreDue() }
-        }
+        ticker = TickTimer(
+            lane.makeTimer { [weak self] in self?.assumeIsolated { $0.timePassed() } })
+        commitTimer = CommitTimer(
+            lane.makeTimer { [weak self] in self?.assumeIsolated { $0.commitsAreDue() } })
         arm(ticks: 1)
-        lastWriteTick = tick
     }
 
     func openReplica(_ group: UInt64, _ restart: InitialState) throws(Violation) {
@@ -315,8 +248,8 @@ package actor ReplicaHost {
     func endAll() {
         hasFailed = true
         endExports()
-        timer?.disarm()
-        commitTimer?.disarm()
+        ticker.disarm()
+        commitTimer.disarm()
         listener?.close()
     }
 
@@ -383,7 +316,7 @@ package actor ReplicaHost {
         }
         let loss = groups[group]?.loss ?? LogLoss()
         for write in effects.writes {
-            writes.append(
+            logQueue.append(
                 GroupWrite(
                     group: group, incarnation: slot.core.incarnation, loss: loss,
                     write: write))
@@ -399,7 +332,7 @@ package actor ReplicaHost {
             note(.committed, through: entries.last?.index ?? .zero, of: slot)
         }
         queueApplies(effects, of: group, slot)
-        for read in effects.logReads { logReads.append((group, read)) }
+        for read in effects.logReads { logQueue.append(read, of: group) }
         for snapshot in effects.snapshots {
             take(snapshot, of: group)
         }
@@ -437,18 +370,15 @@ package actor ReplicaHost {
 
     /// Drops the queued work of a replica that no longer exists.
     func dropWork(of group: UInt64) {
-        writes.removeAll { $0.group == group }
-        logReads.removeAll { $0.group == group }
-        jobs.removeAll { $0.group == group }
-        jobsHeld.removeAll { $0.group == group }
+        logQueue.dropWritesAndReads(of: group)
+        stateQueue.dropJobs(of: group)
         gates[group]?.waiting = []
-        snapshotJobs.removeAll { $0.group == group }
-        installing.remove(group)
-        if checking == group { checking = nil }
+        snapshotQueue.dropWork(of: group)
+        stateChecks.cancel(group)
     }
 
     func enqueue(_ job: StateJob) {
-        jobs.append(job)
+        stateQueue.append(job)
         scheduleRound()
     }
 }
@@ -466,21 +396,26 @@ extension ReplicaHost {
     package var localGroups: [UInt64] { groupNumbers }
 
     /// The disk state that is reported to peers.
-    package var ownDisk: Schema.DiskState { diskState.wire ?? .well }
+    package var ownDisk: Schema.DiskState { disk.reported.wire ?? .well }
 
     /// The group's current leader, as far as this node knows.
     package func leader(of group: UInt64) -> NodeID? {
         groups[group]?.core.leader
     }
 
+    package var tick: Int { ticker.tick }
+
+    /// The sequence number of the last batch that is known to be durable, or 0 if unknown.
+    package var sequence: UInt64 { journalPosition.sequence }
+
     /// The time on the host's monotonic clock.
     package var now: Instant { world.clock.now() }
 
     /// Groups whose replicas are being created, removed or rebuilt here.
-    package var groupsUnavailable: Set<UInt64> { fenced.union(changing.keys) }
+    package var groupsUnavailable: Set<UInt64> { damaged.fenced.union(changing.keys) }
 
     /// Whether a command or query of the group has found rows that contradict each other.
-    package func isInconsistent(_ group: UInt64) -> Bool { inconsistencies[group] != nil }
+    package func isInconsistent(_ group: UInt64) -> Bool { damaged.isInconsistent(group) }
 
     package func leads(_ group: UInt64) -> Bool { groups[group]?.core.role == .leader }
 

@@ -20,15 +20,12 @@ extension ReplicaHost {
     }
 
     func enqueue(_ job: SnapshotJob) {
-        snapshotJobs.append(job)
+        snapshotQueue.append(job)
         scheduleRound()
     }
 
     func submitToSnapshots() {
-        guard !isSnapshotLaneBusy, let snapshots, !snapshotJobs.isEmpty else { return }
-        isSnapshotLaneBusy = true
-        let batch = snapshotJobs
-        snapshotJobs = []
+        guard let snapshots, let batch = snapshotQueue.beginBatch() else { return }
         let (lane, host) = (lane, self)
         snapshotLane.run {
             do {
@@ -45,10 +42,9 @@ extension ReplicaHost {
     }
 
     private func snapshotsAreDone(_ reports: [SnapshotReport], hasMore: Bool) {
-        isSnapshotLaneBusy = false
-        hasSnapshotTasks = hasMore
+        snapshotQueue.endBatch(hasMore: hasMore)
         for report in reports where !hasFailed { take(report) }
-        if !snapshotJobs.isEmpty { scheduleRound() }
+        if snapshotQueue.hasJobs { scheduleRound() }
     }
 
     private func take(_ report: SnapshotReport) {
@@ -58,9 +54,7 @@ extension ReplicaHost {
         case .verified(let group, let description):
             // Runs after the apply jobs that were queued earlier.
             if groups[group] != nil { enqueue(.install(group, description)) }
-        case .checked:
-            checking = nil
-            checkedCount += 1
+        case .checked: stateChecks.finish()
         case .compared(let group, let place, let terms):
             if isAwaited(place, group) { pull(group, place, terms) }
         case .wantsState(let group, let place):
@@ -73,7 +67,7 @@ extension ReplicaHost {
         case .pieceStored(let group, let id, let byteCount):
             step(group, .snapshotStored(id, byteCount: byteCount))
         case .cleared(let group, let found):
-            reopenings.append((group, found))
+            logQueue.reopen(group, found)
             scheduleRound()
         case .removed(let group): isRemoved(group)
         case .damaged(let group, let damage): fence(group, damage)
@@ -101,16 +95,9 @@ extension ReplicaHost {
 
     /// Advances snapshot work and state checks. Called on every tick.
     func advanceSnapshots() {
-        for group in installing.sorted() { enqueue(.goOnInstalling(group)) }
-        installing = []
-        // A piece may take longer than a tick, so the next one waits until the lane is free.
-        if hasSnapshotTasks, !isSnapshotLaneBusy { enqueue(.goOn) }
-        guard tick >= checkTick, checking == nil, !groups.isEmpty else { return }
-        checkTick = tick + settings.checkTicks
-        // Checks the groups in turn.
-        let next = groups.keys.filter { $0 > checkedLast }.min() ?? groups.keys.min() ?? 0
-        checkedLast = next
-        checking = next
-        enqueue(.capture(next, .check))
+        for group in snapshotQueue.takeInstalling() { enqueue(.goOnInstalling(group)) }
+        if snapshotQueue.isReadyForNextPiece { enqueue(.goOn) }
+        let next = stateChecks.beginIfDue(among: groupNumbers, at: tick, every: settings.checkTicks)
+        if let next { enqueue(.capture(next, .check)) }
     }
 }

@@ -1,0 +1,45 @@
+/// The damaged replicas of a node, and how far the repair of each has come (`ReplicaHost.fence`).
+struct DamagedReplicas {
+    /// A replica whose core was dropped, and that waits for the journal.
+    struct RetiringReplica {
+        let isWiped: Bool
+        /// The applier skips all further jobs of the replica.
+        var isGivenUp: Bool
+    }
+
+    /// Replicas that are out of service because of damage.
+    private(set) var fenced: Set<UInt64> = []
+    /// The number of times that a replica was fenced for repair.
+    private(set) var repairCount = 0
+    /// Fenced replicas that wait for the journal.
+    var retiring: [UInt64: RetiringReplica] = [:]
+    /// The damage of groups that have stopped applying entries, while it is unknown whether another
+    /// copy exists.
+    var givenUp: [UInt64: Damage] = [:]
+    /// Damaged replicas without another copy that have been reported.
+    private var onlyCopies: Set<UInt64> = []
+    /// The last reported reason for each group whose rows contradict each other.
+    private var inconsistencies: [UInt64: String] = [:]
+
+    func isFenced(_ group: UInt64) -> Bool { fenced.contains(group) }
+
+    mutating func fence(_ group: UInt64) { fenced.insert(group) }
+
+    /// Returns whether the replica was fenced.
+    mutating func unfence(_ group: UInt64) -> Bool { fenced.remove(group) != nil }
+
+    mutating func countRepair() { repairCount += 1 }
+
+    func isOnlyCopy(_ group: UInt64) -> Bool { onlyCopies.contains(group) }
+
+    /// Records that a damaged replica has no other copy. Returns whether that is new.
+    @discardableResult
+    mutating func noteOnlyCopy(_ group: UInt64) -> Bool { onlyCopies.insert(group).inserted }
+
+    func isInconsistent(_ group: UInt64) -> Bool { inconsistencies[group] != nil }
+
+    /// Returns whether the reason differs from the group's last one.
+    mutating func noteInconsistency(_ reason: String, of group: UInt64) -> Bool {
+        inconsistencies.updateValue(reason, forKey: group) != reason
+    }
+}

@@ -1,0 +1,33 @@
+internal import Raft
+internal import Schema
+
+/// The marks of the peers' journals as last saved to disk, and the schedule for saving them.
+struct SavedMarks {
+    private var marks: [NodeID: JournalMark]
+    private var isSaving = false
+    private var schedule = PeriodicTask()
+
+    init(_ marks: [NodeID: JournalMark] = [:]) {
+        self.marks = marks
+    }
+
+    subscript(node: NodeID) -> JournalMark? { marks[node] }
+
+    /// Returns whether it is time to look for changed marks, and if so schedules the next look.
+    mutating func startIfDue(at tick: Int, every intervalTicks: Int) -> Bool {
+        !isSaving && schedule.startIfDue(at: tick, every: intervalTicks)
+    }
+
+    /// Returns false if these marks are saved already.
+    mutating func beginSaving(_ current: [NodeID: JournalMark]) -> Bool {
+        guard current != marks else { return false }
+        isSaving = true
+        return true
+    }
+
+    /// `saved` is nil if the write has failed.
+    mutating func endSaving(_ saved: [NodeID: JournalMark]?) {
+        isSaving = false
+        if let saved { marks = saved }
+    }
+}
