@@ -139,9 +139,10 @@ package struct BackupArchive: Sendable {
                 try add(manifest, to: &chunks)
                 if let absent = manifest.absent { named.insert(absent.sum.array) }
                 for group in manifest.groups {
-                    named.formUnion((group.logs + group.chunks).map(\.sum.array))
-                    for list in group.lists.map(\.sum.array) where named.insert(list).inserted {
-                        named.formUnion(try self.list(list).map(\.sum.array))
+                    named.formUnion((group.logs + group.chunks).map { $0.sum.array })
+                    for list in group.lists.map({ $0.sum.array }) where named.insert(list).inserted
+                    {
+                        named.formUnion(try self.list(list).map { $0.sum.array })
                     }
                 }
             } catch {

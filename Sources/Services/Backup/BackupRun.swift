@@ -349,7 +349,7 @@ package struct BackupRun: Sendable {
         let next = part.blocksKnown.partitioningIndex {
             key.lexicographicallyPrecedes($0.keyLast)
         }
-        let known = part.blocksKnown[next...].prefix(Self.knownCountMax).map(\.sum.array)
+        let known = part.blocksKnown[next...].prefix(Self.knownCountMax).map { $0.sum.array }
             .filter(stored.contains)
         effects.asks.append(
             .page(
