@@ -349,6 +349,7 @@ package struct BackupRun: Sendable {
         let next = part.blocksKnown.partitioningIndex {
             key.lexicographicallyPrecedes($0.keyLast)
         }
+        // A key path to `FixedBytes.array` crashes the Swift 6.3 compiler.
         let known = part.blocksKnown[next...].prefix(Self.knownCountMax).map { $0.sum.array }
             .filter(stored.contains)
         effects.asks.append(
