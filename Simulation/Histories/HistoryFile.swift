@@ -42,8 +42,8 @@ package struct HistoryFile {
         }
     }
 
-    /// Returns the verdict for all keys together. One key that is not linearizable decides it, even
-    /// if other keys are undecided.
+    /// Returns the verdict for all keys together. A single non-linearizable key fails the history,
+    /// even if other keys are undecided.
     package func check(by checker: LinearizabilityChecker = LinearizabilityChecker()) -> Verdict {
         var sum = Verdict.linearizable
         for key in Set(registers.keys).union(texts.keys).sorted() {

@@ -1,9 +1,9 @@
 /// Searches for an order that explains a history.
 ///
 /// This is the search of Wing and Gong (1993) with the memoization of Lowe (2017). It appends
-/// pending operations to the order, earliest call first. When it reaches an answer before any call
-/// that it can append, it undoes the last operation and tries another. It never tries the same set
-/// of operations with the same value twice. An operation without an answer may stay pending.
+/// pending operations to the order, earliest call first. If a response comes before any call that
+/// can be appended, the search backtracks. It never tries the same set of operations with the same
+/// value twice. An operation without an answer may stay pending.
 ///
 /// Three rules keep the search short:
 ///

@@ -167,8 +167,7 @@ package struct RandomRun: Sendable {
         cluster.members[Int.random(in: cluster.members.indices, using: &draws)].id
     }
 
-    /// Picks a member that believes it leads. It may be a deposed leader that does not know it yet,
-    /// which is intended.
+    /// Picks a member that believes it leads. The member may be a stale leader, which is intended.
     private mutating func anyLeader() -> NodeID? {
         cluster.members.filter { $0.replica?.role == .leader }.randomElement(using: &draws)?.id
     }

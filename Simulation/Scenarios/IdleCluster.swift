@@ -5,7 +5,7 @@ internal import World
 
 /// A cluster without requests and with any number of groups, to measure its work at rest.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 package final class IdleCluster: @unchecked Sendable {
     /// Statistics that the nodes report.
     package struct IdleStatistics: Equatable, Sendable {

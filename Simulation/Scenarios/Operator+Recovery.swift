@@ -9,7 +9,7 @@ internal import World
 /// from a bug. So the nodes are lost when callers are idle and the survivors have all entries. No
 /// data may be missing afterwards.
 extension Operator {
-    /// `@unchecked Sendable` for the reason that `Simulator` gives.
+    /// `@unchecked Sendable`: the whole simulation runs on one thread.
     final class Loss: @unchecked Sendable {
         let lost: [SimulatedCluster.Node]
         let left: [SimulatedCluster.Node]

@@ -7,7 +7,7 @@ internal import World
 /// Changes a cluster while it runs, as operators and the control plane do. Chooses a target state,
 /// and then asks one node after another until the cluster has reached it.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class Operator: @unchecked Sendable {
     unowned let cluster: SimulatedCluster
     var random: SeededGenerator
@@ -159,7 +159,7 @@ final class Operator: @unchecked Sendable {
         }
     }
 
-    /// `@unchecked Sendable` for the reason that `Simulator` gives.
+    /// `@unchecked Sendable`: the whole simulation runs on one thread.
     private final class Goal: @unchecked Sendable {
         let group: UInt64
         let wanted: [SimulatedCluster.Node]
@@ -268,7 +268,7 @@ final class Operator: @unchecked Sendable {
         }
     }
 
-    /// `@unchecked Sendable` for the reason that `Simulator` gives.
+    /// `@unchecked Sendable`: the whole simulation runs on one thread.
     private final class Attempt: @unchecked Sendable {
         var isOver = false
         let take: (GroupError?) -> Bool

@@ -9,7 +9,7 @@ internal import World
 /// A poisoned operation kills each process that executes it, and a supervisor restarts the process.
 /// The operator skips poisoned entries. A node that is halted at any other entry is restarted.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class PoisonInjector: @unchecked Sendable {
     private struct Poison {
         let group: UInt64

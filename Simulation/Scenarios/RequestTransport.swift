@@ -8,7 +8,7 @@ internal import World
 /// Carries a caller's requests to nodes, and their answers back, over a network that loses some of
 /// them. `GroupClient` decides what is sent, as it does in production.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class RequestTransport: RequestClient, @unchecked Sendable {
     /// Called for each request that is sent, including retries.
     var whenSent: (ClientRequestBody) -> Void = { _ in }

@@ -8,7 +8,7 @@ internal import World
 /// A caller that works on a few keys of the groups, one request at a time, and records its
 /// observations.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class SimulatedClient: @unchecked Sendable {
     typealias Seen = Observation<RegisterOperation>
 

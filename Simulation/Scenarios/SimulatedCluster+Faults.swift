@@ -104,7 +104,7 @@ extension SimulatedCluster {
         }
     }
 
-    /// A copy of a node's disks. `@unchecked Sendable` for the reason that `Simulator` gives.
+    /// A copy of a node's disks. `@unchecked Sendable`: the whole simulation runs on one thread.
     private final class Copy: @unchecked Sendable {
         let node: Node
         let incarnation: Incarnation

@@ -10,7 +10,7 @@ internal import World
 /// Nodes that run the production code on virtual machines. The first of them found the groups
 /// together; the others are spare, and belong to no group until an operator makes them members.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class SimulatedCluster: @unchecked Sendable {
     let simulator: Simulator
     let network: VirtualNetwork
@@ -57,7 +57,7 @@ final class SimulatedCluster: @unchecked Sendable {
     /// Present if the nodes manage their groups themselves.
     private(set) var memberships: MembershipChecker?
 
-    /// `@unchecked Sendable` for the reason that `Simulator` gives.
+    /// `@unchecked Sendable`: the whole simulation runs on one thread.
     final class Node: @unchecked Sendable {
         let id: NodeID
         let machine: Machine
@@ -437,7 +437,7 @@ final class SimulatedCluster: @unchecked Sendable {
     }
 }
 
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class Mutable<Value>: @unchecked Sendable {
     var value: Value
 

@@ -7,8 +7,8 @@
 ///     expected output, to the next blank line
 ///
 /// Output that contains blank lines is enclosed by two lines of `----` above and two below. A
-/// command that ends in `\` continues on the next line. The format is that of the Go library
-/// `datadriven`, so that scripts of systems that use it run here.
+/// command that ends in `\` continues on the next line. The format is the Go library
+/// `datadriven`'s, so scripts from other projects run here.
 package struct Script: Sendable {
     package let name: String
     package private(set) var commands: [Command] = []

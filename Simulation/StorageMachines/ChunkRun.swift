@@ -22,7 +22,7 @@ internal import World
 ///    of all older files.
 /// 6. At the end, a disk has no more records than stored and deleted chunks.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 package final class ChunkRun: @unchecked Sendable {
     private struct File {
         let shard: Int
@@ -54,7 +54,7 @@ package final class ChunkRun: @unchecked Sendable {
     private let returnProbability: Double
     /// The number of times that the garbage collector has found each chunk unreferenced.
     private var searchCounts: [Digest: Int] = [:]
-    /// Chunks of restored files, which are exempt from invariant 3.
+    /// Chunks of restored files, which may have been deleted before the restore (invariant 3).
     private var returned: Set<Digest> = []
     private var numberLast = 0
     /// The offsets by which the shards' clocks are ahead.
@@ -145,7 +145,8 @@ package final class ChunkRun: @unchecked Sendable {
         for number in files.keys.sorted() { read(number, isLast: true) }
         simulator.run(for: .seconds(30))
         flaw = flaw ?? machines.flaw ?? machines.flaw(referenced) ?? damageLeft
-        flaw = flaw ?? machines.leak()  // (6)
+        // Invariant 6: no disk has leaked records.
+        flaw = flaw ?? machines.leak()
         machines.stopMaintenance()
         simulator.run(for: .seconds(5))  // the last answers of shards
         simulator.end()
@@ -304,7 +305,8 @@ package final class ChunkRun: @unchecked Sendable {
         _ = unsafe chunk.append(bytes.span.bytes)
         try await client.store(chunk, until: host.deadline)
         if !hasDamage, machines.holders(of: id).count < 2 {
-            fail("chunk \(id) is acknowledged, and only \(machines.holders(of: id)) has it")  // (4)
+            // Invariant 4: an acknowledged chunk has two replicas.
+            fail("chunk \(id) is acknowledged, and only \(machines.holders(of: id)) has it")
         }
     }
 

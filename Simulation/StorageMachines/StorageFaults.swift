@@ -6,7 +6,7 @@ internal import World
 
 /// Injects faults into storage nodes during a run.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 package final class StorageFaults: @unchecked Sendable {
     package struct Plan {
         /// Machines whose connections to storage nodes may be cut.

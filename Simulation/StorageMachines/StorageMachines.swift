@@ -10,7 +10,7 @@ package import World
 
 /// Storage nodes on virtual machines of their own, and the placement that they follow.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 package final class StorageMachines: @unchecked Sendable {
     package let simulator: Simulator
     package let network: VirtualNetwork

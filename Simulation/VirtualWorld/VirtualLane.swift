@@ -64,8 +64,8 @@ package final class VirtualLane: Lane, @unchecked Sendable {
         timeWithinJob = timeWithinJob + duration
     }
 
-    /// Drops all jobs. A task that waits for one of them never resumes, as in any process that
-    /// ends.
+    /// Drops all jobs. A task that waits for a dropped job never resumes, as when a real process
+    /// exits.
     func end() {
         jobs = []
         next = 0

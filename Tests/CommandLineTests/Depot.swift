@@ -105,7 +105,7 @@ enum Depot {
         }
     }
 
-    /// The lines of a refusal without the last, which is always the same.
+    /// The lines of a usage error, without the final hint about help.
     static func problems(
         _ line: [String], variables: [String: String] = [:], file: String? = nil
     ) -> [String] {

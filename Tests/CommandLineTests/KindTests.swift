@@ -8,7 +8,7 @@ import World
         let testDescription: String
         let good: [(String, String)]
         let bad: [(String, String)]
-        /// The value as it is written back, or why there is none.
+        /// Parses the text and formats the value again, or returns the parse error.
         let read: @Sendable (String) -> Result<String, Refusal>
 
         init<Value: Sendable>(

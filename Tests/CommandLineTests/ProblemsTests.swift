@@ -2,7 +2,7 @@ import CommandLine
 import RandomDraws
 import Testing
 
-/// What stops a start, and what is said about it.
+/// Tests of invalid command lines and settings, and of their error messages.
 @Suite struct ProblemsTests {
     struct Story: CustomTestStringConvertible, Sendable {
         let testDescription: String
@@ -198,7 +198,7 @@ import Testing
         try expectSnapshot("problems", text)
     }
 
-    /// Whatever is typed, the program decides: nothing traps, and a refusal says why.
+    /// Random input never traps, and every usage error gives a reason.
     @Test(arguments: 0..<300 as Range<UInt64>)
     func `any words lead to an action or a reason`(_ seed: UInt64) {
         var draws = Draws(seed: seed)

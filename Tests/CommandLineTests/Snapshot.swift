@@ -1,8 +1,8 @@
 import Foundation  // Bundle and files: the snapshots lie beside the tests.
 import Testing
 
-/// Compares with `Snapshots/NAME.txt`. `RECORD_SNAPSHOTS=1 swift test` writes the files anew:
-/// read the difference before committing it.
+/// Compares with `Snapshots/NAME.txt`. `RECORD_SNAPSHOTS=1 swift test` rewrites the files; review
+/// the diff before committing.
 func expectSnapshot(
     _ name: String, _ text: String, sourceLocation: SourceLocation = #_sourceLocation
 ) throws {

@@ -2,7 +2,7 @@ import CommandLine
 import Testing
 import World
 
-/// Where values come from, and which of them counts.
+/// Tests of the sources of values (flags, variables, the file) and their precedence.
 @Suite struct SourcesTests {
     @Test func `a flag counts before a variable, a variable before the file, then the default`()
         throws

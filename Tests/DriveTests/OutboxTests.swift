@@ -401,7 +401,7 @@ extension Shard {
         }
     }
 
-    /// Delivers to another shard, which reports its position if there is a gap.
+    /// Delivers to another shard, which reports its last accepted sequence if there is a gap.
     mutating func carryAll(to target: inout Shard, in series: UInt64) throws {
         while let delivery = try deliveries().first {
             if let refused = try target.refusal(of: delivery, in: series) {

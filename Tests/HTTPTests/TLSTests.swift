@@ -7,7 +7,8 @@ import Testing
 import World
 
 @Suite struct TLSTests {
-    /// A `Client` over TLS. It trusts any certificate, and reports which one it saw.
+    /// A `Client` over TLS. The client trusts any certificate, and reports the certificate that it
+    /// received.
     @safe final class TLSClient: Client {
         private let session: OpaquePointer
 

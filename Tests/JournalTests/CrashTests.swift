@@ -56,7 +56,8 @@ import World
         var disk = FakeDisk()
         var journal = try create(on: disk)
         for round in 0..<12 {
-            // Some crashes follow each other closely, so that one torn batch lies over another.
+            // Some crashes follow each other closely, so a torn batch overwrites an earlier torn
+            // batch.
             let distance = history.draws.chance(50) ? 8 : 120
             disk.crashAt = disk.operationCount + 1 + history.draws.below(distance)
             let candidate = try run(&history, journal, on: disk, batchCount: 100)

@@ -144,8 +144,8 @@ import Testing
         #expect(group.replica(1).role == .preCandidate)
     }
 
-    /// The member raised its term in a failed campaign. The others still have their leader, but it
-    /// hears none.
+    /// The member raised its term in a failed campaign. The other members still have a leader, but
+    /// this member receives nothing from it.
     @Test func `a member with a higher term rejoins through a new election`() throws {
         var group = try Group(3)
         group.elect(1)

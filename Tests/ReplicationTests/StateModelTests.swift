@@ -21,7 +21,8 @@ import VirtualWorld
             var changed = model
             var isDone = true
             for _ in 0...draws.below(3) {
-                // Few keys, some of them prefixes of others, so that all cases occur.
+                // A small key space, in which keys can be prefixes of other keys, covers every
+                // case.
                 let key = [UInt8](repeating: UInt8(draws.below(4)), count: 1 + draws.below(3))
                 switch draws.below(8) {
                 case 0:

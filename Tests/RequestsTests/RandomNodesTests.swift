@@ -96,8 +96,8 @@ import Testing
         let troubleCount = Int.random(in: 0..<60, using: &draws)
         var agenda = EventSchedule()
         agenda.add(.expire, at: .seconds(1))
-        // Spread the requests so that one session per group suffices, or pack them so that it
-        // doesn't.
+        // Even seeds spread the requests out, so one session per group suffices. Odd seeds send a
+        // burst, which needs more sessions.
         let span: Duration = seed % 2 == 0 ? .seconds(2) : .milliseconds(20)
         for caller in 1...Self.callerCount { agenda.add(.ask(caller), at: soon(span)) }
         var answers: [UInt64: ClientAnswerBody] = [:]

@@ -77,10 +77,11 @@ import World
         #expect(found == .escape)
     }
 
-    /// Each node compares its state with its digest, so callers wait rather than read it.
+    /// Each node checks its state against its digest, so callers wait instead of reading corrupt
+    /// data.
     @Test func `a state that is another one everywhere`() {
         let found = checker { cluster in
-            // Once callers rest, or they would write over it.
+            // Corrupt the state once the callers are idle, or they would overwrite the damage.
             cluster.simulator.schedule(after: .milliseconds(4200)) {
                 spoil(cluster.nodes[...], of: cluster)
             }

@@ -51,7 +51,7 @@ enum ClusterWriter {
     }
 }
 
-/// A caller that reads its latest number, then writes one number after another.
+/// A caller that reads its latest number, then writes consecutive numbers.
 /// `@unchecked Sendable`: it runs only on the node's lane.
 private final class Writer: RequestClient, @unchecked Sendable {
     private let caller: Int

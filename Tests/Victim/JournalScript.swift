@@ -19,7 +19,8 @@ package enum JournalScript {
         return settings
     }
 
-    /// Opens the journal. Creates it if there is none, or if a kill left less than one segment.
+    /// Opens the journal. Creates a journal if the files are missing, or if a kill left less than
+    /// one segment.
     package static func open(_ files: SystemFiles) throws -> (Journal, Recovery) {
         let clock = SystemClock.shared
         if try !files.list(".").contains(folder) { try files.makeFolder(folder) }

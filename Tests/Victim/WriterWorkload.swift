@@ -5,7 +5,7 @@ internal import Schema
 package enum WriterWorkload {
     package static let callerCount = 8
 
-    /// Each round has numbers of its own, so that none is written twice.
+    /// Each round uses a separate range of numbers, so no number is written twice.
     static func first(of round: UInt64) -> UInt64 { round * 1_000_000 + 1 }
 
     static func key(of caller: Int) -> [UInt8] { Array("caller-\(caller)".utf8) }

@@ -99,7 +99,7 @@ import Testing
             #expect(made.code == 0, "\(made.talk)")
             let token = try value(of: "token", in: made.output)
             #expect(try server.cairn("kv", "put", "a", "1", token: token).code == 0)
-            // The old token may be in use by others, or may have leaked.
+            // The old token may be in use by other clients, or may have leaked.
             #expect(try server.cairn("kv", "get", "a", token: old).output == "1\n")
             let tokens = try server.cairn("admin", "user", "tokens", "admin", token: token).output
             let first = try #require(tokens.split(separator: "\n").dropFirst().first)

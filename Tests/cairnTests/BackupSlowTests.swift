@@ -163,8 +163,8 @@ import Testing
             #expect(damaged.output.contains(blob.suffix(60)), "\(damaged.output)")
 
             #expect(FileManager.default.fileExists(atPath: path + ".damaged"))
-            // A log-only backup doesn't build on missing data, and the next full backup stores it
-            // again.
+            // A log-only backup refuses to build on missing data, and the next full backup stores
+            // that data again.
             let carried = try server.cairn(
                 "admin", "backup", "create", "--backups", backups, "--log-only")
             #expect(carried.code == 1 && carried.talk.contains("has lost a part"))

@@ -160,7 +160,7 @@ import Testing
             try #require(keys.count == 4)
             #expect(keys[0] == keys[1] && keys[1] != keys[2] && keys[2] == keys[3])
             #expect(!gateway.requests.contains { $0.target.contains("contents") })
-            // The server confirms another checksum than the one that was sent.
+            // The server confirms a checksum that differs from the one sent.
             #expect(try shell.run("echo other >c; cairn put c").code == 1)
         }
     }

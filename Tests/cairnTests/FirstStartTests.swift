@@ -3,7 +3,7 @@ import Glibc
 import TestSupport
 import Testing
 
-/// From an empty folder to a logged-in user, with real processes.
+/// Tests the steps from an empty folder to a logged-in user, with real processes.
 @Suite(.ownThread) struct FirstStartTests {
     /// `cairn server` with HTTPS, and without `cairn init` before it.
     private final class Server {
@@ -35,7 +35,7 @@ import Testing
             try #require(isDone(), "\(output)\(log)")
         }
 
-        /// Waits for the instructions.
+        /// Waits for the setup instructions that the server prints.
         func setup() throws -> (link: String, url: String, fingerprint: String) {
             try wait { output.contains("cairn admin status") }
             let words = output.split(whereSeparator: \.isWhitespace).map { String($0) }
@@ -149,7 +149,7 @@ import Testing
             #expect(script.talk.contains(fingerprint) && script.talk.contains("--fingerprint"))
             let wrong = try shell.run("\(login) --fingerprint \(String(fingerprint.reversed()))")
             #expect(wrong.talk.contains("does not match --fingerprint"), "\(wrong)")
-            // `script` provides the terminal.
+            // The `script` utility provides a pseudo-terminal.
             let declined = try shell.run("echo no | script -qec \"\(login)\" /dev/null")
             #expect(declined.code == 1 && declined.output.contains(fingerprint), "\(declined)")
             // The link still works, so none of the attempts above has used it.
@@ -157,7 +157,7 @@ import Testing
             #expect(accepted.contains("Logged in as admin."))
             _ = try shell.output("cairn login \(url)")
 
-            // Another address is trusted only if the cluster lists it as one of its nodes.
+            // A different address is trusted only if it is in the cluster's list of nodes.
             let other = url.replacing("127.0.0.1", with: "localhost")
             #expect(try shell.run("cairn login \(other)").code == 64)
             _ = try shell.output(

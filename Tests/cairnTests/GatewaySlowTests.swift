@@ -4,7 +4,7 @@ import JSON
 import TestSupport
 import Testing
 
-/// Gateways on nodes that have no replica of a shard, and gateways that refuse.
+/// Gateways on nodes that have no replica of a shard, and gateways that refuse requests.
 @Suite(.ownThread) struct GatewaySlowTests {
     /// Whether the condition comes true within a minute.
     private func eventually(_ condition: () throws -> Bool) rethrows -> Bool {
@@ -22,7 +22,8 @@ import Testing
         let cursor = try #require(try person.client().ask("GET", "sync/changes")["cursor"]?.string)
         let answer = try server.begin(
             "GET /api/v1/sync/changes/wait?timeout=120&cursor=\(cursor)", token: person.token)
-        // Nothing shows that the poll has begun to wait. If it hasn't, the test only proves less.
+        // The test can't observe when the poll starts waiting. If this sleep is too short, the test
+        // is weaker but still passes.
         usleep(300_000)
         return answer
     }

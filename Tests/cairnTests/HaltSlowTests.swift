@@ -82,7 +82,7 @@ import Testing
         #expect(try three.status().code == 0)
     }
 
-    /// The entry that `status` names, in text and in JSON.
+    /// The log entry at which a group has halted, as `status` reports it in text and in JSON.
     private func haltedEntry(
         of group: String, in three: RunningCluster, at nodes: [Int]
     ) throws -> String {

@@ -80,7 +80,7 @@ import Testing
             // A paused node is resumed so that it can be stopped.
             let down = try local("down")
             #expect(down.code == 0, "\(down.talk)")
-            // All nodes move to other ports, and none knows the new addresses of its peers.
+            // Every node moves to a new port, so no node knows its peers' addresses.
             local.port = try freePort(count: 50)
             let moved = try local("up")
             #expect(moved.code == 0, "\(moved.talk)")

@@ -46,7 +46,7 @@ import Testing
                 lost.code == 1 && lost.output.contains("3 chunks of files have no readable replica")
             )
             #expect(try server.cairn("admin", "status").code == 1)
-            // The film has its first chunk again, and still lacks the second.
+            // Saving this file restores the film's first chunk. The second chunk is still lost.
             _ = try Self.save(head + [4], as: "other", client)
             for path in [
                 "files/\(id)/download", "files/\(id)/download?version=1", "files/\(film)/download",

@@ -6,7 +6,8 @@ import JSON
 import TestSupport
 import Testing
 
-/// Every changing route of the OpenAPI document, sent twice with one key through two nodes.
+/// Sends every mutating route of the OpenAPI document twice, with one idempotency key, through two
+/// nodes.
 @Suite(.ownThread) struct RetryTests {
     /// A request is a method, a path and a body. Names in braces stand for fields of earlier answers.
     /// Each case begins with a new `{name}`, and with a new file `{file_id}` of that name.
@@ -162,7 +163,7 @@ import Testing
         #expect(try fixture.state() == state, "\(request)")
     }
 
-    /// The secret of a retry works, and is in no file of a node.
+    /// Checks that the secret in a retry's response is valid, and that no node stores it on disk.
     private func checkSecrets(_ fixture: Fixture) throws {
         _ = try fixture.send(Self.token, key: "1")
         try fixture.learn(fixture.send(Self.token, key: "1", node: 1))
@@ -175,7 +176,8 @@ import Testing
         #expect(search.exitCode() == 1)
     }
 
-    /// Bodies are part of a request, and guests of different links don't share keys.
+    /// Checks that a different body makes a different request, and that guests of different links
+    /// don't share idempotency keys.
     private func checkOtherContent(_ fixture: Fixture) throws {
         let long = String(repeating: "x", count: 20_000)
         for (index, request) in [
@@ -292,7 +294,8 @@ import Testing
             try learn(answer)
         }
 
-        /// Remembers the texts in an answer, or those in the last item of a list.
+        /// Stores the string fields of a response, or of a list's last item, for later
+        /// placeholders.
         func learn(_ answer: Answer) throws {
             let json = try answer.json
             guard case .object(let members) = (json["items"]?.items.last ?? json).content else {
@@ -349,7 +352,7 @@ import Testing
             }
         }
 
-        /// The changing routes that the document lists with or without the header.
+        /// The mutating routes that the OpenAPI document lists with or without `Idempotency-Key`.
         func routes(withKey: Bool) throws -> Set<String> {
             guard case .object(let paths) = try send("GET openapi.json").json["paths"]?.content
             else { return [] }

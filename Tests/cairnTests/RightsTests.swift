@@ -6,7 +6,7 @@ import Testing
 
 /// Sends every route of the OpenAPI document as every kind of caller.
 @Suite(.ownThread) struct RightsTests {
-    /// The owner has a folder, and has shared it with the three roles and by a link that may read.
+    /// The owner has a folder, and has shared it with the three roles and by a read-only link.
     private enum Caller: CaseIterable {
         case anonymous, visitor, stranger, administrator, viewer, commenter, editor, owner
     }

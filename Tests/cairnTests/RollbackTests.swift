@@ -4,7 +4,8 @@ import JSON
 import TestSupport
 import Testing
 
-/// Clients that remember ids, ETags and cursors while their cluster goes back in time.
+/// Clients that remember ids, ETags and cursors while their cluster is rolled back to an earlier
+/// state.
 @Suite(.ownThread) struct RollbackTests {
     /// The ids, ETags and cursors that one series of changes has issued.
     private struct Issued {
@@ -22,7 +23,8 @@ import Testing
         try #require(try client.ask("GET", "sync/changes")["cursor"]?.string)
     }
 
-    /// Makes the same number of changes in every history.
+    /// Makes a fixed number of changes, so that the histories before and after a rollback are
+    /// equally long.
     private func work(
         _ word: String, _ client: APIClient, admin: (String...) throws -> Run
     ) throws -> Issued {
@@ -113,7 +115,7 @@ import Testing
                 try files.moveItem(atPath: $0 + ".copy", toPath: $0)
             }
             try expectNothingReused(of: lost, client, admin: admin)
-            // A cursor from before the copy misses nothing.
+            // A cursor from before the rollback point still returns every change.
             let changes = try client.ask("GET", "sync/changes?cursor=\(common)")["changes"]?.items
             #expect(changes?.first?["name"]?.string == "new")
 

@@ -4,7 +4,7 @@ import RealNodes
 import Testing
 import TestSupport
 
-/// A cluster of real processes: a first node, and others that join it one by one.
+/// A cluster of real processes: a first node, and further nodes that join in sequence.
 final class RunningCluster {
     let folder: String
     private(set) var servers: [RunningServer] = []
@@ -85,7 +85,7 @@ final class RunningCluster {
         return status
     }
 
-    /// The number of the node that leads the map's group, from 1.
+    /// The one-based number of the node that leads the key-value map's Raft group.
     func leader() throws -> Int {
         let groups = try cairn("admin", "group", "list", "--json").output
         let map = try #require(groups.range(of: #""group":4294967296,"leader":"#))

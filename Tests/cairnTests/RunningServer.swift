@@ -84,7 +84,7 @@ final class RunningServer {
         lines.first { line in parts.allSatisfy { line.contains($0) } }
     }
 
-    /// Whether the process has ended, by its log.
+    /// Whether the process has ended, judging by the end of its log output.
     var hasEnded: Bool { lines.isAtEnd }
 
     var talk: String { lines.all.joined(separator: "\n") }
@@ -102,7 +102,7 @@ final class RunningServer {
         let talk: String
     }
 
-    /// The answer to a request that closes its connection.
+    /// Sends a request on a new connection, and returns the response.
     func answer(to request: String, token: String? = nil) throws -> String {
         try begin(request, token: token)()
     }
@@ -152,7 +152,7 @@ private final class LogLines: Sendable {
     var all: [String] { state.withLock { $0.lines } }
     var isAtEnd: Bool { state.withLock { $0.isAtEnd } }
 
-    /// Nil if the log ends without such a line, or none comes in time.
+    /// Waits for a matching line. Returns nil on a timeout, or if the log ends first.
     func first(where matches: (String) -> Bool) -> String? {
         while true {
             let (line, isAtEnd) = state.withLock { ($0.lines.first(where: matches), $0.isAtEnd) }

@@ -101,7 +101,8 @@ import Testing
         #expect(try saver.client.ask("GET", "me")["quota"]?["reserved"]?.integer == 0)
     }
 
-    /// The owner's client would take the file for unchanged, and never upload it again.
+    /// Checks that a guest can't store a false checksum. The owner's client would consider the file
+    /// unchanged, and never upload it again.
     private func checkFalseChecksum(_ saver: Saver, anonymous: APIClient) throws {
         let id = try saver.client.makeFolders(at: "/edited").id
         let link = try saver.client.ask(

@@ -86,7 +86,8 @@ import Testing
                 try owner.ask("POST", "folders", Self.body(#"{"name":"In"}"#))["file_id"]?.string)
             let closed = try Self.save("m", in: id, owner)
             for name in ["a", "l", "n", "z"] { _ = try Self.save(name, in: id, owner) }
-            // The cursors behind "l" and "n" are as good as forged ones, once these files are gone.
+            // Once "l" and "n" are deleted, the cursors after them are equivalent to forged
+            // cursors.
             var cursors: [String] = []
             for limit in [2, 4] {
                 let page = try owner.ask("GET", "folders/\(id)/contents?limit=\(limit)")

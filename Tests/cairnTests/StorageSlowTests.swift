@@ -23,7 +23,7 @@ import Testing
         #expect(counts == ["3", "3", "3"])
     }
 
-    /// Puts random bytes, and waits until all nodes have them.
+    /// Uploads a file of random bytes, and waits until all nodes have its chunks.
     private func putFilm(
         from folder: String, as person: TestUser, _ cluster: RunningCluster
     ) throws -> Data {
@@ -115,7 +115,7 @@ import Testing
                 atPath: back, withIntermediateDirectories: false)
             #expect(try anna.cairn("get", "/film", back).code == 0)
             #expect(try Data(contentsOf: URL(filePath: back + "/film")) == content)
-            // Read already, or found now.
+            // Either the download above has found the corrupt replica, or this scrub finds it.
             _ = try cluster.cairn("admin", "storage", "scrub", "1")
             let verified = try cluster.cairn("admin", "storage", "scrub")
             #expect(verified.code == 0, "\(verified.output)\(verified.talk)")

@@ -113,7 +113,7 @@ import Testing
             ])
             #expect(here.code == 1)
             #expect(here.talk.contains("is in use by another process"), "\(here.talk)")
-            // Simulate a machine on whose own loopback interface that address is free.
+            // Simulate another machine, where the same loopback address is still free.
             let there = try join([
                 "127.0.0.2:\(try freePort())", "--node-listen", "127.0.0.2:\(taken)",
                 "--advertise", "127.0.0.1",

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// `put` and `get` against a real node. Starting a node takes longer than these checks do, so each
-/// test makes several, in folders of their own.
+/// test runs several checks, in separate folders.
 @Suite(.ownThread) struct TransferTests {
     private func withNode(_ checks: ((ShellFolder) throws -> Void)...) throws {
         try withFolder { folder in
@@ -55,7 +55,7 @@ import Testing
         let back = try shell.run(
             "cairn put a b /two >/dev/null; mkdir out; cairn get /two/a/x /two/b/x out")
         #expect(back.code == 1 && back.talk.contains("2 sources would become out/x"), "\(back)")
-        // A decomposed local name belongs to the composed one in the cluster.
+        // A decomposed (NFD) local name matches the composed (NFC) name in the cluster.
         let again = try shell.output(
             #"rm forms/$'caf\xc3\xa9'; cairn put forms >/dev/null; cairn get /forms; ls forms | wc -l"#
         )
@@ -86,7 +86,8 @@ import Testing
     }
 
     private func changesWithinOneSecondAreUploaded(_ shell: ShellFolder) throws {
-        // A small file with an equal precise time, and a large one on a file system with seconds.
+        // Two edits that keep the mtime: a small file with a precise mtime, and a large file with
+        // an mtime in whole seconds.
         for (name, byteCount, time) in [
             ("small", 0, "@1700000000.5"), ("big", 50_000, "@1700000000"),
         ] {

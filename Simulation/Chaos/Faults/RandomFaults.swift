@@ -37,7 +37,7 @@ internal import RandomDraws
                 try await Task.sleep(for: .milliseconds(300 + draws.below(3000)))
                 let fault = Fault.draw(&draws, inLab: trial.order.lab != nil)
                 if fault == .killAll {
-                    // Let all other faults end first, so that none outlasts the blackout.
+                    // Wait for active faults to end, so that no fault outlasts the blackout.
                     try await group.waitForAll()
                     try await killAll()
                     continue

@@ -23,7 +23,7 @@ internal import World
 /// 7. It lists every chunk to which a restored state refers.
 /// 8. It has the bytes of every file in a restored state, where the run has files.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class Backups: @unchecked Sendable {
     unowned let cluster: SimulatedCluster
     private let vault: VirtualWorld.Machine
@@ -48,7 +48,7 @@ final class Backups: @unchecked Sendable {
         let time: UInt64
     }
 
-    /// A backup in progress. `@unchecked Sendable` for the reason that `Simulator` gives.
+    /// A backup in progress. `@unchecked Sendable`: the whole simulation runs on one thread.
     private final class Attempt: @unchecked Sendable {
         var run: BackupRun
         var indexes: [UInt64: UInt64] = [:]
@@ -184,7 +184,8 @@ final class Backups: @unchecked Sendable {
                 CompletedBackup(name: name, indexes: attempt.indexes, groups: attempt.groups))
             count(attempt.isLogOnly ? "backup of the log made" : "backup made")
             simulator.note("backup \(name) is made")
-            if random.chance(0.5) { vault.crash() }  // (1)
+            // Invariant 1: a completed backup stays intact.
+            if random.chance(0.5) { vault.crash() }
         }
     }
 
@@ -233,7 +234,7 @@ final class Backups: @unchecked Sendable {
         }
     }
 
-    /// `@unchecked Sendable` for the reason that `Simulator` gives.
+    /// `@unchecked Sendable`: the whole simulation runs on one thread.
     private final class Answered: RequestClient, @unchecked Sendable {
         private let backups: Backups
         private let ask: BackupRun.Ask
@@ -309,13 +310,15 @@ final class Backups: @unchecked Sendable {
             do {
                 let findings = try archive.verify(made.name).findings
                 if let finding = findings.first {
-                    flaw = "backup \(made.name): \(finding)"  // (1)
+                    // Invariant 1: a completed backup stays intact.
+                    flaw = "backup \(made.name): \(finding)"
                     return
                 }
                 let manifest = try archive.manifest(made.name)
                 let has = Set(manifest.groups.map(\.group))
                 if let group = made.groups.first(where: { !has.contains($0) }) {
-                    flaw = "backup \(made.name) has nothing of group \(group)"  // (6)
+                    // Invariant 6: the backup has every group.
+                    flaw = "backup \(made.name) has nothing of group \(group)"
                     return
                 }
                 try look(at: manifest, made.indexes, at: manifest.time, machine)
@@ -387,7 +390,8 @@ final class Backups: @unchecked Sendable {
                 let start = range.lower.count
                 let id = Digest(copying: key.extracting(start..<start + Digest.byteCount))
                 if let id, !named.contains(id) {
-                    flaw = flaw ?? "the backup doesn't name chunk \(id) of group \(group)"  // (7)
+                    // Invariant 7: the backup lists every referenced chunk.
+                    flaw = flaw ?? "the backup doesn't name chunk \(id) of group \(group)"
                 }
                 return flaw == nil
             }
@@ -397,14 +401,17 @@ final class Backups: @unchecked Sendable {
             let (index, digest) = (restored.index, restored.digest)
             let name = "group \(group), restored at \(index)"
             if let least = indexes[group], index.rawValue < least {
-                flaw = flaw ?? "\(name), had applied \(least)"  // (2)
+                // Invariant 2: acknowledged writes are in the backup.
+                flaw = flaw ?? "\(name), had applied \(least)"
             }
-            if restored.time > time { flaw = flaw ?? "\(name), is later than \(time)" }  // (4)
+            // Invariant 4: no group is later than the requested time.
+            if restored.time > time { flaw = flaw ?? "\(name), is later than \(time)" }
             guard let known = cluster.record.ledger.digest(at: index, of: group) else {
                 flaw = flaw ?? "\(name): no replica was ever there"
                 continue
             }
-            if known != digest { flaw = flaw ?? "\(name), is not what its replicas were" }  // (3)
+            // Invariant 3: a restored state is one that the replicas had.
+            if known != digest { flaw = flaw ?? "\(name), is not what its replicas were" }
         }
         if cluster.hasDrives { try compareDrives(store, at: time) }
     }

@@ -6,7 +6,7 @@ internal import VirtualWorld
 /// Observes a node from one start until it goes down. Reports the events that the checkers need to
 /// the record, and counts the landmarks that the node reaches.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class NodeObserver: ReplicaObserver, @unchecked Sendable {
     private let node: NodeID
     private let life: Int

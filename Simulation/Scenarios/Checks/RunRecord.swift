@@ -7,7 +7,7 @@ internal import World
 
 /// Everything that the checkers of a run share.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class RunRecord: @unchecked Sendable {
     var ledger = ConsensusChecker()
     var coverage = Coverage()
@@ -41,7 +41,8 @@ final class RunRecord: @unchecked Sendable {
         clocks[group] = nil
     }
 
-    /// The index of the last entry that the group's models executed, or zero.
+    /// The index of the group's last log entry that the checkers' reference model has applied, or
+    /// zero.
     func indexExecuted(in group: UInt64) -> LogIndex {
         LogIndex(group == GroupMachines.control ? control.index : shards.indexes[group] ?? 0)
     }

@@ -5,7 +5,7 @@ internal import Schema
 
 /// Replays the commands that the control group executed on a simple model.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class ControlChecker: @unchecked Sendable {
     private(set) var model: ControlModel.Model?
     private(set) var flaw: String?

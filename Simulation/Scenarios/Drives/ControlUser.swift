@@ -11,7 +11,7 @@ internal import World
 /// An operator who creates a cluster in the control group, moves slots, cancels moves, and runs all
 /// other administrative commands. The record of the control group checks the answers.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class ControlUser: Caller, @unchecked Sendable {
     let name = "founder"
     private(set) var answeredCount = 0

@@ -10,7 +10,7 @@ internal import World
 /// A gateway with many users, allowed or not, on all drives of a run. It creates, changes and reads
 /// drives, and proposes sweeps as a leader does. The record of the shards checks the answers.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class DriveUser: Caller, @unchecked Sendable {
     private enum Action: CustomStringConvertible {
         case command(GroupClient.Target, DriveCommand, [UInt8])

@@ -11,7 +11,7 @@ internal import VirtualWorld
 /// replica applies entries in order, and a cause comes before its effect in another shard. A drive
 /// has one model wherever its shard is, so losses and repetitions between shards are found.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class Shards: @unchecked Sendable {
     /// A drive's state after a command. `step` counts the commands of all shards together.
     private struct DriveSnapshot {

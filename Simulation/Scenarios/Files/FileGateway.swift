@@ -56,7 +56,7 @@ actor FileGateway: PlacementSubscriber {
 
 /// Storage nodes beside a simulated cluster, and their faults.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class FileStorage: @unchecked Sendable {
     let machines: StorageMachines
     private(set) var gateways: [UInt64: FileGateway] = [:]
@@ -141,7 +141,7 @@ extension FileStorage: ChunkReferences {
         machines.simulator.schedule(after: .seconds(3)) { first.come(nil) }
     }
 
-    /// `@unchecked Sendable` for the reason that `Simulator` gives.
+    /// `@unchecked Sendable`: the whole simulation runs on one thread.
     private final class FirstAnswer<Answer>: @unchecked Sendable {
         private var answer: ((Answer?) -> Void)?
 

@@ -19,7 +19,7 @@ internal import World
 /// 3. At the end, every version that the drives' models still have is read once more.
 /// 4. A file is acknowledged only when each of its chunks has two replicas.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class FileUser: Caller, @unchecked Sendable {
     private enum Action: CustomStringConvertible {
         case save(String, FileRecord.Content, FixedBytes<16>, isNamed: Bool)

@@ -11,7 +11,7 @@ internal import World
 /// Tracks each group's members, from the leaders' reports, in a cluster that manages its own
 /// memberships. Also makes an operator's changes to nodes, and checks their results.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class MembershipChecker: @unchecked Sendable {
     private unowned let cluster: SimulatedCluster
     private var random: SeededGenerator
@@ -55,7 +55,7 @@ final class MembershipChecker: @unchecked Sendable {
         member = RegistryCaller("member", cluster)
     }
 
-    /// The reconciler settings of the nodes in such a cluster.
+    /// The reconciler settings of the nodes in a cluster that manages its own memberships.
     static var settings: GroupReconciler.Settings {
         var settings = GroupReconciler.Settings(versions: versions)
         settings.unlisted = [GroupMachines.map]
@@ -182,8 +182,8 @@ final class MembershipChecker: @unchecked Sendable {
         full.formIntersection(groups)
     }
 
-    /// Checks that a briefly absent voter isn't replaced. These groups aren't rebalanced, so they
-    /// have no other reason to replace a voter.
+    /// Checks that a briefly absent voter isn't replaced. These groups aren't rebalanced, so
+    /// absence is the only reason to replace a voter.
     private func checkForEarlyReplacement(_ model: Model) {
         let now = simulator.now
         for (number, row) in model.nodes {

@@ -17,7 +17,7 @@ internal import World
 /// 3. A node learns that it is removed if, and only if, it is.
 /// 4. Each request gets an answer eventually.
 ///
-/// `@unchecked Sendable` for the reason that `Simulator` gives.
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class RegistryCaller: @unchecked Sendable {
     enum Request {
         case join(RegisterNode, number: UInt64)
@@ -111,17 +111,20 @@ final class RegistryCaller: @unchecked Sendable {
         let (isRight, name): (Bool, String)
         switch (request, try? result.get()) {
         case (.join(_, let number), .number(let given)):
-            (isRight, name) = (given == number, "join")  // (1)
+            // Invariant 1: a machine always gets the same number.
+            (isRight, name) = (given == number, "join")
         case (.join(_, let number), _):
             (isRight, name) = (after[number]?.state == .removed, "join refused")
         case (.renew(let node, let key), .certificate):
-            isRight = after[node]?.key == key && before[node]?.state != .removed  // (2)
+            // Invariant 2: only a present node's own key gets a certificate.
+            isRight = after[node]?.key == key && before[node]?.state != .removed
             name = "certificate recorded"
         case (.renew(let node, let key), _):
             isRight = after[node]?.key != key || after[node]?.state == .removed
             name = "certificate refused"
         case (.standing(let node), .state(.removed)):
-            (isRight, name) = (after[node]?.state == .removed, "node told of its removal")  // (3)
+            // Invariant 3: only a removed node is told that it is removed.
+            (isRight, name) = (after[node]?.state == .removed, "node told of its removal")
         case (.standing(let node), let answer):
             isRight = answer == nil ? before[node] == nil : before[node]?.state != .removed
             name = "node told of its state"

@@ -91,7 +91,7 @@ package final class MemoryDevice: Sendable {
             case .unreadable: damaged.isDamaged = true
             case .silent: damaged.bytes[damaged.bytes.count / 2] ^= 1
             }
-            // All kept states share the stored bytes of a row, so damage affects all of them.
+            // All kept states share the stored bytes of a row, so damage affects every state.
             state.versions = state.versions.map { version in
                 guard version.map[key] == whole else { return version }
                 var map = version.map

@@ -1,7 +1,7 @@
 /// Unwritten changes on top of a store. A state machine that applies many commands in one batch
 /// reads through this type, and so sees the changes of earlier commands.
 ///
-/// Copies share their memory until one of them changes; then all pending changes are copied.
+/// The type is copy-on-write: the first change to a copy duplicates all pending changes.
 package struct PendingWrites: StoreReader {
     private let base: any StoreReader
     private var changes = ChangedRows()

@@ -4,9 +4,9 @@ package import World
 
 /// Stores the chunks of one disk, addressed by their SHA-256 and appended to large volume files.
 ///
-/// **Using it.** An actor on a blocking lane owns the store and calls everything but `reader`. It
-/// collects the chunks that arrive, passes them to `write` as one batch, and acknowledges them when
-/// that returns. Reads go through `ChunkReader`s, one for each lane that reads. `checkpoint`,
+/// **Using it.** An actor on a blocking lane owns the store and calls everything but `reader`. The
+/// caller collects incoming chunks, passes them to `write` as a batch, and acknowledges them when
+/// `write` returns. Reads go through `ChunkReader`s, one for each lane that reads. `checkpoint`,
 /// called every few minutes and before a clean stop, bounds what the next `init` has to read again.
 ///
 /// **Deleting.** `condemn` marks a chunk for deletion, and returns a number that `delete` must

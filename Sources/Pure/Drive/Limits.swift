@@ -22,8 +22,8 @@ package struct Limits: Sendable {
     package var childCountMax: UInt32 = 4_000_000
     /// Files and folders of one drive. `driveFull`.
     package var itemCountMax: UInt64 = 1_000_000_000
-    /// Files and folders that one operation copies, including those that its caller may not see.
-    /// `copyTooLarge`.
+    /// The maximum number of items that one operation copies, including items hidden from the
+    /// caller. `copyTooLarge`.
     package var copiedCountMax = 1_000
     /// A folder with up to this many children is sorted when it is listed. A larger one has order
     /// rows.

@@ -74,9 +74,9 @@ struct PartitionQuotas {
         return parts
     }
 
-    /// Rounds each share down, and distributes the rest one by one. Members that already hold one
-    /// more come first, then members that would exceed their share least. Members that would exceed
-    /// their share by more than 1 % come last.
+    /// Rounds each share down, and distributes the rest one by one. Members that already hold an
+    /// extra partition come first, then members that would exceed their share least. Members that
+    /// would exceed their share by more than 1 % come last.
     private static func round(
         _ ideal: [Double], to total: Int, inZone: [[Int]], zoneMax: [Int], holding loads: [Int]
     ) -> [Int] {

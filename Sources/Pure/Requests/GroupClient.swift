@@ -36,8 +36,8 @@ package import Schema
 /// 6. A drive's requests go to the shard that has its slot. A shard that no longer has the slot
 ///    does nothing, and its refusal names the next shard. Otherwise the control group's table names
 ///    it.
-/// 7. A command with an id can be submitted again under that id if its outcome is unknown. It keeps
-///    its old number, so it is still applied once.
+/// 7. A command with an id can be submitted again under that id if its outcome is unknown. The
+///    command keeps its sequence number, so it is still applied only once.
 package struct GroupClient: Sendable {
     package struct Settings: Sendable {
         package var nodeCount = 1

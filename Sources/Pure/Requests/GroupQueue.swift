@@ -13,7 +13,7 @@ struct PendingRequest: Sendable {
     /// Whether an attempt may have had an effect. This is never true for a read.
     var mayBeDone = false
     var failure: Failure?
-    /// How often this request was delayed individually.
+    /// The number of retries of this request alone, which sets the length of its next backoff.
     var delayCount = 0
 
     var isCommand: Bool {

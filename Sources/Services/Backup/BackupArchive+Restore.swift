@@ -61,7 +61,8 @@ extension BackupManifest {
         }
     }
 
-    /// Whether both backups start from the same states, so that one continues the other's logs.
+    /// Whether both backups start from the same states, so the later backup continues the earlier
+    /// backup's logs.
     func sharesStates(with other: BackupManifest) -> Bool {
         groups.elementsEqual(other.groups) { $0.group == $1.group && $0.state == $1.state }
     }

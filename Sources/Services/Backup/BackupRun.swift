@@ -20,7 +20,7 @@ package import Schema
 /// 2. A second mark, later than the cut, settles where the cut lies in a group's log. Entries after
 ///    that mark aren't in the backup.
 /// 3. No effect in one group is in the backup without its cause in another: a node stamps requests
-///    between groups later than every time that it has seen (`ReplicaHost.errand`). So if the
+///    between groups later than every time that it has seen (`ReplicaHost.ask`). So if the
 ///    target has a delivery, the backup of the source has it too. If the delivery is still in the
 ///    source's outbox, it is sent again under the same number, and the target recognises it. If
 ///    only the source has it, the restored cluster delivers it. Slot moves in progress continue.

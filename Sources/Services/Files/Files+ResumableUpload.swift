@@ -67,7 +67,8 @@ extension Files {
                     among: zip(part, known.areKnown).filter { $1 != 0 }.map(\.0.id))
                 areMissing = zip(part, known.areKnown).map { chunk, isKnown in
                     let isMissing = isKnown == 0 || lost.contains(chunk.id)
-                    return isMissing && seen.insert(chunk.id).inserted ? 1 : 0  // (3)
+                    // Invariant 3: only the first of equal chunks is missing.
+                    return isMissing && seen.insert(chunk.id).inserted ? 1 : 0
                 }
                 let add = AddChunks(
                     upload: number, page: UInt32(page), chunks: ChunkList.encoded(part),
@@ -255,7 +256,8 @@ extension Files {
         do { return try await save(content, order, person, checked: nil) } catch let error
             as DriveError where error.code == .changed && !draft.conditions.isEmpty
         {
-            // The upload keeps its conditions, so it would only hold space until it expires.
+            // The upload's preconditions can't change, so keeping it would only waste space until
+            // expiry.
             await cancel(upload, in: drive, person)
             throw error
         }

@@ -12,11 +12,12 @@ package struct Command<Action: Sendable>: Sendable {
     /// Shown below the summary in the command's own help.
     package let discussion: String
     package let examples: [Example]
-    /// The positional arguments, in order. A list takes all words that the others leave.
+    /// The positional arguments, in order. A list takes all words that the other arguments don't
+    /// need.
     package let arguments: [Declaration]
     package let sections: [Section]
     package let rules: [Rule]
-    /// The key, among those of `sections`, that names a JSON file with values for the others.
+    /// The key in `sections` that names a JSON configuration file for the other keys.
     package let file: Key<String?>?
     package let body: Body
     /// The heading under which the parent's help lists this command.

@@ -151,7 +151,7 @@ private struct CompletionContext {
     /// The subcommands.
     let words: [(word: String, summary: String)]
     let flags: [(word: String, summary: String)]
-    /// Flags with a closed list of values.
+    /// Flags with a fixed set of allowed values.
     let choices: [(flag: String, choices: [String])]
 
     static func all<Action>(below command: Command<Action>, under path: String = "")

@@ -47,7 +47,7 @@ extension Key<Bool> {
     }
 }
 
-/// A key of any kind of value.
+/// A key, regardless of its value type.
 package protocol Declared: Sendable {
     var declaration: Declaration { get }
 }

@@ -58,9 +58,9 @@ extension Kind<Duration> {
     }
 }
 
-/// A share of something, exact to a hundredth of a percent.
+/// A percentage with two decimal places.
 package struct Percentage: Comparable, Hashable, Sendable {
-    /// 10000 is 100%.
+    /// Hundredths of a percent: 10000 is 100%.
     package let hundredths: Int
 
     package init(hundredths: Int) {
@@ -117,7 +117,7 @@ private struct Units: Sendable {
     /// The units used for output, largest first.
     let preferred: [(name: String, factor: Int)]
 
-    /// Also returns nil if the value doesn't fit in 64 bits.
+    /// Returns nil if the text is malformed or the value doesn't fit in 64 bits.
     func parse(_ text: String) -> Int? {
         let number = text.prefix { "0"..."9" ~= $0 }
         let unit = text.dropFirst(number.count)

@@ -32,7 +32,7 @@ extension Kind<Bool> {
 }
 
 extension Kind where Value: CaseIterable & RawRepresentable, Value.RawValue == String {
-    /// One of the words of an enumeration.
+    /// A value chosen from the cases of an enumeration.
     package static func choice(_ placeholder: String) -> Kind {
         let words = Value.allCases.map(\.rawValue)
         let allowed = "one of " + words.joined(separator: ", ")

@@ -1,13 +1,13 @@
 package import JSON
 
-/// How a key's values are parsed, validated and formatted. `read` parses the output of `write` to
-/// the same value.
+/// How a key's values are parsed, validated and formatted. Values round-trip through `write` and
+/// `read`.
 package struct Kind<Value: Sendable>: Sendable {
     package enum Shape: Sendable {
         case scalar
         /// A flag without a value: `--name`, `--no-name`.
         case `switch`
-        /// A flag may be repeated and each time holds one or more items between commas.
+        /// A repeatable flag that takes comma-separated items.
         case list
     }
 
@@ -44,8 +44,8 @@ package struct Refusal: Error, Equatable, Sendable {
 extension Kind {
     /// Creates a kind whose values are single words.
     ///
-    /// - Parameter fromJSON: the word that a value in a file stands for, or nil where another sort
-    ///   of value is needed.
+    /// - Parameter fromJSON: converts a JSON value to its text form. Returns nil for a wrong JSON
+    ///   type.
     package init(
         _ placeholder: String, noun: String = "", allowed: String = "", shape: Shape = .scalar,
         fromJSON: @escaping @Sendable (JSONValue) -> String? = \.stringText,

@@ -24,7 +24,8 @@ func nearest(to word: String, among known: [String]) -> String? {
     return longer.count == 1 ? longer[0] : nil
 }
 
-/// Insertions, deletions, replacements, and exchanges of neighbours (optimal string alignment).
+/// The edit distance, counting insertions, deletions, substitutions and adjacent transpositions
+/// (optimal string alignment).
 private func editDistance(_ left: [UInt8], _ right: [UInt8]) -> Int {
     var beforePrevious: [Int] = []
     var previous = Array(0...right.count)

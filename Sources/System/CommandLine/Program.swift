@@ -101,7 +101,7 @@ package enum Invocation<Action: Sendable>: Sendable {
     case refusal(String)
 }
 
-/// The words that led to a command.
+/// The path from the root command to a subcommand.
 struct CommandPath<Action: Sendable>: Sendable {
     private(set) var words: [String]
     private(set) var command: Command<Action>

@@ -276,7 +276,7 @@ extension Resolver {
         if let nearest = nearest(to: String(name.dropFirst(prefix.count)), among: known) {
             return "\(start); did you mean \(prefix)\(nearest)?"
         }
-        // Kubernetes puts the addresses of a service named "cairn" into every pod beside it.
+        // Kubernetes sets such variables in every pod of a namespace with a service named "cairn".
         if name.contains("_SERVICE_") || name.contains("_PORT") {
             return "\(start); if Kubernetes set it, put `enableServiceLinks: false` into the pod"
         }

@@ -5,7 +5,8 @@ package struct Rule: Sendable {
     let sentence: String
     let holds: @Sendable (Settings) -> Bool
 
-    /// - Parameter holds: sees `keys` alone, and only when each of them is valid by itself.
+    /// - Parameter holds: the predicate. It can read only `keys`, and runs only if each key is
+    ///   valid.
     package init(
         _ keys: [any Declared], sentence: String, holds: @escaping @Sendable (Settings) -> Bool
     ) {

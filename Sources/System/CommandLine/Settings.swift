@@ -19,7 +19,7 @@ package enum Source: Equatable, Sendable, CustomStringConvertible {
     }
 }
 
-/// The values of all keys of a command, each valid by itself and with the others.
+/// The values of all keys of a command, validated individually and against the command's rules.
 package struct Settings: Sendable {
     struct Entry: Sendable {
         let declaration: Declaration
@@ -29,7 +29,7 @@ package struct Settings: Sendable {
 
     /// The command without flags and arguments: `cairn admin node list`.
     package let command: String
-    /// Mistakes that don't stop the command.
+    /// Problems that don't stop the command.
     package let warnings: [String]
     /// The entries, in the order in which the help lists them.
     private let entries: [Entry]

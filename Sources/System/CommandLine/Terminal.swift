@@ -20,7 +20,7 @@ package enum Terminal {
         case wrongUsage = 64
     }
 
-    /// Interprets the command line. Returns only when there is something to do.
+    /// Interprets the command line. Exits after printing help or a usage error.
     package static func start<Action>(_ program: Program<Action>) -> (Action, Settings) {
         switch program.interpret(environment) {
         case .action(let action, let settings):
@@ -83,7 +83,7 @@ package enum Terminal {
 
     private static var variables: [String: String] {
         var variables: [String: String] = [:]
-        // Nothing else runs yet: the table cannot change under this loop.
+        // No other thread runs yet, so the environment can't change during this loop.
         var next = unsafe environ
         while let entry = unsafe next.pointee {
             let text = unsafe String(cString: entry)

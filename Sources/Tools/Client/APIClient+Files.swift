@@ -18,7 +18,8 @@ package struct RemoteItem: Sendable {
     /// A symbolic link is stored as a file of this media type, whose content is its target.
     static let symbolicLinkType = "inode/symlink"
 
-    /// A file whose size is impossible for a target counts as a regular file.
+    /// Whether the item is a symbolic link. It counts as a regular file if its size is impossible
+    /// for a link target.
     package var isSymbolicLink: Bool { isSymbolicLink(byteCount: byteCount) }
 
     var kind: FileStatus.Kind { isFolder ? .folder : isSymbolicLink ? .symbolicLink : .file }

@@ -13,7 +13,7 @@ package final class APIClient: @unchecked Sendable {
     private var gateways: [String]
     private let folder = UserConfigFolder()
     private var isLearning = false
-    /// The answer of `sharedItems`, which is requested once.
+    /// The cached result of `sharedItems`.
     var knownSharedItems: [RemoteItem]?
 
     var link: LinkAccess? { login.link }
@@ -94,7 +94,7 @@ package final class APIClient: @unchecked Sendable {
             request.headers.append("Idempotency-Key: \(key ?? Self.newIdempotencyKey())")
         }
         request.body = body
-        // A gateway that answers knows more about an outage than one that is down.
+        // A 503 response explains an outage better than a connection error, so keep it to report.
         var unavailable: HTTPConnection.Response?
         for attempt in 1... {
             request.url = "\(gateways[0])/api/v1/\(path)"

@@ -7,7 +7,7 @@ package struct LinkAddress: Equatable, Sendable {
     package let gateway: String
     let code: String
 
-    /// Takes the parts between an address's slashes.
+    /// Parses a URL that was split at its slashes.
     init?(_ parts: [String]) {
         guard parts.count >= Self.partCount, ["https:", "http:"].contains(parts[0]), parts[2] == "s"
         else { return nil }
@@ -29,7 +29,7 @@ struct LinkAccess: Sendable {
     let headers: [String]
     /// The file or folder that the link leads to, with only its ID, name and type.
     let item: RemoteItem
-    /// Such a link accepts files, and shows nothing.
+    /// Whether the link only accepts uploads, and hides the folder's contents.
     let isUploadOnly: Bool
 }
 

@@ -10,7 +10,8 @@ package struct ServerCertificate {
     package static func chain(of server: String) throws -> [ServerCertificate] {
         try HTTPConnection.unverifiedChain(of: server).map { pem in
             let certificate = try unsafe Certificate(pem: Array(pem.utf8).span.bytes)
-            // Only the certificate that has this fingerprint is kept from the server's text.
+            // Keep only the fingerprinted certificate, and drop any other text that the server
+            // sent.
             return ServerCertificate(
                 pem: try certificate.pem(), fingerprint: certificate.fingerprint.hex)
         }

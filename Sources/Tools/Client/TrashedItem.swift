@@ -17,7 +17,7 @@ extension APIClient {
         /// A folder that is in the trash itself has the path that it was deleted from.
         func path(ofFolder id: String) throws -> RemotePath? {
             if let path = known[id] { return path }
-            // Also ends a cycle.
+            // The nil placeholder also stops the recursion if the folders form a cycle.
             known.updateValue(nil, forKey: id)
             guard let folder = try itemIfExists(at: "id:\(id)") else { return nil }
             let parent =

@@ -30,7 +30,8 @@ final class ClientService: Sendable {
         let page = PageSource(
             folder: settings[ServerKeys.web], on: try EventLoop(name: "page", mayBlock: true))
         var servers: [Server] = []
-        // The loops share the port. Another process could share it too, unnoticed.
+        // The event loops share the port, so binding wouldn't fail if another process shared it
+        // too. Check first that it is free.
         for asked in settings[ServerKeys.clientListen] {
             do { try SystemStreams.requireFree(asked) } catch NetworkError.unknownName {}
         }

@@ -30,7 +30,7 @@ enum ServerKeys {
 
     static let rules = [
         Rule.together(clientCertificate, clientKey),
-        // The reverse is allowed: an administrator's shell may have exported a token.
+        // A token without `--join` is allowed: an administrator's shell may have exported one.
         Rule(
             [join, token], sentence: "a node that joins needs a token from `cairn token create`",
             holds: { $0[join] == nil || $0[token] != nil }),

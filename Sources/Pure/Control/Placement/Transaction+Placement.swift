@@ -29,7 +29,7 @@ extension Transaction {
             guard try placement(latest).members != members else {
                 throw refusal(.placementSame, latest)
             }
-            // Invariant 3.
+            // Invariant 3: a newer plan replaces the pending placement.
             if let next = cluster.placementNext { remove(ControlKeys.placement(next)) }
             cluster.placementNext = epoch
             let current = try placementTable(cluster.placementEpoch)

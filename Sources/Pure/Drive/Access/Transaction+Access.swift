@@ -96,7 +96,8 @@ extension Transaction {
         let right = try right(by: places, exceptOwnOn: except)
         guard right != nil, places.contains(where: \.isDeleted) else { return right }
         return .lower(
-            // Invariant 5.
+            // Invariant 5: a deleted file's grants can only restrict access to its conflicted
+            // copies.
             right, try self.right(by: places.filter { !$0.isDeleted }, exceptOwnOn: except))
     }
 

@@ -34,7 +34,8 @@ extension Auditor {
         }
     }
 
-    /// Checks invariant 1 of the search, and that comments belong to existing items.
+    /// Checks that the search index has exactly one row for each word of an item's name, and that
+    /// comments belong to existing items.
     func auditSearch() throws(Failure) {
         var wordCount = 0
         try forEach(.item) { (key, value, fullKey) throws(Failure) in
@@ -54,7 +55,7 @@ extension Auditor {
         try auditComments()
     }
 
-    /// Checks invariant 5 of the search.
+    /// Checks that the media type index has exactly one row for each image, video and audio file.
     private func auditTypes() throws(Failure) {
         var typeCount = 0
         try forEach(.entry) { (_, value, fullKey) throws(Failure) in
@@ -92,7 +93,7 @@ extension Auditor {
         if commentCount != 0 { report("\(commentCount) comments more than are counted") }
     }
 
-    /// Checks invariant 1 of the change feed, the audit rows and the notifications.
+    /// Checks that the change feed, the audit rows and the notifications are numbered without gaps.
     func auditFeed() throws(Failure) {
         let drive = rows.drive
         try auditSequence(.change, ChangeRow.self, drive.changeFirst, drive.changeNext)

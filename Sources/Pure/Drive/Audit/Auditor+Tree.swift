@@ -2,7 +2,8 @@ internal import KeyValue
 internal import Schema
 
 extension Auditor {
-    /// Checks invariants 1 to 4 of items and entries.
+    /// Checks the tree: items match their entries, paths end at a root, and each folder's child
+    /// count, height and order rows match its children.
     func auditTree() throws(Failure) {
         let itemCount = try auditItems()
         let entryCount = try auditEntries()

@@ -46,7 +46,7 @@ extension Transaction {
 
     func addChunks(_ add: AddChunks) throws(Failure) -> DriveResult {
         var (manifest, mark) = try upload(add.upload)
-        // Invariant 5: needs edit access.
+        // Invariant 5: adding chunks requires that the actor may still edit the upload's target.
         if !isOwner { _ = try extendable(ItemReference(number: mark.item)) }
         guard add.page == manifest.pageCount, add.page < limits.pageCountOfManifestMax else {
             throw refusal(.uploadPage, value: UInt64(add.page), limit: UInt64(manifest.pageCount))
@@ -89,7 +89,7 @@ extension Transaction {
     /// Marks a chunk as arrived (invariant 6). Does nothing if the chunk isn't missing.
     func receive(_ receive: ReceiveChunk) throws(Failure) -> DriveResult {
         var (manifest, mark) = try upload(receive.upload)
-        // Invariant 5: needs edit access.
+        // Invariant 5: adding chunks requires that the actor may still edit the upload's target.
         if !isOwner { _ = try extendable(ItemReference(number: mark.item)) }
         guard receive.page < manifest.pageCount else {
             throw refusal(

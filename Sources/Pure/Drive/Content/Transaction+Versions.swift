@@ -335,7 +335,8 @@ extension Transaction {
             return ManifestAnswer(
                 version: 0, byteCount: 0, chunks: [], pageCount: 0, page: 0, start: 0, info: info)
         }
-        if number != entry.version { try require(.editor, on: walk) }  // Invariant 5.
+        // Invariant 5: viewers see only the current version.
+        if number != entry.version { try require(.editor, on: walk) }
         let version = try storedVersion(number, of: walk.number)
         var answer = ManifestAnswer(
             version: number, byteCount: version.byteCount, chunks: [], pageCount: 1,

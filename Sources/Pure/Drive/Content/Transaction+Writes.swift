@@ -61,7 +61,8 @@ extension Transaction {
             return .file(walk, entry)
         }
         if try hasUploadLink(to: item) {
-            return .absent(name: try Names.checked(given), .rename)  // Invariant 3.
+            // Invariant 3: an upload-only link sees every name as absent.
+            return .absent(name: try Names.checked(given), .rename)
         }
         let folder = try editableFolder(item)
         let name = try Names.checked(given)

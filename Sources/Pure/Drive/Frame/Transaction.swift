@@ -18,7 +18,7 @@ final class Transaction: TypedRows {
     /// The group's time, in nanoseconds since 1970.
     let time: UInt64
     var drive: DriveRow
-    /// The number that each operation has created, so that later operations can refer to it.
+    /// The id that each operation has created, if any, for references from later operations.
     var made: [UInt64?] = []
     /// Grants examined so far. Moves count those above the old and new places, and copies those on
     /// the copied items.

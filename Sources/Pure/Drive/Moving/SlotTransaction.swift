@@ -25,8 +25,8 @@ internal import Schema
 /// 3. Notes are numbered from 1 in each move. A row that changed after it was copied has a later
 ///    note, so after the last note the destination has what the source has.
 /// 4. A step names its move. A slot takes part in moves with growing numbers only. Steps of earlier
-///    moves change nothing, and neither do steps that would undo a finished move. Aborting a move
-///    keeps its number, so that a late first step can't start it again.
+///    moves change nothing, and neither do steps that would undo a finished move. An aborted move's
+///    number is kept, so a delayed first step can't restart the move.
 /// 5. Rows that belong to the shard, not to a drive, aren't copied: references to chunks and due
 ///    sweeps follow from the copied rows.
 ///

@@ -50,7 +50,8 @@ extension Transaction {
         if isSameSeries, next.sequence <= last.sequence { return }
         let isNext = next.sequence &- 1 == last.sequence && (isSameSeries || last.sequence == 0)
         guard isNext || delivery.after == last else {
-            throw refusal(.deliveryGap, value: last.series, limit: last.sequence)  // Invariant 7.
+            // Invariant 7: the refusal carries the target's position.
+            throw refusal(.deliveryGap, value: last.series, limit: last.sequence)
         }
         try put(next, at: key)
         if drive.isCreated {

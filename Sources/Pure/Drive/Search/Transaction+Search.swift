@@ -154,7 +154,8 @@ extension Transaction {
             keys.table(.word) + start.utf8, query, at: places,
             info: { (rest, number, item) throws(Failure) in
                 let own = SearchWords.words(of: item.name)
-                // For invariant 2, an item counts only under its first word that has this prefix.
+                // To avoid duplicate results, an item counts only under its first word that has
+                // this prefix.
                 guard places(number, item).first.map({ rest.elementsEqual($0) }) == true,
                     words.allSatisfy({ word in own.contains { begins($0, with: word) } })
                 else { return nil }

@@ -26,7 +26,7 @@ enum Names {
         return normal
     }
 
-    /// Returns a name such as "report (invariant 2).txt", truncated to fit the limit.
+    /// Returns a name such as "report (2).txt", truncated to fit the limit.
     static func numbered(_ name: String, _ number: UInt64) -> String {
         marked(name, "(\(number))")
     }

@@ -36,8 +36,8 @@ struct AncestorWalk {
 //    names, under its name.
 // 2. The path up from each item ends at the root, the trash or the folder of deleted items, within
 //    `depthMax` steps.
-// 3. A folder counts its children, and has a height that none of them exceeds.
-// 4. A folder that has order rows has them for all of its children.
+// 3. A folder counts its children, and no child's height exceeds the folder's.
+// 4. A folder has order rows either for every child or for no child.
 extension Transaction {
     // MARK: Inspection
 
@@ -210,7 +210,8 @@ extension Transaction {
         try raise(item.parent, to: needed + 1)
     }
 
-    /// Restores invariant 3 by raising heights, up to the first folder that is already high enough.
+    /// Raises the heights of ancestors so that no child exceeds its folder's height (invariant 3),
+    /// up to the first folder that is already high enough.
     private func raise(_ folder: UInt64, to height: UInt32) throws(Failure) {
         var (next, needed) = (folder, height)
         while next != 0, next != WellKnownItem.trash, next != WellKnownItem.doomed {

@@ -197,10 +197,10 @@ extension Replica {
         let described = membership.members.map { member in
             var member = member
             if member.id == lost {
-                // The outgoing half of the joint configuration still counts the member. If it has
-                // lost its store, no store may vote for it: neither the old nor the new one has all
-                // its promises. A member that is only slow keeps its vote, because one of two
-                // voters can't decide alone.
+                // The outgoing half of the joint configuration still counts the member. If the
+                // member has lost its store, its vote is void: neither the old nor the new store
+                // has all the member's votes and acknowledgements. A member that is only slow keeps
+                // its vote, because one of two voters can't decide alone.
                 if hasLostItsStore { member.incarnation = .void }
                 member.isNewcomer = false
             }
@@ -262,7 +262,7 @@ extension Replica {
         trackMembers()
         leadership.checksMembership = true
         effects.notices.append(.membershipChanged(membershipIndex))
-        // Contact the newcomers at once, so that they learn their leader.
+        // Contact new members at once, so that they learn who leads.
         startHeartbeatRound(&effects)
     }
 

@@ -1,6 +1,6 @@
 /// Identifies the life of one store. It is drawn at random when a member's disk is first written,
 /// and is lost with the disk. A member that returns with another incarnation has forgotten its
-/// votes and acknowledgements, so neither counts.
+/// votes and acknowledgements, so these no longer count.
 package struct Incarnation: Hashable, Comparable, Sendable {
     package let rawValue: UInt64
 

@@ -68,8 +68,8 @@ struct Log: Hashable, Sendable {
 
     func byteCount(after index: LogIndex) -> Int { sizes.byteCount(after: index) }
 
-    /// Sets the precision of `index(leaving:)`, in bytes, for entries that are appended from now
-    /// on.
+    /// Records the log's size about every `byteCount` bytes from now on. This spacing is the
+    /// precision with which `index(leaving:)` converts a size to a log index.
     mutating func measure(every byteCount: Int) { sizes.spacing = max(1, byteCount) }
 
     // MARK: Changes

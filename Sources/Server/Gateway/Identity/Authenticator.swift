@@ -213,7 +213,8 @@ package final class Authenticator: Sendable {
         let compared = clock.now()
         func refusal() async -> HTTPError {
             let error = failed(from: address)
-            try? await Task.sleep(for: compared + Self.failureTime - clock.now())  // (2)
+            // Invariant 2: all failed logins take the same time.
+            try? await Task.sleep(for: compared + Self.failureTime - clock.now())
             return error
         }
         // The lock is checked first, or the other errors would reveal whether the password is

@@ -8,7 +8,7 @@ internal import Crypto
 ///    be constants, functions or classes. `Tests/Web/test_sources.py` checks that.
 /// 3. Comment lines and indentation are removed, so a string literal must not span lines.
 /// 4. Any other relative path in double quotes names a file that the page loads later. That bundle
-///    has its own copies of the modules that it imports, so these must not have state.
+///    contains separate copies of its imported modules, so those modules must be stateless.
 /// 5. URLs contain a hash of the content, so browsers can cache the files forever.
 /// 6. Libraries are served unchanged, with their licence notices.
 struct Bundler {

@@ -6,8 +6,8 @@ internal import World
 /// Keeps a node's certificate valid, with the same key. `CertificateRenewal` says when to renew it.
 ///
 /// 1. A node with the CA's key signs its own certificate, even if no other node can be reached.
-///    After a year without power, no two nodes could connect otherwise. These nodes have the
-///    control group, which can then admit the other nodes.
+///    After a year without power, no two nodes could connect otherwise. The nodes with the CA's key
+///    host the control group, which can then admit the remaining nodes.
 /// 2. A new certificate is tested before it replaces the old one. Open connections keep the old
 ///    one.
 /// 3. A node with an expired certificate starts and renews it first. It needs no valid certificate

@@ -300,7 +300,7 @@ package actor NodeMaintenance {
         let known = await replicas.look { host in
             var known = after
             for (node, endpoint) in after.sorted(by: { $0.key < $1.key }) {
-                // This fails only for the node itself, which isn't in the list.
+                // `setPeer` throws only for this node's own id, which is never among the peers.
                 try? host.setPeer(node, at: endpoint)
             }
             for node in before.keys.sorted() where after[node] == nil {

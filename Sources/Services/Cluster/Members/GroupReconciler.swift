@@ -150,7 +150,8 @@ package struct GroupReconciler: Sendable {
     private var seen = LogIndex.zero
     /// Whether the tables were read since the last check.
     private var isNews = false
-    /// Whether a replica's removal waits for freshly read tables (invariant 3).
+    /// Whether the control group's node and shard tables must be read again before an unneeded
+    /// replica can be removed (invariant 3).
     private var needsMap = false
     private var heard: [NodeID: Instant] = [:]
     /// Since when each replica has been unneeded.

@@ -400,10 +400,10 @@ internal import World
         ensureCleanup()
     }
 
-    /// In some cases, above all when a body's source fails, libmicrohttpd closes a connection and
-    /// forgets it: it is in none of the lists that are checked, and no event follows. Suspending
-    /// and resuming the connection puts it back into one. This happens in the next turn, never from
-    /// within libmicrohttpd.
+    /// In some cases, mainly when a body's source fails, libmicrohttpd closes a connection but
+    /// never cleans it up. The connection is in no list that the library checks, and no event
+    /// follows. Suspending and resuming the connection puts it back into a list. This happens in
+    /// the next turn, never from within libmicrohttpd.
     private func ensureCleanup() {
         server.loop.run { [self] in
             guard !isGone, !isUpgraded else { return }

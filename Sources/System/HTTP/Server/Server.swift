@@ -126,7 +126,8 @@ package import World
                 to: daemon_log(
                     context: Unmanaged.passUnretained(self).toOpaque(), note: Self.note))
             var arguments = unsafe daemon_arguments()
-            unsafe arguments.context = Unmanaged.passUnretained(self).toOpaque()  // invariant 1
+            // Invariant 1: the daemon ends before the server, so no retain is needed.
+            unsafe arguments.context = Unmanaged.passUnretained(self).toOpaque()
             unsafe arguments.handle = Self.step
             unsafe arguments.request_line = Self.requestLine
             unsafe arguments.completed = Self.completed

@@ -2,7 +2,8 @@ internal import Glibc
 package import Platform
 package import World
 
-/// An open WebSocket. Its server retains it, and it retains its handler, until `webSocketClosed`.
+/// An open WebSocket. The server retains the socket, and the socket retains its handler, until
+/// `webSocketClosed`.
 ///
 /// `@unchecked Sendable`: used on its server's loop only, which is checked.
 @safe package final class WebSocket: @unchecked Sendable, WebSocketSessionDelegate {

@@ -23,7 +23,7 @@ package import World
 /// The loop is also a `TaskExecutor`. Tasks without that preference resume on the global pool after
 /// a continuation, and return to the loop with two thread switches.
 ///
-/// `@unchecked Sendable` because of invariant 1.
+/// `@unchecked Sendable` because other threads use only `inbox` and `wakeDescriptor`.
 @safe package final class EventLoop: Lane, @unchecked Sendable {
     package let name: String
     package let mayBlock: Bool

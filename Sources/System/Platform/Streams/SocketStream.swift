@@ -19,7 +19,7 @@ internal import World
 /// buffers would have to be joined again at each arrival. And they report too little about failed
 /// handshakes and truncated streams.
 ///
-/// `@unchecked Sendable` because of invariant 1.
+/// `@unchecked Sendable` because the stream is used only on its loop's thread.
 @safe final class SocketStream: ByteStream, LoopRetained, @unchecked Sendable {
     private enum State {
         /// `connector` is establishing the connection.

@@ -100,7 +100,8 @@ struct SkipEntryCommand {
         return nil
     }
 
-    /// Returns the halted members if the entry may be skipped.
+    /// Checks that the log entry can be skipped safely, and throws if it can't. Returns the members
+    /// that have stopped applying the log at this entry.
     private func check(_ nodes: [ClusterStatus.Node], _ group: ClusterStatus.Group) throws
         -> NodeSet
     {

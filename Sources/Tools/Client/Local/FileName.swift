@@ -1,7 +1,7 @@
 /// The name of one file or folder, safe to use both in a local folder and in the cluster.
 ///
 /// This is the only place where names are checked. `LocalPath` accepts no other type, so a name
-/// from the server can't leave the target folder or reach a partial download.
+/// from the server can't leave the target folder or overwrite a partial download.
 ///
 /// Two names are equal if they differ only in Unicode normalization, as in the cluster.
 struct FileName: Hashable, Sendable {

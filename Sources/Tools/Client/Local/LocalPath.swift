@@ -74,10 +74,10 @@ struct LocalPath: Hashable, Sendable {
         return names.sorted { $0.lexicographicallyPrecedes($1) }
     }
 
-    /// Doesn't wait if a pipe has taken the file's place.
+    /// Opens the file for reading. Doesn't block if the file has been replaced by a pipe.
     func openFile() throws -> Descriptor { try open(O_NONBLOCK, orCannot: "open") }
 
-    /// Waits for a pipe's writer. The root `-` is standard input.
+    /// Opens a pipe, and blocks until it has a writer. The path `-` means standard input.
     func openStream() throws -> Descriptor {
         guard root != "-" else { return try Descriptor(dup(STDIN_FILENO), orCannot: "read") }
         return try open(0, orCannot: "open")
@@ -105,7 +105,7 @@ struct LocalPath: Hashable, Sendable {
         }
         let text = target.map { CChar(bitPattern: $0) } + [0]
         try withParent { folder, name in
-            // An existing link is replaced in one step, by renaming.
+            // An existing symbolic link is replaced atomically, by renaming.
             let first =
                 expected == nil ? name : FileName.partialPrefix + "\(UInt64.random(in: 0 ... .max))"
             guard unsafe symlinkat(text, folder, first) == 0 else {
@@ -124,7 +124,7 @@ struct LocalPath: Hashable, Sendable {
         }
     }
 
-    /// Gives a folder that `createFolder` made its final attributes, once its content is written.
+    /// Sets the final permissions and mtime of a new folder, once its content is written.
     func finishFolder(mode: mode_t?, modified: WallTime?) throws {
         try openFolder().use { folder in
             if let modified, unsafe futimens(folder, modified.fileTimes) != 0 {

@@ -5,11 +5,12 @@ internal import World
 
 /// A download in progress, in a hidden file beside its destination.
 ///
-/// 1. Its name has the prefix that `FileName` refuses, so no remote file can take its place.
+/// 1. The name has a prefix that `FileName` rejects, so no downloaded file can overwrite it.
 /// 2. Its name depends only on the destination, so a later run resumes or overwrites it.
-/// 3. It is locked, and has no second name. A link or another user's file in its place is removed.
+/// 3. It is locked, and has no other hard link. A link or another user's file in its place is
+///    removed.
 final class PartialFile {
-    /// Makes checking the destination and renaming one step among this process's downloads.
+    /// Makes the check of the destination and the rename atomic within this process.
     private static let renaming = Mutex(())
 
     private(set) var byteCount = 0
@@ -42,7 +43,8 @@ final class PartialFile {
         }
         let flags = O_RDWR | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC
         let file = try Descriptor(unsafe openat(folder, name, flags, 0o666), orCannot: "create")
-        // File systems without locks answer with other errors. The checksum still protects there.
+        // File systems without locks return other errors. There, the checksum still detects a
+        // concurrent writer.
         let isBusy = file.use { flock($0, LOCK_EX | LOCK_NB) } != 0 && errno == EWOULDBLOCK
         let opened = try file.status()
         guard !isBusy, opened.kind == .file, opened.linkCount == 1,
@@ -80,8 +82,9 @@ final class PartialFile {
         _ = file.use { fchmod($0, permissions) }
     }
 
-    /// Syncs the file and gives it its name. Fails if the destination is no longer as `expected`.
-    /// A file that is replaced keeps its permissions, and a new one gets `mode` without the umask.
+    /// Syncs the file and renames it to the destination. Fails if the destination is no longer as
+    /// `expected`. A file that is replaced keeps its permissions, and a new one gets `mode` without
+    /// the umask.
     func commit(modified: WallTime, mode: mode_t?, expecting expected: FileStatus?) throws {
         guard file.use({ unsafe futimens($0, modified.fileTimes) }) == 0 else {
             throw TransferError(cannot: "set the modification time")

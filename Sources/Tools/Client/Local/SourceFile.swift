@@ -13,10 +13,11 @@ struct SourceFile: Sendable {
         }
     }
 
-    /// Nanoseconds. This is far more than a tick of the kernel's clock, so it also covers short
-    /// pauses of a program that is still writing.
+    /// How long a file must be unmodified before it is read, in nanoseconds. This is far more than
+    /// a tick of the kernel's clock, so it also covers short pauses of a program that is still
+    /// writing.
     private static let quietPeriod: Int64 = 250_000_000
-    /// Nanoseconds. FAT has the coarsest timestamps.
+    /// The quiet period for coarse timestamps, in nanoseconds. FAT's are the coarsest.
     private static let coarseQuietPeriod: Int64 = 2_000_000_000
     private static let bufferByteCount = 1 << 20
 
@@ -89,19 +90,19 @@ struct SourceFile: Sendable {
 
     func verifyUnchanged() throws {
         guard case .file(let descriptor) = content else { return }
-        // Files in /proc are longer than their status says.
+        // Files in /proc are longer than `stat` reports.
         let rest = try descriptor.read(1, at: status.byteCount)
         guard rest.isEmpty, try descriptor.status() == status else { throw Changed() }
     }
 
-    /// The whole content, verified.
+    /// Reads the whole file. Throws if the file changed during the read.
     func readAll() throws -> [UInt8] {
         let bytes = try read(0..<status.byteCount)
         try verifyUnchanged()
         return bytes
     }
 
-    /// The SHA-256 of the whole content, verified.
+    /// Returns the file's SHA-256. Throws if the file changed during the read.
     func checksum() throws -> Digest {
         var hasher = SHA256()
         for range in ranges(of: Self.bufferByteCount) { hasher.update(array: try read(range)) }

@@ -25,7 +25,8 @@ package struct DownloadPlan: Sendable {
 }
 
 extension Transfers {
-    /// The cluster allows 100 levels. The limit ends a walk that a faulty server leads on forever.
+    /// The cluster allows 100 levels. This limit stops endless recursion if a faulty server reports
+    /// a cycle.
     private static let depthMax = 128
 
     private struct RemoteEntry: Sendable {
@@ -73,7 +74,8 @@ extension Transfers {
         _ sources: [String], to destination: String, _ past: PointInTime?, _ client: APIClient
     ) throws -> (DownloadPlan, [FolderJob]) {
         var folder = LocalPath(root: destination)
-        // An earlier download may have created this link, so only a trailing slash follows it.
+        // An earlier download may have created this symbolic link, so it is followed only if the
+        // path ends in a slash.
         let isLink = (try? folder.linkTarget()) != nil
         let isFolder = try !isLink && destinationStatus(of: folder)?.kind == .folder
         let mayRename = sources.count == 1 && !isFolder && !destination.hasTrailingSlash
@@ -88,7 +90,8 @@ extension Transfers {
                     hasContentSource = true
                     continue
                 }
-                // The local name is the one that the user typed. Only an ID or a link has none.
+                // The local name is the one that the user typed. A bare ID or public link uses the
+                // remote name.
                 var name = path.lastName ?? item.name
                 var isTyped = path.lastName != nil
                 guard !options.exclusions.contains(name, in: nil, isFolder: item.isFolder) else {
@@ -221,7 +224,7 @@ extension Transfers {
         if existing.byteCount == file.remote.byteCount {
             var isEqual = !options.comparesContent && file.remote.isEvidentOriginal(of: existing)
             if !isEqual {
-                // Without a checksum, only the download can tell.
+                // Without a checksum, the file must be downloaded to see whether it differs.
                 guard let checksum = file.remote.checksum else { return true }
                 isEqual =
                     try await checksumAndStatus(of: file.destination, isLink: file.isLink).checksum
@@ -240,7 +243,7 @@ extension Transfers {
         "the local file has different content, and was kept; --overwrite overwrites it")
 }
 
-/// Finds the entries of one local folder that belong to remote names.
+/// Matches remote names to the entries of one local folder.
 private struct LocalNames {
     private struct Claim: Hashable {
         let lowercasedName: String

@@ -15,7 +15,8 @@ package struct Exclusions: Sendable {
         }
     }
 
-    /// `folders` leads from the source folder to the item. It is nil for a source itself.
+    /// Whether an item is excluded. `folders` is the path from the source folder to the item, or
+    /// nil for a source itself.
     func contains(_ name: String, in folders: [String]?, isFolder: Bool) -> Bool {
         patterns.contains { pattern in
             guard isFolder || !pattern.isForFolders else { return false }

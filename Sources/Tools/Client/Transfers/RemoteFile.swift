@@ -5,7 +5,7 @@ internal import World
 
 /// One version of a file in the cluster.
 struct RemoteFile: Sendable {
-    /// Reading a file of this size costs little more than `stat` does.
+    /// Files up to this size are always compared by content, which costs little more than `stat`.
     private static let alwaysComparedByteCountMax = 16 << 10
 
     let id: String
@@ -55,15 +55,16 @@ struct RemoteFile: Sendable {
 
     /// Whether an upload can skip the local file without reading it.
     ///
-    /// Tag editors and encrypted containers keep size and mtime, and so may a file that is renamed
-    /// into this place. The ctime reveals them: it is later than both the mtime and this version.
+    /// Tag editors and encrypted containers keep size and mtime, and a file renamed to this path
+    /// may match both too. The ctime reveals such changes: it is later than both the mtime and the
+    /// time when this version was saved.
     func isEvidentCopy(of local: FileStatus) -> Bool {
         guard hasSizeAndTime(of: local) else { return false }
         return local.changed == local.modified || saved.map { local.changed < $0 } == true
     }
 
     /// Whether a download can skip this version without reading the local file. A version that is
-    /// newer than the local file may differ from it in nothing but the content.
+    /// newer than the local file may have the same size and mtime but different content.
     func isEvidentOriginal(of local: FileStatus) -> Bool {
         hasSizeAndTime(of: local) && saved.map { $0 < local.changed } == true
     }
@@ -77,7 +78,7 @@ struct RemoteFile: Sendable {
 }
 
 extension APIClient {
-    /// Passes the file's bytes to `sink`, which returns false to give up. Throws at the end if they
+    /// Passes the file's bytes to `sink`, which returns false to abort. Throws at the end if they
     /// don't match the checksum.
     package func download(_ item: RemoteItem, _ sink: @escaping ([UInt8]) -> Bool) throws {
         let file = try RemoteFile(item.json)

@@ -6,7 +6,7 @@ internal import JSON
 /// A missing folder is created when the first file is ready for it. So independent folders are
 /// created in parallel, and files that can't be read leave no folder behind.
 actor RemoteFolder {
-    /// A request for one name costs about as much as this many entries of a listing.
+    /// The cost of looking up one name, measured in entries of a folder listing.
     private static let lookupCost = 20
 
     nonisolated let path: RemotePath
@@ -49,13 +49,14 @@ actor RemoteFolder {
         return RemoteFolder(item, at: path)
     }
 
-    /// This folder and those above it, as far as they are missing. Parents come first.
+    /// The folders on this path that don't exist yet, including this folder. Parents come first.
     nonisolated var missingFolders: [RemoteFolder] {
         guard case .missing(let parent, _) = origin else { return [] }
         return parent.missingFolders + [self]
     }
 
-    /// The items with these names. A large folder isn't listed for a few names.
+    /// Returns the items with these names. A few names in a large folder are looked up
+    /// individually.
     nonisolated func items(
         named names: [String], _ client: APIClient
     ) throws -> [String: RemoteItem] {
@@ -96,7 +97,7 @@ actor RemoteFolder {
             unusedID = id
             return id
         } catch let refusal as APIClient.Refused {
-            // Another client may have created it since the plan was made.
+            // Another client may have created the folder since the plan was made.
             if refusal.code == "name_taken",
                 let item = try await transfers.run({ try $0.itemIfExists(at: path) }), item.isFolder
             {
@@ -106,15 +107,15 @@ actor RemoteFolder {
         }
     }
 
-    /// Records that this folder and those above it are needed.
+    /// Marks this folder and its ancestors as used, so that they aren't removed.
     func keep() async {
         guard unusedID != nil, case .missing(let parent, _) = origin else { return }
         unusedID = nil
         await parent.keep()
     }
 
-    /// Removes the folder if this run created it in vain. It goes to the trash, because another
-    /// client may save a file in it between the check and the removal.
+    /// Removes the folder if this run created it but saved nothing in it. It goes to the trash,
+    /// because another client may save a file in it between the check and the removal.
     func removeIfUnused(_ transfers: Transfers) async throws {
         guard let id = unusedID else { return }
         try await transfers.run { client in

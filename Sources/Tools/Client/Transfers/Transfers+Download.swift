@@ -3,7 +3,8 @@ internal import Synchronization
 
 // Downloads.
 //
-// 1. A file gets its name only when it is complete, matches its checksum and is on disk.
+// 1. A file is renamed to its destination only when it is complete, matches its checksum and is on
+//    disk.
 // 2. An interrupted download resumes if a checksum can verify the bytes of the earlier run.
 // 3. Symbolic links are created with any target, and `LocalPath` never follows them.
 extension Transfers {
@@ -18,7 +19,7 @@ extension Transfers {
         }
         var failedFolders: Set<LocalPath> = []
         var changedFolders: Set<LocalPath> = []
-        // This is read before any file is created.
+        // Read the umask before any file is created, because reading it changes it briefly.
         _ = LocalPath.creationMask
         for missing in plan.missingFolders {
             let folder = missing.path
@@ -47,7 +48,7 @@ extension Transfers {
                 self.report(.failed(folder.text, error))
             }
         }
-        // Children come first, because a parent's permissions may lock them away.
+        // Children come first, because a parent's permissions may deny access to them.
         for folder in plan.missingFolders.reversed() where !failedFolders.contains(folder.path) {
             do {
                 try await pool.run { _ in
@@ -62,7 +63,7 @@ extension Transfers {
     private func download(_ file: DownloadPlan.File, _ client: APIClient) throws {
         guard !file.isLink else { return try downloadLink(file, client) }
         let partial = try PartialFile(for: file.destination)
-        // The file may be private.
+        // The final permissions may be restrictive, so only the owner may read the partial file.
         if file.existing != nil || file.mode != nil { partial.setPermissions(0o600) }
         let checksum: Digest
         do { checksum = try fetch(file.remote, into: partial, client) } catch {
@@ -103,7 +104,8 @@ extension Transfers {
         reportDownloaded(file)
     }
 
-    /// Completes the partial file and returns its checksum. A damaged one is fetched once more.
+    /// Completes the partial file and returns its checksum. A corrupt partial file is downloaded
+    /// again.
     private func fetch(
         _ remote: RemoteFile, into partial: PartialFile, _ client: APIClient
     ) throws -> Digest {

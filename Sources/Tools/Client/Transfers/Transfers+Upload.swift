@@ -9,14 +9,15 @@ internal import World
 //
 // 1. Every save states the checksum of bytes that were read from an unchanged file.
 // 2. Every save has a precondition on the ETag, so a concurrent save is never overwritten.
-// 3. Small files are sent in batches. Of a large file, only chunks that the cluster lacks are sent.
+// 3. Small files are sent in batches. For a large file, only the chunks that the cluster lacks are
+//    sent.
 extension Transfers {
     private typealias File = UploadPlan.File
 
     private static let smallByteCountMax = 16 << 10
     private static let chunkByteCount = 4 << 20
     private static let batchCountMax = 128
-    /// How often a file that changes is read, and how often a batch is sent.
+    /// The maximum number of attempts to read a changing file, or to send a batch.
     private static let attemptCountMax = 3
 
     package func preview(_ plan: UploadPlan) {
@@ -138,7 +139,7 @@ extension Transfers {
     private func saveInChunks(_ file: File, from source: SourceFile) async throws -> Save {
         var hasher = SHA256()
         var chunks: [(hash: String, range: Range<Int>)] = []
-        // Both hashes come from one read, so the checksum always fits the chunks.
+        // Both hashes come from one read, so the checksum always matches the chunks.
         for range in source.ranges(of: Self.chunkByteCount) {
             let bytes = try await run { _ in try source.read(range) }
             async let hash = SHA256.digest(array: bytes).hex
@@ -276,7 +277,7 @@ extension Transfers {
         guard count > 0 else { return [] }
         do {
             let results = try await run { client in
-                // With the same key, the server doesn't save an entry again that it has saved.
+                // Retries reuse the idempotency key, so the server saves no entry twice.
                 let key = APIClient.newIdempotencyKey()
                 var results: [JSONValue] = []
                 for attempt in 1...Self.attemptCountMax {
@@ -302,7 +303,7 @@ extension Transfers {
     private func finish(_ file: File, _ save: Save) async {
         do {
             let confirmed = try save.answer.get()["checksum"]?.string
-            // The answers for an upload-only link describe nothing.
+            // Responses for an upload-only link contain no checksum.
             guard confirmed == save.checksum.hex || pool.isUploadOnly else {
                 throw TransferError(
                     "the server did not confirm the file's checksum; it may need an upgrade")

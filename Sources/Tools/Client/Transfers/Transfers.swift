@@ -27,7 +27,7 @@ package final class Transfers: Sendable {
         case unchanged(String)
         case excluded(String)
         case failed(String, any Error)
-        /// The user should know this about a file that was transferred.
+        /// A warning about a file that was transferred.
         case warning(String, message: String)
         /// A preview reports each folder that would be created.
         case folderPlanned(String)
@@ -38,7 +38,8 @@ package final class Transfers: Sendable {
     package let plannedByteCount = Atomic<Int>(0)
     let options: Options
     let report: @Sendable (Event) -> Void
-    /// An error that every further request would get too, after the same long wait.
+    /// An error that ends the transfer, because all further requests would fail the same way, each
+    /// after a long wait.
     private let fatalFailure = Mutex<(any Error)?>(nil)
 
     package init(
@@ -95,8 +96,8 @@ package final class Transfers: Sendable {
         await walk(jobs) { job in (await work(job), []) }
     }
 
-    /// Returns the entries whose name occurs once, and reports the others. None of several entries
-    /// with one name wins, since the winner could change from run to run.
+    /// Returns the entries with unique names, and reports the duplicates. No duplicate is picked,
+    /// since the winner could change from run to run.
     func withoutCollisions<Entry>(
         _ entries: [Entry], name: (Entry) -> FileName, source: (Entry) -> String,
         destination: (FileName) -> String

@@ -9,7 +9,7 @@ package struct UploadPlan: Sendable {
         var status: FileStatus?
         let folder: RemoteFolder
         let name: FileName
-        /// The version to replace. The save fails if the cluster has another one by then.
+        /// The version to replace. The save fails if the cluster has a different version by then.
         let existing: RemoteFile?
 
         var isLink: Bool { status?.kind == .symbolicLink }
@@ -17,9 +17,9 @@ package struct UploadPlan: Sendable {
     }
 
     var files: [File] = []
-    /// The cluster has the content of these files, but with another time or other permissions.
+    /// The cluster has the content of these files, but with a different mtime or permissions.
     var touchedFiles: [File] = []
-    /// These folders exist in the cluster, but with another time or other permissions.
+    /// These folders exist in the cluster, but with a different mtime or permissions.
     var touchedFolders: [(source: String, id: String, status: FileStatus)] = []
     /// The folders that are missing in the cluster. Parents come first.
     var missingFolders: [RemoteFolder] = []
@@ -234,7 +234,8 @@ extension Transfers {
 
     private enum Comparison: Sendable { case equal, attributesDiffer, differs }
 
-    /// Reports the file if it is unchanged. If it can't be read, its upload will report that.
+    /// Compares a local file with its remote version, and reports it if unchanged. A read error is
+    /// left for the upload to report.
     private func compare(
         _ file: UploadPlan.File
     ) async -> (file: UploadPlan.File, comparison: Comparison) {

@@ -22,7 +22,7 @@ enum FileCommands {
     static let linkPassword = Key(
         optional: "link-password", .string, help: "The password of a public link.",
         reach: .outsideFile, isSecret: true)
-    /// The connection of commands that accept public links as paths.
+    /// The connection options of commands that accept public links as paths.
     static let connectionOrLink = Section(
         "Connection", [url, authority, token, linkPassword, Terminal.json])
 

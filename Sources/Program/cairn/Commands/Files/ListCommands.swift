@@ -213,7 +213,8 @@ extension RemoteItem {
         byteCount < 1_000 ? sizeText : "\(sizeText) (\(byteCount) bytes)"
     }
 
-    /// The type and permissions as `ls -l` writes them, with the usual ones if none are stored.
+    /// The type and permissions as `ls -l` writes them, with default permissions if none are
+    /// stored.
     fileprivate var modeText: String {
         let bits = mode ?? (isFolder ? 0o755 : 0o644)
         var text = isFolder ? "d" : isSymbolicLink ? "l" : "-"

@@ -3,8 +3,9 @@ internal import CommandLine
 
 /// Decides which certificate authority (CA) to trust for a server, before any password is sent.
 ///
-/// The first login asks, as ssh does. The CA is remembered rather than the server's own
-/// certificate, so the trust covers renewed certificates and the cluster's other nodes.
+/// The first login asks the user (trust on first use), as ssh does. The CA is remembered rather
+/// than the server's own certificate, so the trust covers renewed certificates and the cluster's
+/// other nodes.
 struct ServerTrust {
     private let server: String
     private let known = KnownServers()

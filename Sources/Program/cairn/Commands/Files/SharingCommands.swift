@@ -105,7 +105,7 @@ struct SharingCommands {
         settings[Self.expires]?.expiry(from: SystemClock.shared.wallTime()).text
     }
 
-    /// Revokes nothing unless each name has a share on the item itself.
+    /// Revokes the item's shares with `names`. Revokes nothing if any name lacks a direct share.
     private func revokeShares(_ names: [String], on item: RemoteItem) throws {
         let shares = try client.ask("GET", "shares?resource_id=\(item.id)")["items"]?.items ?? []
         var ids: Set<String> = []
@@ -212,7 +212,7 @@ struct SharingCommands {
         let limit = settings[Self.limit]
         var results: [JSONValue] = []
         var cursor: String?
-        // One more result than the limit shows whether there are more.
+        // Fetch one result beyond the limit, to detect whether there are more.
         repeat {
             let count = min(1_000, limit + 1 - results.count)
             let page = try client.search(for: words, limit: count, cursor: cursor)

@@ -42,7 +42,7 @@ struct TransferCommands {
         try report.finish()
     }
 
-    /// Without this check, `cairn put *.txt` would take the last file for the destination.
+    /// Without this check, `cairn put *.txt` would mistake the last file for the destination.
     private func refuseForgottenDestination(
         _ destination: String, after sources: [String]
     ) async throws {
@@ -59,7 +59,8 @@ struct TransferCommands {
     }
 
     func get() async throws {
-        // `put -` reads standard input, so a pipeline would expect the bytes here, and get none.
+        // `put -` reads standard input, so a user would expect `-` to mean standard output here.
+        // Refuse it rather than create a file of that name.
         guard settings[Keys.localDestination] != "-" else {
             throw UsageError(
                 description: "`cairn cat` writes to standard output; for a file named -, write ./-")

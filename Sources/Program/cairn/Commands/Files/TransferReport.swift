@@ -41,7 +41,7 @@ final class TransferReport: Sendable {
     private var clearLine: String { showsProgress ? "\r\u{1b}[K" : "" }
 
     func add(_ event: Transfers.Event) {
-        // The lock also keeps the lines of several threads apart.
+        // The lock also keeps the output of several threads from interleaving.
         counts.withLock { counts in
             switch event {
             case .transferred(let source, let destination, let byteCount):
@@ -112,7 +112,7 @@ final class TransferReport: Sendable {
                 ? progress.sent.load(ordering: .relaxed)
                 : progress.received.load(ordering: .relaxed)
         }
-        // The listings of the plan don't count.
+        // Exclude the bytes of the folder listings that were fetched during planning.
         let (start, before) = (ContinuousClock.now, movedByteCount())
         while true {
             try await Task.sleep(for: .milliseconds(200))

@@ -32,7 +32,7 @@ export class Grid {
     #top = null; // the scroll anchor: { id, offset } of the first visible row
     #isUpdateScheduled = false;
     #isFrozen = false;
-    #size = { width: 0, height: 0 }; // cached, see (4)
+    #size = { width: 0, height: 0 }; // cached (invariant 4)
     #scrollTop = 0;
 
     constructor(onsort) {
@@ -185,7 +185,7 @@ export class Grid {
         });
     }
 
-    // The number of list pixels per scrolled pixel, see (2).
+    // The number of list pixels per scrolled pixel (invariant 2).
     get #scale() {
         const view = this.#viewHeight;
         const { height } = this.#layout;

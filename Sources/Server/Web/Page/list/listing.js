@@ -103,11 +103,11 @@ export class Listing {
         this.#isLoadingRange = false;
     }
 
-    // Loads the missing pages of a range. They load one by one, so that each has the previous
-    // page's cursor.
+    // Loads the missing pages of a range. Pages load in sequence, because each request needs the
+    // previous page's cursor.
     async loadRange(first, last) {
         if (this.#isComplete || !this.isLoaded) return;
-        // A growing list loads a little ahead, see (3).
+        // A growing list loads a little ahead (invariant 3).
         const end = this.order ? Math.min(last, this.count - 1) : last + 50;
         for (
             let page = Math.floor(first / this.#pageSize);

@@ -15,9 +15,9 @@ const shownFields = ["name", "version", "modified_at", "path", "starred", "is_sh
 const latestFirst = compareItems({ by: "time", isDescending: true, time: "modified_at" });
 
 export class PhotoListing extends Listing {
-    #found = new Set(); // the IDs that were found again, see (2)
+    #found = new Set(); // the IDs that were found again (invariant 2)
     #reading = null; // the promise of the running full reload
-    #isCoolingDown = false; // true during the pause after a full reload, see (3)
+    #isCoolingDown = false; // true during the pause after a full reload (invariant 3)
     #isBehind = false; // true if another full reload is due
 
     async refresh() {
