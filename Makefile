@@ -140,9 +140,9 @@ chaos: deps build ## Break a real cluster under load (MINUTES=1 NODES=3 SEED=…
 	    .build/release/cairn-chaos $$story || exit 1; \
 	done
 
-TRIAL = upkeep-latency
+TRIAL = maintenance-latency
 
-trial: cairn ## Run a long trial with real nodes (TRIAL=upkeep-latency, full-cluster or losses)
+trial: cairn ## Run a long trial with real nodes (TRIAL=maintenance-latency, full-cluster or losses)
 	Tests/Trials/$(TRIAL)
 
 bench: deps ## Measure the parts beside their peers (BENCH="loop http" picks some)

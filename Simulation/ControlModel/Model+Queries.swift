@@ -247,11 +247,11 @@ extension Model {
         return AccountAnswer(
             account: AccountInfo(account: number, row: account.row),
             groups: account.groups.sorted().map {
-                GroupNumber(group: $0, drive: PrincipalDrives.drive(ofGroup: $0))
+                GroupNumber(group: $0, drive: SharedWithMeDrives.drive(ofGroup: $0))
             },
             domain: domain, byteCountMax: account.row.byteCountMax ?? self.number("account.quota"),
-            lockedUntil: account.lockedUntil, drive: PrincipalDrives.drive(ofAccount: number),
-            domainDrive: domain.map(PrincipalDrives.drive(ofDomain:)),
+            lockedUntil: account.lockedUntil, drive: SharedWithMeDrives.drive(ofAccount: number),
+            domainDrive: domain.map(SharedWithMeDrives.drive(ofDomain:)),
             needsSecondFactor: isFactorWanted && account.factor == nil ? true : nil)
     }
 

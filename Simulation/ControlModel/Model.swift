@@ -60,15 +60,15 @@ package struct Model {
 
     var revision: UInt64 { UInt64(audit.count) + 1 }
 
-    /// Starts with the state that `Founding` creates. The administrator is created at `time`, and
+    /// Starts with the state that `InitialClusterState` creates. The administrator is created at `time`, and
     /// the cluster a second earlier by default.
     package init(
-        limits: ControlLimits, time: UInt64, initial: InitCluster = Founding.initial,
+        limits: ControlLimits, time: UInt64, initial: InitCluster = InitialClusterState.initial,
         founded: UInt64? = nil
     ) {
         self.limits = limits
         cluster = initial.cluster
-        self.founded = founded ?? time - Founding.second
+        self.founded = founded ?? time - InitialClusterState.second
         self.time = self.founded
         version = initial.node.versionMax
         let members = [ShardMember(node: 1, role: .voter)]
@@ -79,7 +79,7 @@ package struct Model {
         slots = Array(repeating: 1, count: 4_096)
         _ = add(initial.node, .active, token: nil)
         _ = record(.clusterMade, 1, "n1")
-        _ = apply(Founding.administrator, time: time)
+        _ = apply(InitialClusterState.administrator, time: time)
     }
 
     /// Applies a command, and returns the answer that the group must give.

@@ -5,10 +5,10 @@ package import Schema
 /// Generates random commands over a few names, keys and numbers, so that they interact. Most
 /// commands are valid.
 package struct Workload {
-    package var draws: Draws
+    package var draws: SeededRandom
 
     package init(seed: UInt64) {
-        draws = Draws(seed: seed)
+        draws = SeededRandom(seed: seed)
     }
 
     private static let names = ["a", "A", "b", "c1", "d.e", "n1", "root"]
@@ -35,7 +35,7 @@ package struct Workload {
 
     private mutating func clusterCommand(_ model: Model) -> ControlCommandBody {
         switch draws.below(6) {
-        case 0: return .initCluster(Founding.initial)
+        case 0: return .initCluster(InitialClusterState.initial)
         case 1: return .raiseVersion(RaiseVersion(version: UInt32(draws.below(5))))
         case 2:
             let setting = draws.pick(Setting.all)
@@ -55,7 +55,7 @@ package struct Workload {
         default:
             return draws.pick([
                 .set("account.login-failures", 2), .set("slot.max-concurrent-moves", 3),
-                .set("account.lockout-duration", 20 * Founding.second),
+                .set("account.lockout-duration", 20 * InitialClusterState.second),
             ])
         }
     }
@@ -80,7 +80,8 @@ package struct Workload {
         switch draws.below(20) {
         case 0..<5:
             return .registerNode(
-                RegisterNode(tokenHash: Founding.bytes(draws.below(4)), node: identity()))
+                RegisterNode(tokenHash: InitialClusterState.bytes(draws.below(4)), node: identity())
+            )
         case 5..<8:
             return .updateNode(
                 UpdateNode(
@@ -111,10 +112,10 @@ package struct Workload {
         case 17:
             return .createToken(
                 CreateToken(
-                    hash: Founding.bytes(draws.below(4)),
-                    roles: draws.chance(80) ? Founding.all : roles(),
+                    hash: InitialClusterState.bytes(draws.below(4)),
+                    roles: draws.chance(80) ? InitialClusterState.all : roles(),
                     useCount: UInt32(draws.below(4)),
-                    expires: model.time + UInt64(draws.below(420)) * Founding.second,
+                    expires: model.time + UInt64(draws.below(420)) * InitialClusterState.second,
                     notes: ""))
         case 18:
             if draws.chance(20) {
@@ -130,19 +131,19 @@ package struct Workload {
 
     private mutating func identity() -> NodeIdentity {
         NodeIdentity(
-            name: name(), roles: draws.chance(85) ? Founding.all : roles(),
+            name: name(), roles: draws.chance(85) ? InitialClusterState.all : roles(),
             addresses: addresses(), zone: draws.chance(20) ? draws.pick(["a", "b", "no"]) : nil,
             weight: draws.chance(95) ? UInt32(draws.below(4)) : 2_000_000_000,
             incarnation: UInt64(draws.below(5)), versionMin: draws.chance(95) ? 1 : 2,
             versionMax: UInt32(draws.chance(95) ? 3 + draws.below(2) : 0),
-            key: Founding.bytes(draws.below(12)),
+            key: InitialClusterState.bytes(draws.below(12)),
             certificate: draws.chance(80) ? certificate() : nil)
     }
 
     private mutating func certificate() -> NodeCertificate {
         NodeCertificate(
-            fingerprint: Founding.bytes(2_000 + draws.below(40)),
-            expires: draws.chance(95) ? .max : Founding.start)
+            fingerprint: InitialClusterState.bytes(2_000 + draws.below(40)),
+            expires: draws.chance(95) ? .max : InitialClusterState.start)
     }
 
     private mutating func roles() -> NodeRoles {
@@ -199,7 +200,7 @@ package struct Workload {
                         ? UInt64(model.placements.count) : UInt64(draws.below(3)),
                     members: members,
                     table: draws.chance(95)
-                        ? Founding.table(of: members, turnedBy: draws.below(3)) : [1]))
+                        ? InitialClusterState.table(of: members, turnedBy: draws.below(3)) : [1]))
         case 27..<29:
             let bytes = (0..<512).map { _ in UInt8(draws.below(256)) }
             return .confirmPartitions(
@@ -300,7 +301,7 @@ package struct Workload {
                 UseSecondFactor(account: account, step: UInt64(draws.below(30))))
         case 14:
             return .useRecoveryCode(
-                UseRecoveryCode(account: account, code: Founding.bytes(draws.below(3))))
+                UseRecoveryCode(account: account, code: InitialClusterState.bytes(draws.below(3))))
         case 15: return tokenCommand(model, account)
         default: return .login(account, draws.chance(30))
         }
@@ -319,9 +320,9 @@ package struct Workload {
             return .createAccountToken(
                 CreateAccountToken(
                     account: owner, kind: draws.pick(AccountTokenKind.allCases),
-                    hash: Founding.bytes(draws.below(30)), name: display(),
+                    hash: InitialClusterState.bytes(draws.below(30)), name: display(),
                     expires: draws.chance(50)
-                        ? model.time + UInt64(draws.below(400)) * Founding.second : nil,
+                        ? model.time + UInt64(draws.below(400)) * InitialClusterState.second : nil,
                     isReadOnly: draws.chance(20)))
         }
     }
@@ -337,7 +338,7 @@ package struct Workload {
     private mutating func factor() -> SecondFactor? {
         if draws.chance(20) { return nil }
         let codes = (0..<draws.below(4)).flatMap { _ in
-            Founding.bytes(draws.below(3)).withBytes { bytes in
+            InitialClusterState.bytes(draws.below(3)).withBytes { bytes in
                 (0..<32).map { unsafe bytes.unsafeLoad(fromByteOffset: $0, as: UInt8.self) }
             }
         }

@@ -4,7 +4,7 @@ package import Schema
 /// Generates random transactions over a few names and items, so that they interact. Most
 /// transactions are valid.
 package struct Workload {
-    package var draws: Draws
+    package var draws: SeededRandom
     /// For each account, the drive that is notified of shares with it.
     package var told: [UInt64: UInt64] = [:]
     /// A chunk that no other drive has.
@@ -12,7 +12,7 @@ package struct Workload {
     private var made = 0
 
     package init(seed: UInt64) {
-        draws = Draws(seed: seed)
+        draws = SeededRandom(seed: seed)
     }
 
     private static let names = [

@@ -1,5 +1,5 @@
 extension History {
-    init(_ observations: [Observation<RegisterOperation>]) {
+    init(_ observations: [ObservedOperation<RegisterOperation>]) {
         var numbers: [Int?: Int] = [nil: 0]
         func number(_ value: Int?) -> Int {
             if let number = numbers[value] { return number }

@@ -20,7 +20,7 @@ struct History {
         /// written a value that was seen.
         var hasHappened: Bool
 
-        init<Observed>(_ observation: Observation<Observed>, index: Int) {
+        init<Observed>(_ observation: ObservedOperation<Observed>, index: Int) {
             self.index = index
             calledAt = observation.calledAt
             answeredAt = observation.answeredAt

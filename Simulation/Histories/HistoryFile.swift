@@ -9,8 +9,8 @@
 package struct HistoryFile {
     /// The operations by key; a single register has the empty key. Operations on different keys are
     /// independent.
-    package private(set) var registers: [String: [Observation<RegisterOperation>]] = [:]
-    package private(set) var texts: [String: [Observation<TextOperation>]] = [:]
+    package private(set) var registers: [String: [ObservedOperation<RegisterOperation>]] = [:]
+    package private(set) var texts: [String: [ObservedOperation<TextOperation>]] = [:]
 
     package struct ParseError: Error, Equatable, CustomStringConvertible {
         package let line: Int
@@ -44,8 +44,10 @@ package struct HistoryFile {
 
     /// Returns the verdict for all keys together. A single non-linearizable key fails the history,
     /// even if other keys are undecided.
-    package func check(by checker: LinearizabilityChecker = LinearizabilityChecker()) -> Verdict {
-        var sum = Verdict.linearizable
+    package func check(by checker: LinearizabilityChecker = LinearizabilityChecker())
+        -> LinearizabilityResult
+    {
+        var sum = LinearizabilityResult.linearizable
         for key in Set(registers.keys).union(texts.keys).sorted() {
             for verdict in [
                 checker.check(registers[key] ?? []), checker.check(texts[key] ?? []),
@@ -67,11 +69,11 @@ package struct HistoryFile {
 
         func addRegister(_ operation: RegisterOperation) {
             registers[call.key, default: []].append(
-                Observation(operation, calledAt: UInt64(line), answeredAt: time))
+                ObservedOperation(operation, calledAt: UInt64(line), answeredAt: time))
         }
         func addText(_ operation: TextOperation) {
             texts[call.key, default: []].append(
-                Observation(operation, calledAt: UInt64(line), answeredAt: time))
+                ObservedOperation(operation, calledAt: UInt64(line), answeredAt: time))
         }
 
         switch call.function {

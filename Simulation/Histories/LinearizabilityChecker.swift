@@ -1,4 +1,4 @@
-package enum Verdict: Equatable, Sendable {
+package enum LinearizabilityResult: Equatable, Sendable {
     case linearizable
     /// No order explains all answers. The best order explained `explained` operations, and then
     /// failed at the operation with the index `stuckAt`.
@@ -19,15 +19,18 @@ package struct LinearizabilityChecker {
         self.stepCountMax = stepCountMax
     }
 
-    package func check(_ observations: [Observation<RegisterOperation>]) -> Verdict {
+    package func check(_ observations: [ObservedOperation<RegisterOperation>])
+        -> LinearizabilityResult
+    {
         check(History(observations))
     }
 
-    package func check(_ observations: [Observation<TextOperation>]) -> Verdict {
+    package func check(_ observations: [ObservedOperation<TextOperation>]) -> LinearizabilityResult
+    {
         check(History(observations))
     }
 
-    private func check(_ history: History) -> Verdict {
+    private func check(_ history: History) -> LinearizabilityResult {
         let verdict = LinearizationSearch(history.relaxed).verdict(stepCountMax: stepCountMax)
         guard verdict == .linearizable, !history.isRelaxed else { return verdict }
         return LinearizationSearch(history).verdict(stepCountMax: stepCountMax)

@@ -60,7 +60,7 @@ struct LinearizationSearch {
         for operation in operations { count(operation, 1) }
     }
 
-    consuming func verdict(stepCountMax: Int) -> Verdict {
+    consuming func verdict(stepCountMax: Int) -> LinearizabilityResult {
         var stepCount = 0
         appendReaders()
         var position = events.first

@@ -37,7 +37,7 @@ package struct Checker: Sendable {
     private var leaders: [Term: TermLeader] = [:]
     private var votes: [Vote: NodeID] = [:]
     private var entries: [EntryID: KnownEntry] = [:]
-    private var holders: [EntryID: [Holder]] = [:]
+    private var holders: [EntryID: [MemberIncarnation]] = [:]
     private var states: [LogIndex: UInt64] = [:]
     private var floors: [ReadID: LogIndex] = [:]
     private var proposals: [ProposalID: KnownProposal] = [:]
@@ -67,7 +67,7 @@ package struct Checker: Sendable {
         let previousTerm: Term?
     }
 
-    private struct Holder: Hashable, Sendable {
+    private struct MemberIncarnation: Hashable, Sendable {
         let id: NodeID
         let incarnation: Incarnation
     }
@@ -126,7 +126,7 @@ package struct Checker: Sendable {
     }
 
     mutating func durable(_ write: Write, _ member: ClusterMember) {
-        let holder = Holder(id: member.id, incarnation: member.store.incarnation)
+        let holder = MemberIncarnation(id: member.id, incarnation: member.store.incarnation)
         for entry in write.entries {
             holders[EntryID(index: entry.index, term: entry.term), default: []].append(holder)
         }

@@ -346,7 +346,7 @@ package struct Cluster: Sendable {
 
     private mutating func noteRepair(_ place: Int) {
         if members[place].store.loss.through > .zero, members[place].replica?.abstains == false {
-            members[place].store.loss = LogLoss()  // the lost entries are restored
+            members[place].store.loss = LostLogEntries()  // the lost entries are restored
         }
     }
 

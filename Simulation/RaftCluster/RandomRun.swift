@@ -9,7 +9,7 @@ package struct RandomRun: Sendable {
     package private(set) var stepCount = 0
 
     private var draws: SeededGenerator
-    private let profile: RunProfile
+    private let profile: RandomRunProfile
     private let founderCount: Int
     private var nextID: UInt64 = 1
     private var nextIncarnation: UInt64 = 1_000
@@ -67,7 +67,7 @@ package struct RandomRun: Sendable {
     package init(seed: UInt64, memberCount: Int) {
         self.seed = seed
         draws = SeededGenerator(seed: seed)
-        profile = RunProfile(&draws)
+        profile = RandomRunProfile(&draws)
         founderCount = memberCount
         cluster = Cluster(settings: profile.settings, seed: seed)
         let isWitnessed = profile.hasWitness && memberCount > 2
@@ -115,7 +115,7 @@ package struct RandomRun: Sendable {
         }
     }
 
-    private mutating func perform(_ action: RunProfile.Action) {
+    private mutating func perform(_ action: RandomRunProfile.Action) {
         let id = anyone()
         switch action {
         case .deliver: deliver()

@@ -12,7 +12,7 @@ package struct Store: Hashable, Sendable {
     /// The state machine as of its last flush.
     package var state: AppliedState
     package var incoming: Incoming?
-    package var loss = LogLoss()
+    package var loss = LostLogEntries()
 
     /// An incoming snapshot, stored in part.
     package struct Incoming: Hashable, Sendable {

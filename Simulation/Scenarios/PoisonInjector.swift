@@ -67,13 +67,14 @@ final class PoisonInjector: @unchecked Sendable {
 
         func apply(
             _ operation: ArraySlice<UInt8>, index: UInt64, time: UInt64,
-            to state: inout MachineState
+            to state: inout MutableStateMachineView
         ) throws(StoreError) -> [UInt8] {
             try traps.meet(operation, at: index, of: state.group, on: node)
             return try machine.apply(operation, index: index, time: time, to: &state)
         }
 
-        func answer(_ query: [UInt8], from state: StoredMachineState) throws(StoreError) -> [UInt8]
+        func answer(_ query: [UInt8], from state: ReadOnlyStateMachineView) throws(StoreError)
+            -> [UInt8]
         {
             try machine.answer(query, from: state)
         }

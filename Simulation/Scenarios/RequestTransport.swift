@@ -9,7 +9,7 @@ internal import World
 /// them. `GroupClient` decides what is sent, as it does in production.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
-final class RequestTransport: RequestClient, @unchecked Sendable {
+final class RequestTransport: ResponseReceiver, @unchecked Sendable {
     /// Called for each request that is sent, including retries.
     var whenSent: (ClientRequestBody) -> Void = { _ in }
 

@@ -41,7 +41,7 @@ package struct Run {
     private let cluster: SimulatedCluster
     private let clients: [SimulatedClient]
     private let users: [any Caller]
-    private let people: [FileUser]
+    private let people: [SimulatedFileUser]
     private let auditor: SimulatedClient
 
     /// How soon a caller has to be answered after healing. Nodes come back within 3 seconds, and
@@ -74,12 +74,12 @@ package struct Run {
         let workers = plan.hasMoves ? callers.dropLast() : callers[...]
         people =
             cluster.files.map { files in
-                workers.map { FileUser($0, cluster: cluster, files) }
+                workers.map { SimulatedFileUser($0, cluster: cluster, files) }
             } ?? []
         users =
             (plan.hasDrives && !plan.hasFiles
-                ? workers.map { DriveUser($0, of: plan, cluster: cluster) } : [])
-            + (plan.hasMoves ? [ControlUser(plan, cluster: cluster)] : [])
+                ? workers.map { DriveWorkload($0, of: plan, cluster: cluster) } : [])
+            + (plan.hasMoves ? [ControlGroupWorkload(plan, cluster: cluster)] : [])
         auditor = SimulatedClient(auditing: cluster, keyCount: plan.keyCount)
     }
 
@@ -293,8 +293,8 @@ package struct Run {
             let replicas = (cluster.groups[group] ?? []).filter { !$0.isWitness && !$0.isLost }
             for (place, node) in replicas.enumerated() {
                 do {
-                    let rows = StoredMachineState(of: group, in: MemoryStore(on: node.device))
-                    if plan.hasMoves, group == GroupMachines.control {
+                    let rows = ReadOnlyStateMachineView(of: group, in: MemoryStore(on: node.device))
+                    if plan.hasMoves, group == StateMachineFactory.control {
                         let flaw = try cluster.record.control.flaw(of: rows, isFirst: place == 0)
                         guard let flaw else { continue }
                         return CheckFailure(.control, "\(node.machine.name): \(flaw)")
@@ -319,9 +319,9 @@ package struct Run {
             let replica = cluster.groups[group]?.first { !$0.isWitness && !$0.isLost }
             guard let replica else { continue }
             do {
-                let rows = StoredMachineState(of: group, in: MemoryStore(on: replica.device))
+                let rows = ReadOnlyStateMachineView(of: group, in: MemoryStore(on: replica.device))
                 let flaw =
-                    group == GroupMachines.control
+                    group == StateMachineFactory.control
                     ? record.control.sweepFlaw(at: time)
                     : try record.shards.sweepFlaw(of: rows, group, at: time)
                 if let flaw { return CheckFailure(.sweeps, "group \(group): \(flaw)") }

@@ -10,7 +10,7 @@ internal import World
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
 final class SimulatedClient: @unchecked Sendable {
-    typealias Seen = Observation<RegisterOperation>
+    typealias ObservedRegisterOperation = ObservedOperation<RegisterOperation>
 
     /// A key of a group.
     struct Key: Hashable, Comparable, CustomStringConvertible {
@@ -58,7 +58,7 @@ final class SimulatedClient: @unchecked Sendable {
     static let ballast = Array("ballast ".utf8)
 
     let name: String
-    private(set) var history: [Key: [Seen]] = [:]
+    private(set) var history: [Key: [ObservedRegisterOperation]] = [:]
     private(set) var answeredCount = 0
     private(set) var flaw: String?
     var isStopping = false
@@ -278,7 +278,7 @@ final class SimulatedClient: @unchecked Sendable {
         let now = simulator.now.nanoseconds
         func see(_ key: Key, _ operation: RegisterOperation) {
             history[key, default: []].append(
-                Seen(operation, calledAt: calledAt, answeredAt: now))
+                ObservedRegisterOperation(operation, calledAt: calledAt, answeredAt: now))
         }
         switch action {
         case .again(let done):
@@ -325,10 +325,10 @@ final class SimulatedClient: @unchecked Sendable {
         switch action {
         case .put(let key, let value):
             history[key, default: []].append(
-                Seen(.write(value), calledAt: calledAt, answeredAt: nil))
+                ObservedRegisterOperation(.write(value), calledAt: calledAt, answeredAt: nil))
         case .compareAndSet(let key, let from, let to):
             history[key, default: []].append(
-                Seen(
+                ObservedRegisterOperation(
                     .compareAndSet(from: from, to: to, succeeded: nil), calledAt: calledAt,
                     answeredAt: nil))
         case .get, .again, nil: break

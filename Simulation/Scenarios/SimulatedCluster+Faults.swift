@@ -61,7 +61,7 @@ extension SimulatedCluster {
         damage(.silent, node, in: rows)
     }
 
-    private func damage(_ rot: MemoryDevice.CorruptionKind, _ node: Node, in range: KeyRange) {
+    private func damage(_ rot: InMemoryDisk.CorruptionKind, _ node: Node, in range: KeyRange) {
         let key = node.device.damage(rot, in: range) {
             Int.random(in: 0..<$0, using: &node.random)
         }
@@ -73,12 +73,12 @@ extension SimulatedCluster {
     /// the rollback.
     func rollBack(_ node: Node, for downtime: Duration, isBlackout: Bool = false) {
         guard let host = node.host, !node.isNew else { return }
-        let copy = Copy(node, isBlackout: isBlackout)
+        let copy = DiskSnapshot(node, isBlackout: isBlackout)
         host.enter { copy.sequence = $0.sequence }
         wait(copy, for: downtime, until: simulator.now + .seconds(6))
     }
 
-    private func wait(_ copy: Copy, for downtime: Duration, until deadline: Instant) {
+    private func wait(_ copy: DiskSnapshot, for downtime: Duration, until deadline: Instant) {
         let others = nodes.filter { $0 !== copy.node }
         copy.heardCount = 0
         for other in others {
@@ -105,11 +105,11 @@ extension SimulatedCluster {
     }
 
     /// A copy of a node's disks. `@unchecked Sendable`: the whole simulation runs on one thread.
-    private final class Copy: @unchecked Sendable {
+    private final class DiskSnapshot: @unchecked Sendable {
         let node: Node
         let incarnation: Incarnation
         let disk: VirtualDisk.Image
-        let device: MemoryDevice.Image
+        let device: InMemoryDisk.Image
         /// The last batch of the journal, or a later one.
         var sequence: UInt64?
         var heardCount = 0

@@ -26,12 +26,12 @@ final class SimulatedCluster: @unchecked Sendable {
     var isPaused: Bool { isHeld || simulator.now < pausedUntil }
     /// The number of callers that are waiting for an answer.
     var callersWaiting = 0
-    private(set) lazy var admin = Operator(self)
-    private(set) lazy var backups = Backups(self)
+    private(set) lazy var admin = SimulatedOperator(self)
+    private(set) lazy var backups = BackupChecker(self)
     private(set) lazy var traps = PoisonInjector(self)
     /// Whether the plan takes backups.
     let hasBackups: Bool
-    let record: RunRecord
+    let record: SharedCheckerState
     let machine: any StateMachine
     /// Changes the answers that callers get. For tests of the checkers.
     var distort: (Answer) -> Answer = { $0 }
@@ -53,7 +53,7 @@ final class SimulatedCluster: @unchecked Sendable {
     private var versionsTold: [NodeID: FormatVersions] = [:]
     private var version = releases.new.max
     let hasDrives: Bool
-    private(set) var files: FileStorage?
+    private(set) var files: SimulatedStorageNodes?
     /// Present if the nodes manage their groups themselves.
     private(set) var memberships: MembershipChecker?
 
@@ -61,13 +61,13 @@ final class SimulatedCluster: @unchecked Sendable {
     final class Node: @unchecked Sendable {
         let id: NodeID
         let machine: Machine
-        let device: MemoryDevice
+        let device: InMemoryDisk
         /// The incarnation of the machine's current disks.
         var incarnation: Incarnation
         /// Whether the node is a witness in all of its groups.
         let isWitness: Bool
         var host: ReplicaHost?
-        var tasks: ClusterTasks?
+        var tasks: ClusterBackgroundTasks?
         /// The node hasn't run yet. At its first start it founds the groups in `founds`.
         var isNew = true
         var founds: [UInt64: Membership] = [:]
@@ -90,7 +90,7 @@ final class SimulatedCluster: @unchecked Sendable {
         /// Counts the node's starts, from 1.
         fileprivate(set) var life = 0
 
-        init(_ id: NodeID, _ machine: Machine, _ device: MemoryDevice, isWitness: Bool) {
+        init(_ id: NodeID, _ machine: Machine, _ device: InMemoryDisk, isWitness: Bool) {
             self.id = id
             self.machine = machine
             self.device = device
@@ -111,8 +111,8 @@ final class SimulatedCluster: @unchecked Sendable {
 
     init(_ plan: Plan, simulator: Simulator) {
         self.simulator = simulator
-        record = RunRecord(plan, simulator)
-        machine = plan.hasDrives ? ObservedMachines(record) : ObservedMap(record)
+        record = SharedCheckerState(plan, simulator)
+        machine = plan.hasDrives ? ObservedStateMachines(record) : ObservedMap(record)
         hasDrives = plan.hasDrives
         hasBackups = plan.faults.contains { $0.kind == .backup }
         usesLeases = plan.usesLeases
@@ -125,7 +125,7 @@ final class SimulatedCluster: @unchecked Sendable {
             && !plan.hasStewards && !plan.faults.contains { $0.kind.damagesDisks }
         nodes = (1...plan.nodeCount + plan.spareCount).map { number in
             let machine = Machine(name: "n\(number)", simulator: simulator, disk: plan.disk)
-            var conditions = MemoryDevice.SimulationHooks()
+            var conditions = InMemoryDisk.SimulationHooks()
             conditions.time = { simulator.time.nanoseconds }
             conditions.earliestPowerCutTime = { simulator.now.nanoseconds }
             let room: @Sendable () throws(StoreError) -> Void = {
@@ -135,7 +135,7 @@ final class SimulatedCluster: @unchecked Sendable {
                 }
             }
             // Set after the node is created, because the node holds its store's damage.
-            let damage = Mutable<() -> StoreDamage?>({ nil })
+            let damage = MutableBox<() -> StoreDamage?>({ nil })
             let write: @Sendable () throws(StoreError) -> Void = {
                 () throws(StoreError) in
                 try room()
@@ -145,13 +145,13 @@ final class SimulatedCluster: @unchecked Sendable {
             }
             conditions.write = write
             // A short flush may begin after a long one, and end before it.
-            let flushes = Mutable(simulator.draws(for: "flushes of \(machine.name)"))
+            let flushes = MutableBox(simulator.draws(for: "flushes of \(machine.name)"))
             conditions.flush = { () throws(StoreError) in
                 try write()
                 let duration = Duration.milliseconds(1)...(.milliseconds(20))
                 simulator.spend(flushes.value.duration(in: duration))
             }
-            let device = MemoryDevice(conditions)
+            let device = InMemoryDisk(conditions)
             let node = Node(
                 NodeID(UInt64(number)), machine, device,
                 isWitness: number <= plan.nodeCount && number > plan.nodeCount - plan.witnessCount)
@@ -171,11 +171,11 @@ final class SimulatedCluster: @unchecked Sendable {
             let own = founders.dropFirst(3 * place).prefix(3)
             groups[group] = plan.hasSetbacks && !own.isEmpty ? Array(own) : founders
         }
-        if plan.hasMoves { groups[GroupMachines.control] = founders }
-        if plan.hasStewards { groups[GroupMachines.map] = founders }
+        if plan.hasMoves { groups[StateMachineFactory.control] = founders }
+        if plan.hasStewards { groups[StateMachineFactory.map] = founders }
         if plan.hasStewards { memberships = MembershipChecker(self) }
         let founding = groups.mapValues { membership(of: $0) }
-        if plan.hasFiles { files = FileStorage(plan, simulator, network) }
+        if plan.hasFiles { files = SimulatedStorageNodes(plan, simulator, network) }
         for node in founders {
             node.founds = founding.filter { $0.value[node.id] != nil }
         }
@@ -333,7 +333,7 @@ final class SimulatedCluster: @unchecked Sendable {
     }
 
     private func begin(on node: Node, _ host: ReplicaHost, _ slots: SlotMap?) {
-        let tasks = host.assumeIsolated { ClusterTasks.begin(on: $0, slots: slots) }
+        let tasks = host.assumeIsolated { ClusterBackgroundTasks.begin(on: $0, slots: slots) }
         node.tasks = tasks
         if memberships != nil {
             tasks.assumeIsolated { $0.beginReconciling(MembershipChecker.settings) }
@@ -438,7 +438,7 @@ final class SimulatedCluster: @unchecked Sendable {
 }
 
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
-final class Mutable<Value>: @unchecked Sendable {
+final class MutableBox<Value>: @unchecked Sendable {
     var value: Value
 
     init(_ value: Value) {

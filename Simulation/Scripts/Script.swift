@@ -36,11 +36,11 @@ package struct Script: Sendable {
     }
 
     /// Runs every command in order and returns those whose output differs.
-    package func run(_ answer: (Command) -> String) -> [Difference] {
+    package func run(_ answer: (Command) -> String) -> [OutputMismatch] {
         commands.compactMap { command in
             let output = Self.terminated(answer(command))
             guard output != command.expected else { return nil }
-            return Difference(
+            return OutputMismatch(
                 script: name, line: command.line, expected: command.expected, got: output)
         }
     }
@@ -70,7 +70,7 @@ package struct Script: Sendable {
 }
 
 /// A command whose output is not the expected one.
-package struct Difference: Equatable, Sendable, CustomStringConvertible {
+package struct OutputMismatch: Equatable, Sendable, CustomStringConvertible {
     package let script: String
     package let line: Int
     package let expected: String

@@ -6,11 +6,11 @@ package enum ChunksCommand {
     package static func run(seeds: ClosedRange<UInt64>, print: (String) -> Void) -> Bool {
         let clock = ContinuousClock()
         let start = clock.now
-        var coverage = ChunkRun.Coverage()
+        var coverage = ChunkStorageSimulation.Coverage()
         var faults: [String: Int] = [:]
         var failedCount = 0
         for seed in seeds {
-            let run = ChunkRun(seed: seed, keepsTimeline: seeds.count == 1)
+            let run = ChunkStorageSimulation(seed: seed, keepsTimeline: seeds.count == 1)
             run.run()
             coverage.add(run.coverage)
             faults.merge(run.counts, uniquingKeysWith: +)

@@ -154,7 +154,7 @@ package final class StorageFaults: @unchecked Sendable {
             counts["storage bit flipped", default: 0] += 1
             machine.disk.rot(in: ".")
             isToBeVerified = true
-            machines.host(victim)?.run { await $0.upkeep?.verify() }
+            machines.host(victim)?.run { await $0.maintenance?.verify() }
         } else {
             counts["storage disk emptied", default: 0] += 1
             machines.wipe(victim)

@@ -19,7 +19,7 @@ package final class StorageMachines: @unchecked Sendable {
     private(set) var changeBegan = Instant(nanoseconds: 0)
     private var machines: [UInt64: Machine] = [:]
     /// The device that holds each node's chunk index.
-    private var devices: [UInt64: MemoryDevice] = [:]
+    private var devices: [UInt64: InMemoryDisk] = [:]
     private var random: SeededGenerator
     private var hosts: [UInt64: StorageHost] = [:]
     /// The chunks that each node has, or had when it went down.
@@ -59,7 +59,7 @@ package final class StorageMachines: @unchecked Sendable {
     }
 
     /// Maintenance settings that suit a run of a few seconds.
-    static let upkeep: StorageMaintenance.Settings = {
+    static let maintenance: StorageMaintenance.Settings = {
         var settings = StorageMaintenance.Settings()
         settings.comparisonInterval = .seconds(5)
         settings.comparisonIntervalShort = .seconds(1)
@@ -103,11 +103,11 @@ package final class StorageMachines: @unchecked Sendable {
         }
     }
 
-    private func makeDevice() -> MemoryDevice {
-        var conditions = MemoryDevice.SimulationHooks()
+    private func makeDevice() -> InMemoryDisk {
+        var conditions = InMemoryDisk.SimulationHooks()
         conditions.time = { [simulator] in simulator.time.nanoseconds }
         conditions.earliestPowerCutTime = { [simulator] in simulator.now.nanoseconds }
-        return MemoryDevice(conditions)
+        return InMemoryDisk(conditions)
     }
 
     fileprivate func index(of node: UInt64) -> any Store {
@@ -124,7 +124,7 @@ package final class StorageMachines: @unchecked Sendable {
 
     /// Stops background maintenance. From now on, storage nodes only answer requests.
     package func stopMaintenance() {
-        for node in hosts.keys.sorted() { hosts[node]?.run { await $0.upkeep?.end() } }
+        for node in hosts.keys.sorted() { hosts[node]?.run { await $0.maintenance?.end() } }
         simulator.run(for: .seconds(2))
     }
 
@@ -142,7 +142,7 @@ package final class StorageMachines: @unchecked Sendable {
     }
 
     /// Returns the reports of all running nodes. Takes a moment of virtual time.
-    package func reports() -> [UInt64: StorageReport] { gather { await $0.upkeep?.report() } }
+    package func reports() -> [UInt64: StorageReport] { gather { await $0.maintenance?.report() } }
 
     private func gather<Answer: Sendable>(
         _ ask: @escaping @Sendable (isolated StorageHost) async -> Answer?
@@ -324,7 +324,7 @@ package actor StorageHost {
     package nonisolated let lane: any Lane
     package private(set) var storage: StorageNode?
     package private(set) var client: StorageClient?
-    package private(set) var upkeep: StorageMaintenance?
+    package private(set) var maintenance: StorageMaintenance?
 
     package nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe lane.asUnownedSerialExecutor()
@@ -344,7 +344,7 @@ package actor StorageHost {
     nonisolated func follow(_ view: PlacementView) {
         run { host in
             await host.client?.follow(view)
-            await host.upkeep?.follow(view)
+            await host.maintenance?.follow(view)
         }
     }
 
@@ -379,15 +379,15 @@ package actor StorageHost {
                 areInFiles: { chunks in
                     await machines.ask { $0.areReferenced(chunks, isOfFiles: true, $1) }
                 })
-            let upkeepClient = StorageClient(
+            let maintenanceClient = StorageClient(
                 node, local: storage, on: try world.makeLane("upkeep", false),
                 over: world.messages, byteCountMax: 32 << 20, isForMaintenance: true,
                 peerName: { _ in nil })
-            let upkeep = StorageMaintenance(
-                of: storage, upkeepClient, groups, StorageMachines.upkeep)
-            await upkeep.follow(machines.view)
-            self.upkeep = upkeep
-            await upkeep.run()
+            let maintenance = StorageMaintenance(
+                of: storage, maintenanceClient, groups, StorageMachines.maintenance)
+            await maintenance.follow(machines.view)
+            self.maintenance = maintenance
+            await maintenance.run()
         } catch { machines.failed(node, error) }
     }
 }

@@ -3,10 +3,10 @@ internal import World
 
 /// The random numbers of a simulated run, all determined by the run's seed.
 package struct SeededGenerator: RandomNumberGenerator, Sendable {
-    private var draws: Draws
+    private var draws: SeededRandom
 
     package init(seed: UInt64) {
-        draws = Draws(seed: seed)
+        draws = SeededRandom(seed: seed)
     }
 
     package mutating func next() -> UInt64 {
@@ -19,8 +19,8 @@ package struct SeededGenerator: RandomNumberGenerator, Sendable {
         let hash = part.utf8.reduce(0xcbf2_9ce4_8422_2325 as UInt64) {
             ($0 ^ UInt64($1)) &* 0x100_0000_01b3
         }
-        var spread = Draws(seed: seed ^ hash)
-        draws = Draws(seed: spread.next())
+        var spread = SeededRandom(seed: seed ^ hash)
+        draws = SeededRandom(seed: spread.next())
     }
 
     /// Returns true with the given probability.

@@ -21,7 +21,7 @@ enum Job: Sendable {
     }
 }
 
-enum ChaosKeys {
+enum ChaosFlags {
     enum Network: String, CaseIterable, Sendable {
         case loopback
         case lab
@@ -51,7 +51,7 @@ enum ChaosKeys {
         "gap-max", .duration(.milliseconds(100) ... .seconds(3600)), default: .seconds(5),
         help: "The longest allowed gap between writes while a majority is healthy.", reach: .flag)
 
-    static let common = Section("Run", [seed, folder, cairn, gapMax])
+    static let common = HelpSection("Run", [seed, folder, cairn, gapMax])
 }
 
 let program = Program<Job>(
@@ -73,8 +73,8 @@ let program = Program<Job>(
                 Example("cairn-chaos run --network lab", "Skip the run without a lab."),
             ],
             sections: [
-                Section("Faults", [ChaosKeys.nodes, ChaosKeys.time, ChaosKeys.network]),
-                ChaosKeys.common,
+                HelpSection("Faults", [ChaosFlags.nodes, ChaosFlags.time, ChaosFlags.network]),
+                ChaosFlags.common,
             ], action: .run),
         story(.replace, "Replace three nodes, one after the other, under load."),
         story(.grow, "Grow from one node to five, and shrink to three, under load."),
@@ -86,5 +86,5 @@ let program = Program<Job>(
 
 private func story(_ title: ChaosScenario.Title, _ summary: String) -> Command<Job> {
     Command(
-        title.rawValue, summary: summary, sections: [ChaosKeys.common], action: .story(title))
+        title.rawValue, summary: summary, sections: [ChaosFlags.common], action: .story(title))
 }

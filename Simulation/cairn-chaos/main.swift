@@ -6,9 +6,9 @@ let (job, settings) = Terminal.start(program)
 do {
     var isRun = false
     if case .run = job { isRun = true }
-    let network = isRun ? settings[ChaosKeys.network] : nil
+    let network = isRun ? settings[ChaosFlags.network] : nil
     let stage = try await ChaosEnvironment.enter(
-        lab: isRun && network != .loopback ? settings[ChaosKeys.nodes] : nil,
+        lab: isRun && network != .loopback ? settings[ChaosFlags.nodes] : nil,
         requiresLab: network == .lab, mounts: job.mounts,
         words: Array(CommandLine.arguments.dropFirst()))
     if case .skipped(let reason) = stage {
@@ -17,17 +17,17 @@ do {
     }
     if isRun { Terminal.put(RandomFaults.summary(at: stage)) }
     var order = ChaosRun.Options()
-    if isRun { order.nodeCount = settings[ChaosKeys.nodes] }
-    order.seed = settings[ChaosKeys.seed].map(UInt64.init) ?? .random(in: 1...999_999)
-    order.cairn = settings[ChaosKeys.cairn]
-    order.gapMax = settings[ChaosKeys.gapMax]
-    order.folder = "\(settings[ChaosKeys.folder])/\(job.name)-\(order.seed)"
+    if isRun { order.nodeCount = settings[ChaosFlags.nodes] }
+    order.seed = settings[ChaosFlags.seed].map(UInt64.init) ?? .random(in: 1...999_999)
+    order.cairn = settings[ChaosFlags.cairn]
+    order.gapMax = settings[ChaosFlags.gapMax]
+    order.folder = "\(settings[ChaosFlags.folder])/\(job.name)-\(order.seed)"
     if case .lab(let network) = stage { order.lab = network }
     let trial = try await ChaosRun(order) { Terminal.put($0) }
     var isPassed = false
     switch job {
     case .run:
-        let faults = RandomFaults(trial, for: settings[ChaosKeys.time])
+        let faults = RandomFaults(trial, for: settings[ChaosFlags.time])
         Signals.hold()
         let signals = try EventLoop(name: "signals", mayBlock: true)
         signals.run {

@@ -18,7 +18,7 @@ enum Job: Sendable {
     case speed
 }
 
-enum SimulatorKeys {
+enum SimulatorFlags {
     static let paths = Key(
         required: "paths", .list(of: .path), help: "Files, or folders with files.")
     static let rewrites = Key(
@@ -57,7 +57,7 @@ enum SimulatorKeys {
         reach: .flag)
 
     static let start = Key(
-        "start", .choice("START"), default: Exploration.Start.fresh,
+        "start", .choice("START"), default: StateSpaceSearch.Start.fresh,
         help: "An empty group, or two members with rival logs.", reach: .flag)
     static let campaigns = bound("campaigns", 1, "Times that a member campaigns.")
     static let silences = bound("silences", 0, "Times that a member's election timeout passes.")
@@ -73,8 +73,8 @@ enum SimulatorKeys {
         Key(name, .integer(0...100), default: standard, help: help, reach: .flag)
     }
 
-    static func scope(_ settings: Settings) -> Exploration.Scope {
-        var scope = Exploration.Scope()
+    static func scope(_ settings: Settings) -> StateSpaceSearch.Scope {
+        var scope = StateSpaceSearch.Scope()
         scope.start = settings[start]
         scope.campaignCount = settings[campaigns]
         scope.silenceCount = settings[silences]
@@ -87,12 +87,12 @@ enum SimulatorKeys {
 }
 
 /// Identifies a run, by a seed or by a scenario file.
-enum Subject: Hashable, Sendable {
+enum RunSelector: Hashable, Sendable {
     case seed(UInt64)
     case file(String)
 }
 
-extension Kind<Subject> {
+extension Kind<RunSelector> {
     fileprivate static var subject: Kind {
         Kind(
             "SEED|FILE", noun: "a seed or a file",
@@ -135,8 +135,8 @@ let program = Program<Job>(
             discussion: "Prints a line for each case that differs, with the expected and "
                 + "actual output. Exit codes: 0 all passed, 1 some failed, 64 wrong usage.",
             examples: [Example("cairn-sim cases Tests/Scripts", "All scripts of a folder.")],
-            arguments: [SimulatorKeys.paths],
-            sections: [Section("Expectations", [SimulatorKeys.rewrites])],
+            arguments: [SimulatorFlags.paths],
+            sections: [HelpSection("Expectations", [SimulatorFlags.rewrites])],
             action: .cases),
         Command(
             "histories",
@@ -145,7 +145,7 @@ let program = Program<Job>(
                 + "Prints a line for each file whose verdict differs. Exit codes: 0 all agreed, "
                 + "1 some differed, 64 wrong usage.",
             examples: [Example("cairn-sim histories chaos-run", "All histories of a folder.")],
-            arguments: [SimulatorKeys.paths],
+            arguments: [SimulatorFlags.paths],
             action: .histories),
         Command(
             "raft",
@@ -153,7 +153,7 @@ let program = Program<Job>(
             discussion: "Prints the events before each broken rule, and how often the states that "
                 + "matter were reached. Exit codes: 0 all held, 1 some failed, 64 wrong usage.",
             examples: [Example("cairn-sim raft --seeds 1..10000", "Search for a few minutes.")],
-            sections: [Section("Runs", [SimulatorKeys.seeds, SimulatorKeys.members])],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds, SimulatorFlags.members])],
             action: .raft),
         Command(
             "chunks",
@@ -164,7 +164,7 @@ let program = Program<Job>(
                 Example("cairn-sim chunks --seeds 1..1000", "Search for a few minutes."),
                 Example("cairn-sim chunks --seeds 17..17", "What happens in seed 17."),
             ],
-            sections: [Section("Runs", [SimulatorKeys.seeds])],
+            sections: [HelpSection("Runs", [SimulatorFlags.seeds])],
             action: .chunks),
         Command(
             "explore",
@@ -176,12 +176,12 @@ let program = Program<Job>(
                 Example("cairn-sim explore --start conflict", "Two rival logs."),
             ],
             sections: [
-                Section(
+                HelpSection(
                     "Bounds",
                     [
-                        SimulatorKeys.start, SimulatorKeys.campaigns, SimulatorKeys.silences,
-                        SimulatorKeys.crashes, SimulatorKeys.proposals, SimulatorKeys.copies,
-                        SimulatorKeys.packets, SimulatorKeys.states,
+                        SimulatorFlags.start, SimulatorFlags.campaigns, SimulatorFlags.silences,
+                        SimulatorFlags.crashes, SimulatorFlags.proposals, SimulatorFlags.copies,
+                        SimulatorFlags.packets, SimulatorFlags.states,
                     ])
             ],
             action: .explore),
@@ -199,12 +199,12 @@ let program = Program<Job>(
                     "Half an hour of bad disks."),
             ],
             sections: [
-                Section(
+                HelpSection(
                     "Runs",
                     [
-                        SimulatorKeys.seeds, SimulatorKeys.scenario, SimulatorKeys.minutes,
-                        SimulatorKeys.keepsGoing, SimulatorKeys.isBrief, SimulatorKeys.digests,
-                        SimulatorKeys.files, SimulatorKeys.json,
+                        SimulatorFlags.seeds, SimulatorFlags.scenario, SimulatorFlags.minutes,
+                        SimulatorFlags.keepsGoing, SimulatorFlags.isBrief, SimulatorFlags.digests,
+                        SimulatorFlags.files, SimulatorFlags.json,
                     ])
             ],
             action: .run),
@@ -212,7 +212,7 @@ let program = Program<Job>(
             "scenarios",
             summary: "List the scenarios, one per line.",
             examples: [Example("cairn-sim scenarios", "Their names and descriptions.")],
-            sections: [Section("Files", [SimulatorKeys.files])],
+            sections: [HelpSection("Files", [SimulatorFlags.files])],
             action: .scenarios),
         Command(
             "replay",
@@ -221,11 +221,11 @@ let program = Program<Job>(
                 Example("cairn-sim replay 17", "The timeline of seed 17."),
                 Example("cairn-sim replay found.scenario", "The timeline of a scenario file."),
             ],
-            arguments: [SimulatorKeys.subject],
+            arguments: [SimulatorFlags.subject],
             sections: [
-                Section(
+                HelpSection(
                     "Runs",
-                    [SimulatorKeys.scenario, SimulatorKeys.isBrief, SimulatorKeys.files])
+                    [SimulatorFlags.scenario, SimulatorFlags.isBrief, SimulatorFlags.files])
             ],
             action: .replay),
         Command(
@@ -237,13 +237,13 @@ let program = Program<Job>(
             examples: [
                 Example("cairn-sim shrink 17 > found.scenario", "Shrink seed 17.")
             ],
-            arguments: [SimulatorKeys.subject],
+            arguments: [SimulatorFlags.subject],
             sections: [
-                Section(
+                HelpSection(
                     "Runs",
                     [
-                        SimulatorKeys.scenario, SimulatorKeys.isBrief, SimulatorKeys.minutes,
-                        SimulatorKeys.files,
+                        SimulatorFlags.scenario, SimulatorFlags.isBrief, SimulatorFlags.minutes,
+                        SimulatorFlags.files,
                     ])
             ],
             action: .shrink),
@@ -252,11 +252,11 @@ let program = Program<Job>(
             summary: "Print a hash of all that happens in a run.",
             discussion: "It is the same each time, on any machine.",
             examples: [Example("cairn-sim digest 17", "The hash of seed 17.")],
-            arguments: [SimulatorKeys.subject],
+            arguments: [SimulatorFlags.subject],
             sections: [
-                Section(
+                HelpSection(
                     "Runs",
-                    [SimulatorKeys.scenario, SimulatorKeys.isBrief, SimulatorKeys.files])
+                    [SimulatorFlags.scenario, SimulatorFlags.isBrief, SimulatorFlags.files])
             ],
             action: .digest),
         Command(

@@ -11,20 +11,21 @@ let (job, settings) = Terminal.start(program)
 do throws(TextFileError) {
     let isPassed =
         switch job {
-        case .cases where settings[SimulatorKeys.rewrites]:
-            try CasesCommand.rewrite(settings[SimulatorKeys.paths], print: put)
+        case .cases where settings[SimulatorFlags.rewrites]:
+            try CasesCommand.rewrite(settings[SimulatorFlags.paths], print: put)
         case .cases:
-            try CasesCommand.run(settings[SimulatorKeys.paths], print: put).failedCount == 0
+            try CasesCommand.run(settings[SimulatorFlags.paths], print: put).failedCount == 0
         case .histories:
-            try HistoriesCommand.run(settings[SimulatorKeys.paths], print: put).failedCount == 0
+            try HistoriesCommand.run(settings[SimulatorFlags.paths], print: put).failedCount == 0
         case .raft:
             RaftCommand.run(
-                seeds: settings[SimulatorKeys.seeds], memberCount: settings[SimulatorKeys.members],
+                seeds: settings[SimulatorFlags.seeds],
+                memberCount: settings[SimulatorFlags.members],
                 print: put)
-        case .chunks: ChunksCommand.run(seeds: settings[SimulatorKeys.seeds], print: put)
+        case .chunks: ChunksCommand.run(seeds: settings[SimulatorFlags.seeds], print: put)
         case .explore:
             ExploreCommand.run(
-                SimulatorKeys.scope(settings), stateCountMax: settings[SimulatorKeys.states],
+                SimulatorFlags.scope(settings), stateCountMax: settings[SimulatorFlags.states],
                 print: put)
         case .run: run()
         case .scenarios: list()
@@ -47,9 +48,9 @@ func refuse(_ error: CatalogError) -> Never {
 }
 
 func catalog() throws(CatalogError) -> Catalog {
-    do throws(CatalogError) { return try Catalog(folder: settings[SimulatorKeys.files]) } catch {
+    do throws(CatalogError) { return try Catalog(folder: settings[SimulatorFlags.files]) } catch {
         // Outside the source folder there are no scenario files, unless the user names a folder.
-        guard case .file = error, settings.source(of: SimulatorKeys.files) == .default else {
+        guard case .file = error, settings.source(of: SimulatorFlags.files) == .default else {
             throw error
         }
         return try Catalog()
@@ -58,13 +59,13 @@ func catalog() throws(CatalogError) -> Catalog {
 
 func run() -> Bool {
     do throws(CatalogError) {
-        var order = RunCommand.Order(seeds: settings[SimulatorKeys.seeds])
-        order.scenario = settings[SimulatorKeys.scenario]
-        order.keepsGoing = settings[SimulatorKeys.keepsGoing]
-        order.isBrief = settings[SimulatorKeys.isBrief]
-        order.printsDigests = settings[SimulatorKeys.digests]
-        order.durationMax = settings[SimulatorKeys.minutes].map { .seconds(60 * $0) }
-        let isForPeople = !settings[SimulatorKeys.json]
+        var order = RunCommand.RunOptions(seeds: settings[SimulatorFlags.seeds])
+        order.scenario = settings[SimulatorFlags.scenario]
+        order.keepsGoing = settings[SimulatorFlags.keepsGoing]
+        order.isBrief = settings[SimulatorFlags.isBrief]
+        order.printsDigests = settings[SimulatorFlags.digests]
+        order.durationMax = settings[SimulatorFlags.minutes].map { .seconds(60 * $0) }
+        let isForPeople = !settings[SimulatorFlags.json]
         let summary = try RunCommand.run(order, from: try catalog()) {
             if isForPeople { Terminal.put($0) }
         }
@@ -81,10 +82,10 @@ func list() -> Bool {
 /// The run that the command line selects.
 func subject() -> NamedPlan {
     do throws(CatalogError) {
-        switch settings[SimulatorKeys.subject] {
+        switch settings[SimulatorFlags.subject] {
         case .seed(let seed):
-            let plan = try catalog().plan(seed, of: settings[SimulatorKeys.scenario])
-            return settings[SimulatorKeys.isBrief] ? plan.brief : plan
+            let plan = try catalog().plan(seed, of: settings[SimulatorFlags.scenario])
+            return settings[SimulatorFlags.isBrief] ? plan.brief : plan
         case .file(let path): return NamedPlan(try Catalog.file(at: path))
         }
     } catch { refuse(error) }
@@ -100,7 +101,7 @@ func replay() -> Bool {
 }
 
 func shrink() -> Bool {
-    let limit = settings[SimulatorKeys.minutes].map { Duration.seconds(60 * $0) }
+    let limit = settings[SimulatorFlags.minutes].map { Duration.seconds(60 * $0) }
     let run = subject()
     let scenario = ShrinkCommand.scenario(of: run, durationMax: limit, say: Terminal.say)
     guard let scenario else {

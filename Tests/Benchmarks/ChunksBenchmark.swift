@@ -87,8 +87,8 @@ private func largeChunks() async throws -> [BenchmarkResult] {
 private final class ChunkNodes: @unchecked Sendable {
     private struct Node {
         let client: StorageClient
-        let upkeepClient: StorageClient
-        var upkeep: StorageMaintenance
+        let maintenanceClient: StorageClient
+        var maintenance: StorageMaintenance
         let storage: StorageNode
         let address: Endpoint
         let loop: EventLoop
@@ -116,11 +116,11 @@ private final class ChunkNodes: @unchecked Sendable {
 
     private func start(_ number: UInt64) async throws {
         let loop = try EventLoop(name: "storage \(number)")
-        let network = FramedNetwork(over: SystemStreams(tls: try certificates.tls("\(number)")))
+        let network = FramedNetwork(over: TCPNetwork(tls: try certificates.tls("\(number)")))
         let path = folder("\(number)")
         try SmallFile.makeFolder(path)
         try SmallFile.makeFolder(path + "/volumes")
-        let disk = StorageNode.Disk(try SystemFiles(root: path + "/volumes")) {
+        let disk = StorageNode.Disk(try OSFileSystem(root: path + "/volumes")) {
             () throws(StoreError) in
             var settings = RocksStore.Settings()
             settings.byteCountCached = 64 << 20
@@ -138,11 +138,12 @@ private final class ChunkNodes: @unchecked Sendable {
         let client = StorageClient(
             number, local: storage, on: loop, over: network, byteCountMax: 512 << 20,
             peerName: { peer("\($0)") })
-        let upkeepClient = StorageClient(
-            number, local: storage, on: try EventLoop(name: "upkeep \(number)"), over: network,
+        let maintenanceClient = StorageClient(
+            number, local: storage, on: try EventLoop(name: "maintenance \(number)"), over: network,
             byteCountMax: 32 << 20, isForMaintenance: true, peerName: { peer("\($0)") })
         nodes[number] = Node(
-            client: client, upkeepClient: upkeepClient, upkeep: keepUp(storage, upkeepClient),
+            client: client, maintenanceClient: maintenanceClient,
+            maintenance: keepUp(storage, maintenanceClient),
             storage: storage, address: address, loop: loop)
     }
 
@@ -166,16 +167,16 @@ private final class ChunkNodes: @unchecked Sendable {
                 let now = UInt64(SystemClock.shared.wallTime().nanosecondsSince1970)
                 return now...now
             }, referencedChunks: { _ in [] }, areInFiles: { _ in nil })
-        let upkeep = StorageMaintenance(of: storage, client, groups, settings)
-        Task { await upkeep.run() }
-        return upkeep
+        let maintenance = StorageMaintenance(of: storage, client, groups, settings)
+        Task { await maintenance.run() }
+        return maintenance
     }
 
     private func tellView() async {
         guard let view else { return }
         for node in nodes.values {
             await node.client.follow(view)
-            await node.upkeep.follow(view)
+            await node.maintenance.follow(view)
             await node.storage.follow(view.epoch)
         }
     }
@@ -186,7 +187,7 @@ private final class ChunkNodes: @unchecked Sendable {
 
     private func lose(_ number: UInt64) async {
         guard let node = nodes.removeValue(forKey: number) else { return }
-        await node.upkeep.end()
+        await node.maintenance.end()
         await node.storage.stopListening()
         await node.storage.closeRemovedPeers { _ in false }
     }
@@ -258,7 +259,7 @@ private final class ChunkNodes: @unchecked Sendable {
         confirmedCount.withLock { $0 = 0 }
         await tellView()
         try await wait { [self] in
-            await nodes[old + 1]?.upkeep.report().chunkCount == UInt64(names.count)
+            await nodes[old + 1]?.maintenance.report().chunkCount == UInt64(names.count)
         }
         let seconds = (SystemClock.shared.now() - start) / .seconds(1)
         try await wait { [self] in confirmedCount.withLock { $0 } >= PlacementTable.partitionCount }
@@ -273,24 +274,24 @@ private final class ChunkNodes: @unchecked Sendable {
         let node = first
         // The node has already started a slow scrub by itself.
         try await Task.sleep(for: .seconds(1))
-        let before = await node.upkeep.report()
+        let before = await node.maintenance.report()
         let start = SystemClock.shared.now()
-        await node.upkeep.verify()
-        try await wait { await node.upkeep.report().verified != before.verified }
+        await node.maintenance.verify()
+        try await wait { await node.maintenance.report().verified != before.verified }
         return (SystemClock.shared.now() - start) / .seconds(1)
     }
 
     func collectAll() async throws {
         for (number, node) in nodes {
-            await node.upkeep.end()
-            nodes[number]?.upkeep = keepUp(node.storage, node.upkeepClient) { settings in
+            await node.maintenance.end()
+            nodes[number]?.maintenance = keepUp(node.storage, node.maintenanceClient) { settings in
                 settings.garbageCollectionInterval = .milliseconds(100)
                 settings.condemnedTime = .zero
             }
         }
         isReferenced.withLock { $0 = false }
         try await wait { [self] in
-            for node in nodes.values where await node.upkeep.report().chunkCount > 0 {
+            for node in nodes.values where await node.maintenance.report().chunkCount > 0 {
                 return false
             }
             return true
@@ -315,7 +316,7 @@ private struct DiskSpeed {
 
     init(megabytes: Double, chunkByteCount: Int) throws {
         let folder = try ScratchFolder()
-        let files = try SystemFiles(root: folder.path)
+        let files = try OSFileSystem(root: folder.path)
         let file = try files.open("bytes", OpenMode(.mustBeNew, isDirect: true))
         let buffer = AlignedBuffer(capacity: chunkByteCount)
         buffer.appendZeros(byteCount: chunkByteCount)
@@ -355,7 +356,7 @@ private final class ConnectionSpeed: ConnectionHandler, @unchecked Sendable {
     func rate() async throws -> Double {
         let certificates = try Cluster("link")
         let networks = try ["1", "2"].map {
-            FramedNetwork(over: SystemStreams(tls: try certificates.tls($0)))
+            FramedNetwork(over: TCPNetwork(tls: try certificates.tls($0)))
         }
         let (sender, receiver) = (try EventLoop(name: "sender"), try EventLoop(name: "receiver"))
         let listener = try networks[1].listen(

@@ -110,7 +110,8 @@ private final class DriveLoad {
             store = try RocksStore(in: place, settings)
             rows = PendingWrites(on: store)
             let create = CreateDrive(drive: Self.drive, owner: Self.owner, byteCountMax: 1 << 50)
-            try apply(DriveCommand(body: .openSlots(OpenSlots(first: 0, slotCount: Slots.count))))
+            try apply(
+                DriveCommand(body: .openSlots(OpenSlots(first: 0, slotCount: HashSlots.count))))
             try apply(DriveCommand(body: .createDrive(create)))
             try makeFolders { _, name, parent in try make(name, in: parent) }
             for place in 0..<first { try makeFile(place) }

@@ -75,7 +75,7 @@ final class EtcdCallers: StreamHandler, @unchecked Sendable {
     }
 
     private func connect(to endpoint: Endpoint) {
-        let streams = SystemStreams()
+        let streams = TCPNetwork()
         let count = (callerCount - 1) / Self.callerCountInConnection + 1
         for _ in 0..<count {
             connections.append(

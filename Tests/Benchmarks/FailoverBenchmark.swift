@@ -105,7 +105,9 @@ private final class ServerProcesses {
         for _ in 0..<600 {
             for node in addresses.indices {
                 let groups = try await status(of: node)?.groups ?? []
-                if groups.contains(where: { $0.group == GroupMachines.map && $0.role == .leader }) {
+                if groups.contains(where: {
+                    $0.group == StateMachineFactory.map && $0.role == .leader
+                }) {
                     return node
                 }
             }
@@ -120,12 +122,12 @@ private final class ServerProcesses {
             Array(addresses[first...] + addresses[..<first]), token: token, on: loop)
         let put = MapPut(key: Array("failover".utf8), value: [1])
         let write = encoded(MapTransaction(steps: [MapStep(action: .put(put))]))
-        _ = try await client.command(GroupMachines.map, write)
+        _ = try await client.command(StateMachineFactory.map, write)
         let leader = try await leader()
         guard let process = processes[leader]?.number else { throw NotReady() }
         let killed = loop.clock.now()
         Glibc.kill(process, SIGKILL)
-        _ = try await client.command(GroupMachines.map, write)
+        _ = try await client.command(StateMachineFactory.map, write)
         let time = loop.clock.now() - killed
         await client.close()
         kill(leader)

@@ -10,7 +10,7 @@ internal import World
 /// turn of the loop go to the node as a batch, and the answers return as a batch.
 ///
 /// `@unchecked Sendable`: everything except `inbox` is accessed only on the loop.
-final class HostCallers: RequestClient, @unchecked Sendable {
+final class HostCallers: ResponseReceiver, @unchecked Sendable {
     private struct Caller {
         var session: UInt64 = 0
         var number: UInt64 = 0

@@ -8,7 +8,7 @@ internal import World
 /// cheapest durable write: overwriting an existing block, and syncing.
 let journalBenchmark = Benchmark(name: "journal") {
     let folder = try ScratchFolder()
-    let files = try SystemFiles(root: folder.path)
+    let files = try OSFileSystem(root: folder.path)
     let bare = try await median { try await rateOfBareSyncs(files, count: 2000) }
     var figures: [BenchmarkResult] = []
     try files.makeFolder("log")
@@ -50,7 +50,7 @@ let journalBenchmark = Benchmark(name: "journal") {
     return figures
 }
 
-private func openings(_ files: SystemFiles) async throws -> [BenchmarkResult] {
+private func openings(_ files: OSFileSystem) async throws -> [BenchmarkResult] {
     try files.makeFolder("large")
     let store = StoreID(high: 1, low: 2)
     var writer: Writer? = Writer(
@@ -97,7 +97,7 @@ private final class Writer {
     }
 }
 
-private func rateOfBareSyncs(_ files: SystemFiles, count: Int) async throws -> Double {
+private func rateOfBareSyncs(_ files: OSFileSystem, count: Int) async throws -> Double {
     let file = try files.open("bare", OpenMode(.createIfMissing, isDirect: true))
     let block = AlignedBuffer(capacity: 4096)
     block.appendZeros()

@@ -51,7 +51,7 @@ private let anyPort = Endpoint(host: "127.0.0.1", port: 0)
 
 private func benchmarkTLS() throws -> TLS {
     let now = SystemClock.shared.wallTime().nanosecondsSince1970
-    let validity = Validity(
+    let validity = ValidityPeriod(
         from: WallTime(nanosecondsSince1970: now - 3_600_000_000_000),
         to: WallTime(nanosecondsSince1970: now + 3_600_000_000_000))
     let authority = try CertificateAuthority.create(
@@ -128,7 +128,7 @@ private final class Sink: StreamHandler {
 private func streamRate(
     _ near: EventLoop, _ far: EventLoop, tls: TLS?, byteCount: Int
 ) async throws -> Double {
-    let network = SystemStreams(tls: tls)
+    let network = TCPNetwork(tls: tls)
     let listener = try network.listen(
         at: anyPort, settings: StreamSettings(), on: far, accept: { _ in Sink() },
         refused: { _, reason in print("refused: \(reason)") })
@@ -223,7 +223,7 @@ private final class Listener: ConnectionHandler {
 private func linkRate(
     _ near: EventLoop, _ far: EventLoop, tls: TLS?, count: Int = 2_000_000
 ) async throws -> Double {
-    let network = FramedNetwork(over: SystemStreams(tls: tls))
+    let network = FramedNetwork(over: TCPNetwork(tls: tls))
     let listener = try network.listen(
         at: anyPort, settings: ConnectionSettings(), on: far, accept: { _ in Listener() },
         refused: { _, reason in print("refused: \(reason)") })
@@ -255,7 +255,7 @@ private final class ClosingHandler: StreamHandler {
 private func connectRate(
     _ near: EventLoop, _ far: EventLoop, tls: TLS?, count: Int
 ) async throws -> Double {
-    let network = SystemStreams(tls: tls)
+    let network = TCPNetwork(tls: tls)
     let listener = try network.listen(
         at: anyPort, settings: StreamSettings(), on: far, accept: { _ in Sink() },
         refused: { _, reason in print("refused: \(reason)") })

@@ -55,10 +55,10 @@ package struct Cluster {
         try TLS(credentials(node, from: from, to: to, trusting: other))
     }
 
-    private static func days(_ from: Int64, _ to: Int64) -> Validity {
+    private static func days(_ from: Int64, _ to: Int64) -> ValidityPeriod {
         let now = SystemClock.shared.wallTime().nanosecondsSince1970
         let day: Int64 = 86_400_000_000_000
-        return Validity(
+        return ValidityPeriod(
             from: WallTime(nanosecondsSince1970: now + from * day),
             to: WallTime(nanosecondsSince1970: now + to * day))
     }

@@ -75,7 +75,7 @@ import World
 
     @Test func `a gap between writes counts only while a majority is healthy`() {
         let clock = ManualClock()
-        let progress = WriteProgress(by: clock)
+        let progress = WriteOutageTracker(by: clock)
         clock.advance(by: .seconds(60))
         progress.wrote()
         #expect(progress.longestGap == .zero)

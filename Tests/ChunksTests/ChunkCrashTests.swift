@@ -64,7 +64,7 @@ import World
         settings.volumeByteCountMax = 100_000
         settings.sliceByteCount = 4_096
         // The index is lost each time.
-        let store = try ChunkStore(files: disk, index: MemoryStore(on: MemoryDevice()), settings)
+        let store = try ChunkStore(files: disk, index: MemoryStore(on: InMemoryDisk()), settings)
         let reader = store.reader()
         for (id, content) in model.contents where !model.unsure.contains(id) {
             let found = try reader.content(of: id)
@@ -76,7 +76,7 @@ import World
             model.contents[unsure] = .some(found)
         }
         model.unsure = []
-        var contents = Contents(draws: Draws(seed: seed))
+        var contents = Contents(draws: SeededRandom(seed: seed))
         var sliced: [UInt8]?
         for _ in 0..<20 {
             if let content = sliced {

@@ -15,7 +15,7 @@ import World
     /// `@unchecked Sendable`: a simulation runs on one thread.
     private final class Host: @unchecked Sendable {
         let machine: Machine
-        let device = MemoryDevice()
+        let device = InMemoryDisk()
         let files: FaultyFolder
 
         init(seed: UInt64 = 0) {

@@ -11,15 +11,15 @@ import World
 /// Tests on real files, with direct I/O.
 @Suite struct ChunkStoreTests {
     private let folder: ScratchFolder
-    private let files: SystemFiles
+    private let files: OSFileSystem
 
     init() throws {
         folder = try ScratchFolder()
-        files = try SystemFiles(root: folder.path)
+        files = try OSFileSystem(root: folder.path)
     }
 
     private func open(
-        _ index: any Store = MemoryStore(on: MemoryDevice()),
+        _ index: any Store = MemoryStore(on: InMemoryDisk()),
         _ change: (inout ChunkStore.Settings) -> Void = { _ in }
     ) throws -> ChunkStore {
         var settings = ChunkStore.Settings()
@@ -30,7 +30,7 @@ import World
     }
 
     private func contents(_ count: Int, seed: UInt64 = 1) -> [[UInt8]] {
-        var contents = Contents(draws: Draws(seed: seed))
+        var contents = Contents(draws: SeededRandom(seed: seed))
         return (0..<count).map { _ in contents.next() }
     }
 
@@ -116,7 +116,7 @@ import World
     func `a truncated or zeroed volume is noticed, and its chunks can be replaced`(
         isTruncated: Bool, isRestarted: Bool
     ) throws {
-        let index = MemoryStore(on: MemoryDevice())
+        let index = MemoryStore(on: InMemoryDisk())
         var store = try open(index)
         try store.write([chunk(Self.first), chunk(Self.second)], at: 0)
         try damageVolume { $0 = isTruncated ? $0.prefix(4_096) : Data(count: $0.count) }
@@ -146,7 +146,7 @@ import World
 
     @Test func `a full disk refuses chunks, and still reads and removes`() throws {
         let contents = contents(2)
-        let index = MemoryStore(on: MemoryDevice())
+        let index = MemoryStore(on: InMemoryDisk())
         try open(index).write([chunk(contents[0])], at: 0)
         let store = try open(index) { $0.reservedByteCount = .max / 2 }
         #expect(throws: ChunkError.self) { try store.write([chunk(contents[1])], at: 0) }
@@ -216,7 +216,7 @@ extension ChunkStoreTests {
     }
 
     @Test func `the inventory follows all changes, and is the same after a start`() throws {
-        let index = MemoryStore(on: MemoryDevice())
+        let index = MemoryStore(on: InMemoryDisk())
         let store = try open(index)
         // These hashes fall into few buckets, so that each bucket has many entries.
         let contents = (0..<40_000).map { Array("\($0)".utf8) }.filter { id(of: $0).bytes[0] < 3 }
@@ -239,7 +239,7 @@ extension ChunkStoreTests {
 
     @Test func `a chunk in slices survives a power cut, though the index has later chunks`() throws
     {
-        let device = MemoryDevice()
+        let device = InMemoryDisk()
         let store = try open(MemoryStore(on: device)) { $0.sliceByteCount = 8 << 10 }
         #expect(try store.beginSlices(of: chunk(Self.large)))
         #expect(try store.writeSlice() == .unfinished)
@@ -288,7 +288,7 @@ extension ChunkStoreTests {
     }
 
     @Test func `the bytes of a deleted chunk are kept until they are purged`() throws {
-        let index = MemoryStore(on: MemoryDevice())
+        let index = MemoryStore(on: InMemoryDisk())
         let store = try open(index)
         try store.write([chunk(Self.first)], at: 0)
         let id = id(of: Self.first)
@@ -305,7 +305,7 @@ extension ChunkStoreTests {
     }
 
     @Test func `the chunks of a missing volume are no longer stored`() throws {
-        let index = MemoryStore(on: MemoryDevice())
+        let index = MemoryStore(on: InMemoryDisk())
         let store = try open(index)
         try store.write([chunk(Self.first)], at: 0)
         try store.checkpoint()
@@ -328,7 +328,7 @@ extension ChunkStoreTests {
 
     @Test func `chunks of a volume that was away come back, and deleted ones stay deleted`() throws
     {
-        let index = MemoryStore(on: MemoryDevice())
+        let index = MemoryStore(on: InMemoryDisk())
         _ = try storeWithDeletedChunk(index)
         let name = try #require(try files.list(".").first)
         try files.rename(name, to: "away")
@@ -344,7 +344,7 @@ extension ChunkStoreTests {
     }
 
     @Test func `purging a chunk of a lost volume damages no new chunk`() throws {
-        let index = MemoryStore(on: MemoryDevice())
+        let index = MemoryStore(on: InMemoryDisk())
         _ = try storeWithDeletedChunk(index)
         try files.remove(try #require(try files.list(".").first))
         _ = try open(index)

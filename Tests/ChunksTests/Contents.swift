@@ -5,7 +5,7 @@ import World
 
 /// Chunks with random content, from a seed.
 struct Contents {
-    var draws: Draws
+    var draws: SeededRandom
 
     /// Every chunk is distinct.
     mutating func next(byteCountMax: Int = 20_000) -> [UInt8] {

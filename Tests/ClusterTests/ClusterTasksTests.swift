@@ -11,7 +11,7 @@ import World
 
 /// A node that leads all of its groups, on a virtual machine.
 @Suite struct ClusterTasksTests {
-    @Test(arguments: [GroupMachines.firstShard, GroupMachines.map])
+    @Test(arguments: [StateMachineFactory.firstShard, StateMachineFactory.map])
     func `a group without work becomes quiescent`(_ group: UInt64) throws {
         let simulator = Simulator(seed: 1)
         let network = VirtualNetwork(simulator: simulator)
@@ -22,16 +22,17 @@ import World
             store: StoreID(high: 1, low: 1), isNew: true)
         setup.journal.segmentByteCount = 8 << 20
         let own = setup
-        let started = Mutex<(host: ReplicaHost, tasks: ClusterTasks)?>(nil)
+        let started = Mutex<(host: ReplicaHost, tasks: ClusterBackgroundTasks)?>(nil)
         let machine = VirtualWorld.Machine(name: "a", simulator: simulator)
         machine.boot { process in
             do {
                 _ = try Node.start(
-                    own, openStore: { MemoryStore(on: MemoryDevice()) }, machine: GroupMachines(),
+                    own, openStore: { MemoryStore(on: InMemoryDisk()) },
+                    machine: StateMachineFactory(),
                     world: process.world(on: network),
                     whenStarted: { host in
                         let tasks = host.assumeIsolated {
-                            ClusterTasks.begin(on: $0, slots: SlotMap { _ in group })
+                            ClusterBackgroundTasks.begin(on: $0, slots: SlotMap { _ in group })
                         }
                         started.withLock { $0 = (host, tasks) }
                     }, whenFailed: { Issue.record("\($0)") })

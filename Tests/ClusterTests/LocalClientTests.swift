@@ -37,7 +37,7 @@ import World
                     cluster: ClusterID(high: 1, low: 1), node: 1, incarnation: 1),
                 endpoint: Endpoint(host: "a", port: 7000), groups: groups,
                 store: StoreID(high: 1, low: 1), isNew: true)
-            let device = MemoryDevice()
+            let device = InMemoryDisk()
             machine.boot { process in
                 do {
                     _ = try Node.start(

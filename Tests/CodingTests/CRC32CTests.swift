@@ -35,7 +35,7 @@ import Testing
     }
 
     @Test func `agrees with the definition at every length and alignment`() {
-        var draws = Draws(seed: 3)
+        var draws = SeededRandom(seed: 3)
         let bytes = draws.bytes(1100)
         for count in Array(0...300) + [511, 512, 1023, 1024, 1025] {
             for start in [0, 1, 7, 16] {
@@ -47,7 +47,7 @@ import Testing
     }
 
     @Test func `the checksum of pieces equals that of the whole, also when resumed`() {
-        var draws = Draws(seed: 4)
+        var draws = SeededRandom(seed: 4)
         let bytes = draws.bytes(5000)
         for cut in [0, 1, 8, 2500, 4999, 5000] {
             var first = CRC32C()

@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct CompressionTests {
     static let contents: [[UInt8]] = {
-        var draws = Draws(seed: 5)
+        var draws = SeededRandom(seed: 5)
         return [
             [], [7], [UInt8](repeating: 0, count: 3_000_000), draws.bytes(300_000),
             Array(String(repeating: "a cairn is a heap of stones. ", count: 9000).utf8),
@@ -97,7 +97,7 @@ import Testing
             #expect(throws: CompressionError.trailingBytes(count: 1)) {
                 try decompress(frame + [0], byteCountMax: 1 << 20)
             }
-            var draws = Draws(seed: 6)
+            var draws = SeededRandom(seed: 6)
             for _ in 0..<500 {
                 var changed = frame
                 changed[Int(draws.next() % UInt64(frame.count))] = UInt8(
@@ -105,7 +105,7 @@ import Testing
                 _ = try? decompress(changed, byteCountMax: 1 << 20)
             }
         }
-        var draws = Draws(seed: 9)
+        var draws = SeededRandom(seed: 9)
         for _ in 0..<500 {
             let noise = draws.bytes(Int(draws.next() % 300))
             #expect(throws: CompressionError.self) { try decompress(noise, byteCountMax: 1 << 20) }

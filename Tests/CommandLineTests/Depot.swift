@@ -54,10 +54,10 @@ enum Depot {
                 discussion: "They are put on shelves and can be found again by their names.",
                 examples: [Example("depot store --count 3", "Three of them.")],
                 sections: [
-                    Section("Starting", [config, check]),
-                    Section("Things", [name, count, sizeMin, sizeMax, wait, share, compress]),
-                    Section("Rooms", [color, listen, colors]),
-                    Section("Safe", [token, pin]),
+                    HelpSection("Starting", [config, check]),
+                    HelpSection("Things", [name, count, sizeMin, sizeMax, wait, share, compress]),
+                    HelpSection("Rooms", [color, listen, colors]),
+                    HelpSection("Safe", [token, pin]),
                 ],
                 rules: [
                     .init(
@@ -67,7 +67,7 @@ enum Depot {
                 file: config, action: .store),
             Command(
                 "copy", summary: "Copy files.", arguments: [source],
-                sections: [Section("Options", [recursive, quiet])], action: .copy
+                sections: [HelpSection("Options", [recursive, quiet])], action: .copy
             ).listed(under: "File commands"),
             Command(
                 group: "admin", summary: "Look after the depot.",
@@ -77,7 +77,7 @@ enum Depot {
                         commands: [
                             Command(
                                 "drain", summary: "Empty a node.", arguments: [node, target],
-                                sections: [Section("Limits", [timeout])],
+                                sections: [HelpSection("Limits", [timeout])],
                                 rules: [.together(node, target)],
                                 action: .drain)
                         ])

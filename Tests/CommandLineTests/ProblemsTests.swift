@@ -201,7 +201,7 @@ import Testing
     /// Random input never traps, and every usage error gives a reason.
     @Test(arguments: 0..<300 as Range<UInt64>)
     func `any words lead to an action or a reason`(_ seed: UInt64) {
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         let words = [
             "store", "admin", "node", "drain", "copy", "help", "--", "-", "--=", "--no-", "--check",
             "--no-check", "--count", "--count=", "--listen=,", "--colors", "a=b,=", "--size-max",

@@ -285,7 +285,7 @@ import Testing
         #expect(Set(drives + answers.compactMap(\.domainDrive)).count == 51)
         // The upper bits are a drive's slot.
         #expect(Set(drives.map { $0 >> 52 }).count == 50)
-        #expect(PrincipalDrives.drive(ofGroup: accounts[0]) != answers[0].drive)
+        #expect(SharedWithMeDrives.drive(ofGroup: accounts[0]) != answers[0].drive)
     }
 
     @Test func `an account without its own quota gets the default`() throws {

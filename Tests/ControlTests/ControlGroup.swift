@@ -6,9 +6,9 @@ import Testing
 
 /// A control group's rows, with shorthands for commands and queries.
 struct ControlGroup {
-    static let second = Founding.second
-    static let hour = Founding.hour
-    static let start = Founding.start
+    static let second = InitialClusterState.second
+    static let hour = InitialClusterState.hour
+    static let start = InitialClusterState.start
 
     let machine: Control
     var rows: PendingWrites
@@ -19,29 +19,29 @@ struct ControlGroup {
     /// Creates a cluster with node 1 and an administrator, account 1.
     init(
         limits: ControlLimits = ControlLimits(),
-        on store: any StoreReader = MemoryStore(on: MemoryDevice())
+        on store: any StoreReader = MemoryStore(on: InMemoryDisk())
     ) throws {
         self.init(empty: limits, on: store)
         try done(.initCluster(Self.initial))
-        try done(Founding.administrator)
+        try done(InitialClusterState.administrator)
     }
 
     init(
-        empty limits: ControlLimits, on store: any StoreReader = MemoryStore(on: MemoryDevice())
+        empty limits: ControlLimits, on store: any StoreReader = MemoryStore(on: InMemoryDisk())
     ) {
         machine = Control(limits: limits)
         rows = PendingWrites(on: store)
     }
 
-    static let initial = Founding.initial
-    static let all = Founding.all
+    static let initial = InitialClusterState.initial
+    static let all = InitialClusterState.all
 
-    static func bytes(_ number: Int) -> FixedBytes<32> { Founding.bytes(number) }
+    static func bytes(_ number: Int) -> FixedBytes<32> { InitialClusterState.bytes(number) }
 
     static func identity(
         _ name: String, key: Int, roles: NodeRoles = all, zone: String? = nil
     ) -> NodeIdentity {
-        Founding.identity(name, key: key, roles: roles, zone: zone)
+        InitialClusterState.identity(name, key: key, roles: roles, zone: zone)
     }
 
     // MARK: Commands
@@ -150,7 +150,8 @@ struct ControlGroup {
                 PlacementMember(node: item.node, weight: item.row.weight, zone: item.row.zone))
         }
         return .beginPlacement(
-            BeginPlacement(epoch: epoch, members: members, table: Founding.table(of: members)))
+            BeginPlacement(
+                epoch: epoch, members: members, table: InitialClusterState.table(of: members)))
     }
 
     // MARK: Queries
@@ -304,7 +305,7 @@ struct ControlGroup {
     }
 
     func problems() throws -> [String] {
-        try ControlAuditor.problems(in: rows, limits: machine.limits)
+        try ControlConsistencyChecker.problems(in: rows, limits: machine.limits)
     }
 
     private func all<Item>(_ page: (_ last: Item?) throws -> ([Item], Bool)) throws -> [Item] {

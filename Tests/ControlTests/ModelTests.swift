@@ -126,12 +126,12 @@ import Testing
     func `two replicas give the same answers and hold the same rows`(_ seed: UInt64) throws {
         try withFolder { folder in
             var stores: [any Store] = [
-                MemoryStore(on: MemoryDevice()), try RocksStore(in: folder + "/0"),
+                MemoryStore(on: InMemoryDisk()), try RocksStore(in: folder + "/0"),
             ]
             var groups = try stores.map { try ControlGroup(limits: Self.limits, on: $0) }
             var model = Model(limits: Self.limits, time: groups[0].time)
             var workload = Workload(seed: seed)
-            var draws = Draws(seed: seed + 1)
+            var draws = SeededRandom(seed: seed + 1)
             for step in 0..<400 {
                 let command = workload.command(model)
                 let answers = try groups.indices.map { try groups[$0].apply(command) }
@@ -142,7 +142,7 @@ import Testing
                     guard draws.chance(15) else { continue }
                     stores[place] =
                         place == 0
-                        ? MemoryStore(on: MemoryDevice())
+                        ? MemoryStore(on: InMemoryDisk())
                         : try RocksStore(in: "\(folder)/\(step + 1)")
                     try groups[place].move(to: stores[place])
                 }
@@ -158,7 +158,7 @@ import Testing
         var group = try ControlGroup(limits: Self.limits)
         var workload = Workload(seed: seed)
         var model = Model(limits: Self.limits, time: group.time)
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         for _ in 0..<400 {
             let body = workload.command(model)
             var bytes = try ControlCommand(actor: 0, origin: "test", body: body).encoded()
@@ -179,7 +179,7 @@ import Testing
     @Test(arguments: 0..<12 as Range<UInt64>)
     func `a corrupted query does no harm`(_ seed: UInt64) throws {
         let group = try ControlGroup(limits: Self.limits)
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         for _ in 0..<400 {
             let number = draws.pick([0, 1, .max, .max - 1, 1 << 63] as [UInt64])
             let count = draws.pick([0, 1, .max] as [UInt32])

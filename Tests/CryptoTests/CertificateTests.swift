@@ -20,7 +20,7 @@ struct Authorities {
 
     init(kind: PrivateKey.Kind = .p256) throws {
         self.kind = kind
-        let validity = Validity(from: Self.day(0), to: Self.day(3650))
+        let validity = ValidityPeriod(from: Self.day(0), to: Self.day(3650))
         ours = try .create(
             commonName: "Cairn ours", validity: validity, key: .generate(kind))
         theirs = try .create(
@@ -37,7 +37,7 @@ struct Authorities {
             to: PrivateKey.generate(kind).publicKey(),
             node: #require(NodeIdentity(clusterID: cluster, nodeID: "n1")),
             addresses: [.dns("n1.example"), .ip("10.0.0.7"), .ip("fd00::7")],
-            validity: Validity(from: Self.day(from), to: Self.day(to)))
+            validity: ValidityPeriod(from: Self.day(from), to: Self.day(to)))
     }
 }
 
@@ -52,14 +52,16 @@ struct Authorities {
         #expect(certificate.issuer == "Cairn ours")
         #expect(!certificate.isAuthority)
         #expect(world.ours.certificate.isAuthority)
-        #expect(certificate.validity == Validity(from: Authorities.day(0), to: Authorities.day(30)))
+        #expect(
+            certificate.validity
+                == ValidityPeriod(from: Authorities.day(0), to: Authorities.day(30)))
         #expect(
             certificate.names == [
                 .uri("cairn://ours/node/n1"), .dns("n1.example"), .ip("10.0.0.7"), .ip("fd00::7"),
             ])
         #expect(certificate.nodeIdentity == world.node)
         #expect(certificate.serial.count == 32)
-        for use in [TrustAnchors.Use.client, .server] {
+        for use in [TrustAnchors.CertificateUsage.client, .server] {
             let node = try world.trust.verifyNode(
                 certificate, clusterID: "ours", for: use, at: Authorities.day(1))
             #expect(node == world.node)
@@ -70,7 +72,7 @@ struct Authorities {
     @Test func `expired and not yet valid certificates are rejected with that reason`() throws {
         let world = try Authorities()
         let certificate = try world.certificate(from: 10, to: 20)
-        let validity = Validity(from: Authorities.day(10), to: Authorities.day(20))
+        let validity = ValidityPeriod(from: Authorities.day(10), to: Authorities.day(20))
         try world.trust.verify(certificate, for: .server, at: Authorities.day(10))
         try world.trust.verify(certificate, for: .server, at: Authorities.day(19))
         #expect(throws: CertificateRejection.expired(subject: "n1", validity)) {
@@ -150,7 +152,7 @@ struct Authorities {
             let certificate = try world.ours.issue(
                 to: PrivateKey.generate(.p256).publicKey(), commonName: "visitor",
                 names: uris.map(SubjectName.uri),
-                validity: Validity(from: Authorities.day(0), to: Authorities.day(1)))
+                validity: ValidityPeriod(from: Authorities.day(0), to: Authorities.day(1)))
             #expect(throws: CertificateRejection.noNodeIdentity(subject: "visitor")) {
                 try world.trust.verifyNode(
                     certificate, clusterID: "ours", for: .client, at: Authorities.day(0))
@@ -163,7 +165,7 @@ struct Authorities {
         let key = try PrivateKey.generate(.p256)
         let node = try world.ours.issue(
             to: key.publicKey(), node: world.node, addresses: [],
-            validity: Validity(from: Authorities.day(0), to: Authorities.day(30)))
+            validity: ValidityPeriod(from: Authorities.day(0), to: Authorities.day(30)))
         #expect(throws: CryptoError.self) {
             _ = try CertificateAuthority(certificate: node, key: key)
         }
@@ -236,7 +238,7 @@ struct Authorities {
     func `an ambiguous name is not signed`(_ name: String) throws {
         let world = try Authorities()
         let key = try PrivateKey.generate(.p256).publicKey()
-        let validity = Validity(from: Authorities.day(0), to: Authorities.day(1))
+        let validity = ValidityPeriod(from: Authorities.day(0), to: Authorities.day(1))
         #expect(throws: CryptoError.self) {
             try world.ours.issue(
                 to: key, commonName: "n", names: [.dns(name)], validity: validity)
@@ -252,7 +254,7 @@ struct Authorities {
         let certificate = try world.ours.issue(
             to: PrivateKey.generate(.p256).publicKey(), commonName: "n",
             names: [.dns("a,DNS:evil.example")],
-            validity: Validity(from: Authorities.day(0), to: Authorities.day(1)))
+            validity: ValidityPeriod(from: Authorities.day(0), to: Authorities.day(1)))
         #expect(certificate.names == [.dns("a,DNS:evil.example")])
     }
 
@@ -260,7 +262,7 @@ struct Authorities {
         throws
     {
         let key = try PrivateKey.generate(.p256)
-        let backwards = Validity(from: Authorities.day(2), to: Authorities.day(1))
+        let backwards = ValidityPeriod(from: Authorities.day(2), to: Authorities.day(1))
         #expect(throws: CryptoError.self) {
             try CertificateAuthority.create(commonName: "c", validity: backwards, key: key)
         }
@@ -291,14 +293,15 @@ struct Authorities {
         let world = try Authorities()
         let certificate = try world.ours.issue(
             to: PrivateKey.generate(.p256).publicKey(), commonName: "n", names: [.ip(given)],
-            validity: Validity(from: Authorities.day(0), to: Authorities.day(1)))
+            validity: ValidityPeriod(from: Authorities.day(0), to: Authorities.day(1)))
         #expect(certificate.names == [.ip(canonical)])
     }
 
     @Test func `a date beyond the range of nanoseconds is clamped`() throws {
         let authority = try CertificateAuthority.create(
             commonName: "forever",
-            validity: Validity(from: Authorities.day(0), to: .init(nanosecondsSince1970: .max)),
+            validity: ValidityPeriod(
+                from: Authorities.day(0), to: .init(nanosecondsSince1970: .max)),
             key: .generate(.p256))
         #expect(
             authority.certificate.validity.to.nanosecondsSince1970 / 1_000_000_000 == 9_223_372_036)

@@ -43,7 +43,7 @@ import Testing
         let results = await withTaskGroup(of: Bool.self) { group in
             for seed in 0..<16 as Range<UInt64> {
                 group.addTask {
-                    var draws = Draws(seed: seed)
+                    var draws = SeededRandom(seed: seed)
                     for _ in 0..<200 {
                         let message = draws.bytes(Int(draws.next() % 300))
                         var hash = SHA256()
@@ -107,7 +107,7 @@ import Testing
     }
 
     @Test func `digests sort as their digits do`() {
-        var draws = Draws(seed: 1)
+        var draws = SeededRandom(seed: 1)
         let digests = (0..<200).map { _ in
             Digest(bytes: .init { _ in UInt8(truncatingIfNeeded: draws.next() % 2) })
         }

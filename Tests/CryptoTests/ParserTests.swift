@@ -77,7 +77,7 @@ internal import COpenSSL
     @Test(arguments: readers) func `garbage is a typed error and leaves nothing in the queue`(
         _ reader: Reader
     ) throws {
-        var draws = Draws(seed: 7)
+        var draws = SeededRandom(seed: 7)
         for round in 0..<200 {
             let message = draws.bytes(Int(draws.next() % 700))
             #expect(throws: CryptoError.self, "round \(round)") { try reader.read(message) }
@@ -91,7 +91,7 @@ internal import COpenSSL
         _ reader: Reader
     ) throws {
         let sample = try reader.sample()
-        var draws = Draws(seed: 8)
+        var draws = SeededRandom(seed: 8)
         for _ in 0..<1000 {
             var changed = sample
             for _ in 0...draws.next() % 4 {

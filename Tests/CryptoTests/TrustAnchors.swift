@@ -6,8 +6,8 @@ internal import COpenSSL
 
 /// Why a certificate was refused, with its subject.
 enum CertificateRejection: Error, Hashable, Sendable, CustomStringConvertible {
-    case expired(subject: String, Validity)
-    case notYetValid(subject: String, Validity)
+    case expired(subject: String, ValidityPeriod)
+    case notYetValid(subject: String, ValidityPeriod)
     /// No chain leads from the certificate to a trusted authority. `reason` comes from OpenSSL.
     case untrusted(subject: String, issuer: String, reason: String)
     /// The certificate is for another purpose, such as a client's certificate that a server
@@ -56,7 +56,7 @@ enum CertificateRejection: Error, Hashable, Sendable, CustomStringConvertible {
 /// `@unchecked Sendable` because the store is not changed after `init` and OpenSSL locks what it
 /// caches inside.
 @safe final class TrustAnchors: @unchecked Sendable {
-    enum Use: Sendable {
+    enum CertificateUsage: Sendable {
         case client
         case server
     }
@@ -83,7 +83,7 @@ enum CertificateRejection: Error, Hashable, Sendable, CustomStringConvertible {
     /// Throws unless a chain that is valid at `now` leads from the certificate to a trusted
     /// authority.
     func verify(
-        _ certificate: Certificate, intermediates: [Certificate] = [], for use: Use,
+        _ certificate: Certificate, intermediates: [Certificate] = [], for use: CertificateUsage,
         at now: WallTime
     ) throws(CertificateRejection) {
         OpenSSLErrorQueue.clear()
@@ -114,7 +114,7 @@ enum CertificateRejection: Error, Hashable, Sendable, CustomStringConvertible {
     /// Verifies the certificate of a peer in this cluster, and returns the node's identity.
     func verifyNode(
         _ certificate: Certificate, intermediates: [Certificate] = [], clusterID: String,
-        for use: Use, at now: WallTime
+        for use: CertificateUsage, at now: WallTime
     ) throws(CertificateRejection) -> NodeIdentity {
         let identity = certificate.nodeIdentity
         // Check the cluster before the signature, although the claim is unproven. Another cluster's

@@ -7,7 +7,7 @@ import Testing
 extension ModelTests {
     /// Checks that every actor sees the same as in the model, in whole lists and in pages.
     func compareForAll(
-        _ shard: Shard, _ model: Model, _ draws: inout Draws, _ place: String
+        _ shard: Shard, _ model: Model, _ draws: inout SeededRandom, _ place: String
     ) throws {
         let actors = [Actor(user: Shard.owner)] + Workload.others
         for query in model.everyQuery(drive: Shard.drive, as: actors, time: shard.time) {

@@ -110,7 +110,7 @@ import Testing
 
     /// Compares all of the owner's queries with the model.
     private func compare(
-        _ shard: Shard, _ model: Model, _ draws: inout Draws, _ place: String
+        _ shard: Shard, _ model: Model, _ draws: inout SeededRandom, _ place: String
     ) throws {
         var shard = shard
         shard.actor = Actor(user: Shard.owner)
@@ -186,14 +186,14 @@ import Testing
     func `two replicas give the same answers and hold the same rows`(_ seed: UInt64) throws {
         try withFolder { folder in
             var stores: [any Store] = [
-                MemoryStore(on: MemoryDevice()), try RocksStore(in: folder + "/0"),
+                MemoryStore(on: InMemoryDisk()), try RocksStore(in: folder + "/0"),
             ]
             var shards = try stores.map { try Shard(limits: Self.limits, on: $0) }
             var model = Model(
                 limits: Self.limits, owner: Shard.owner, time: shards[0].time,
                 normalised: Self.normalised)
             var workload = Workload(seed: seed)
-            var draws = Draws(seed: seed + 1)
+            var draws = SeededRandom(seed: seed + 1)
             for step in 0..<200 {
                 let transaction = workload.transaction(model, on: Shard.drive)
                 let answers = try shards.indices.map { try shards[$0].apply(transaction) }
@@ -208,7 +208,7 @@ import Testing
                     guard draws.chance(15) else { continue }
                     stores[place] =
                         place == 0
-                        ? MemoryStore(on: MemoryDevice())
+                        ? MemoryStore(on: InMemoryDisk())
                         : try RocksStore(in: "\(folder)/\(step + 1)")
                     try shards[place].move(to: stores[place])
                 }
@@ -224,7 +224,7 @@ import Testing
         var shard = try Shard(limits: Self.limits)
         var workload = Workload(seed: seed)
         let model = Model(limits: Self.limits, owner: Shard.owner, time: shard.time)
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         for _ in 0..<200 {
             let transaction = workload.transaction(model, on: Shard.drive)
             var bytes = try DriveCommand(body: .transaction(transaction)).encoded()

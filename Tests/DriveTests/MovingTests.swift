@@ -17,12 +17,12 @@ import Testing
         return limits
     }
 
-    static let slot = Slots.slot(of: Shard.drive)
+    static let slot = HashSlots.slot(of: Shard.drive)
 
     @Test func `a shard doesn't serve a slot that was never assigned to it`() throws {
         var shard = try Shard(opening: 0..<1)
         let answer = try shard.create(
-            CreateDrive(drive: Slots.firstDrive(of: 5), owner: 7, byteCountMax: 1))
+            CreateDrive(drive: HashSlots.firstDrive(of: 5), owner: 7, byteCountMax: 1))
         #expect(answer.refused?.code == .slotElsewhere)
         // The shard already has its initial slots, so further slots need a move.
         _ = try shard.apply(.openSlots(OpenSlots(first: 5, slotCount: 1)))
@@ -123,7 +123,7 @@ import Testing
     @Test func `a batch can't contain a row of another slot`() throws {
         var pair = try ShardPair()
         let position = try pair.begin(1)
-        let other = DriveKeys(drive: Slots.firstDrive(of: 7)).drive
+        let other = DriveKeys(drive: HashSlots.firstDrive(of: 7)).drive
         let piece = ImportRows(
             slot: Self.slot, move: 1, from: position, to: position,
             rows: [SlotPair(key: other, value: [])])
@@ -155,7 +155,7 @@ import Testing
     /// A faulty sender must not be able to break a shard.
     @Test(arguments: 0..<50 as Range<UInt64>)
     func `no number is too large for a command`(_ seed: UInt64) throws {
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         var shard = try Shard(limits: Self.limits, byteCountMax: draws.edge())
         _ = try shard.file("file")
         for _ in 0..<40 {
@@ -238,7 +238,7 @@ import Testing
                 limits: Self.limits, owner: Shard.owner, time: pair.shards[0].time,
                 normalised: ModelTests.normalised)
             var workload = Workload(seed: seed)
-            var draws = Draws(seed: seed + 1)
+            var draws = SeededRandom(seed: seed + 1)
             var driver = MoveDriver()
             var (doneCount, movedCount) = (0, 0)
             for step in 0..<600 {
@@ -264,7 +264,7 @@ import Testing
     }
 }
 
-extension Draws {
+extension SeededRandom {
     fileprivate mutating func edge() -> UInt64 { pick([0, 1, 2, .max - 1, .max]) }
 
     /// A command of any kind, with minimum and maximum numbers.
@@ -314,8 +314,8 @@ private struct ShardPair {
     init(folder: String?, _ limits: Limits) throws {
         self.folder = folder
         stores = [
-            MemoryStore(on: MemoryDevice()),
-            try folder.map { try RocksStore(in: $0 + "/0") } ?? MemoryStore(on: MemoryDevice()),
+            MemoryStore(on: InMemoryDisk()),
+            try folder.map { try RocksStore(in: $0 + "/0") } ?? MemoryStore(on: InMemoryDisk()),
         ]
         shards = [
             try Shard(limits: limits, on: stores[0]),
@@ -353,7 +353,7 @@ private struct ShardPair {
         if let folder, shard == 1 {
             stores[1] = try RocksStore(in: "\(folder)/\(startCount)")
         } else {
-            stores[shard] = MemoryStore(on: MemoryDevice())
+            stores[shard] = MemoryStore(on: InMemoryDisk())
         }
         try shards[shard].move(to: stores[shard])
     }
@@ -439,7 +439,7 @@ private struct MoveDriver {
 
     /// Returns true when a move has finished at the destination.
     mutating func goOn(
-        _ pair: inout ShardPair, _ draws: inout Draws, isSteady: Bool = false
+        _ pair: inout ShardPair, _ draws: inout SeededRandom, isSteady: Bool = false
     ) throws -> Bool {
         let to = 1 - from
         if isOver {
@@ -499,7 +499,7 @@ private struct MoveDriver {
     }
 
     mutating func finish(_ pair: inout ShardPair) throws {
-        var draws = Draws(seed: 1)
+        var draws = SeededRandom(seed: 1)
         for _ in 0..<10_000 where !isOver { _ = try goOn(&pair, &draws, isSteady: true) }
         #expect(isOver)
     }

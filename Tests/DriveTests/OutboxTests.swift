@@ -326,7 +326,7 @@ import Testing
     /// The courier loses its state, repeats deliveries, and runs at random times.
     @Test(arguments: 0..<20 as Range<UInt64>)
     func `the other drive eventually lists the items shared with it`(_ seed: UInt64) throws {
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         var shard = try Self.shard()
         let items = try (0..<5).map { try shard.file("file \($0)") }
         var shared: Set<UInt64> = []
@@ -419,7 +419,7 @@ extension Shard {
         let time = time
         self = before
         self.time = time
-        try move(to: MemoryStore(on: MemoryDevice()))
+        try move(to: MemoryStore(on: InMemoryDisk()))
     }
 
     func shared(

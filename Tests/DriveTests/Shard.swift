@@ -8,7 +8,7 @@ import Testing
 struct Shard {
     static let drive: UInt64 = 0x1230_0000_0000_0001
     /// Only the drive's own slot.
-    static let slots = Slots.slot(of: drive)..<Slots.slot(of: drive) + 1
+    static let slots = HashSlots.slot(of: drive)..<HashSlots.slot(of: drive) + 1
     static let owner: UInt64 = 7
     static let second: UInt64 = 1_000_000_000
 
@@ -22,14 +22,14 @@ struct Shard {
     init(
         limits: Limits = Limits(), byteCountMax: UInt64 = 1 << 30,
         opening slots: Range<UInt32>? = Shard.slots,
-        on store: any StoreReader = MemoryStore(on: MemoryDevice())
+        on store: any StoreReader = MemoryStore(on: InMemoryDisk())
     ) throws {
         machine = Drive(limits: limits)
         rows = PendingWrites(on: store)
         guard let slots else { return }
         let open = OpenSlots(first: slots.lowerBound, slotCount: UInt32(slots.count))
         _ = try machine.apply(DriveCommand(body: .openSlots(open)), time: time, to: &rows)
-        guard slots.contains(Slots.slot(of: Self.drive)) else { return }
+        guard slots.contains(HashSlots.slot(of: Self.drive)) else { return }
         let create = CreateDrive(drive: Self.drive, owner: Self.owner, byteCountMax: byteCountMax)
         let answer = try machine.apply(
             DriveCommand(body: .createDrive(create)), time: time, to: &rows, ancestors)
@@ -207,7 +207,7 @@ struct Shard {
     }
 
     func problems() throws -> [String] {
-        try Auditor.problems(in: rows, limits: machine.limits)
+        try ConsistencyChecker.problems(in: rows, limits: machine.limits)
     }
 }
 

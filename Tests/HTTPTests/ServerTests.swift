@@ -182,7 +182,8 @@ import World
             #expect(try client.ask("GET", "/bad").status == 500)
             #expect(try client.ask("GET", "/ok").text == "ok")
             #expect(
-                events.all.contains(.handlerFailed(method: "GET", path: "/bad", reason: "HandlerError()")))
+                events.all.contains(
+                    .handlerFailed(method: "GET", path: "/bad", reason: "HandlerError()")))
         }
     }
 

@@ -175,7 +175,7 @@ import Testing
     func `random input never crashes, and the context is freed only when idle`(
         _ seed: UInt64
     ) {
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         let peer = Peer(byteCountMessageMax: 1000)
         var bytes: [UInt8] = []
         for _ in 0..<20 {

@@ -10,11 +10,11 @@ import Testing
         let history: [(String, RegisterOperation)]
         let isLinearizable: Bool
 
-        var observations: [Observation<RegisterOperation>] {
+        var observations: [ObservedOperation<RegisterOperation>] {
             history.map { line, operation in
                 let marks = line.enumerated().filter { $0.element != " " && $0.element != "-" }
                 let end = marks[1]
-                return Observation(
+                return ObservedOperation(
                     operation, calledAt: UInt64(marks[0].offset),
                     answeredAt: end.element == "?" ? nil : UInt64(end.offset))
             }
@@ -82,10 +82,10 @@ import Testing
     /// Tries every order of every choice of unanswered operations. `next` is the value after an
     /// operation, or nil if that can't have been its answer.
     static func naive<Operation, Value>(
-        _ history: [Observation<Operation>], _ initial: Value,
+        _ history: [ObservedOperation<Operation>], _ initial: Value,
         next: (Operation, Value) -> Value?
     ) -> Bool {
-        func explains(_ left: [Observation<Operation>], _ value: Value) -> Bool {
+        func explains(_ left: [ObservedOperation<Operation>], _ value: Value) -> Bool {
             if left.allSatisfy({ $0.answeredAt == nil }) { return true }
             return left.indices.contains { index in
                 let first = left[index]
@@ -138,7 +138,7 @@ import Testing
                             succeeded: isAnswered ? Bool.random(using: &generator) : nil)
                     default: .write(value)
                     }
-                return Observation(
+                return ObservedOperation(
                     operation, calledAt: calledAt,
                     answeredAt: isAnswered ? calledAt + length : nil)
             }
@@ -180,7 +180,7 @@ import Testing
 
     /// Builds a history of sixteen callers of a correct register. Answers come late, and some never
     /// come.
-    static func history(operationCount: Int) -> [Observation<RegisterOperation>] {
+    static func history(operationCount: Int) -> [ObservedOperation<RegisterOperation>] {
         var value: Int?
         return (0..<operationCount).map { number in
             let calledAt = UInt64(number) * 10
@@ -189,15 +189,15 @@ import Testing
             switch number % 3 {
             case 0:
                 value = number
-                return Observation(.write(number), calledAt: calledAt, answeredAt: answeredAt)
+                return ObservedOperation(.write(number), calledAt: calledAt, answeredAt: answeredAt)
             case 1 where value != nil:
                 let from = value ?? 0
                 value = number
-                return Observation(
+                return ObservedOperation(
                     .compareAndSet(from: from, to: number, succeeded: isAnswered ? true : nil),
                     calledAt: calledAt, answeredAt: answeredAt)
             default:
-                return Observation(
+                return ObservedOperation(
                     .read(seen: value), calledAt: calledAt, answeredAt: answeredAt ?? calledAt + 5)
             }
         }
@@ -208,7 +208,7 @@ import Testing
         let checker = LinearizabilityChecker()
         #expect(checker.check(history) == .linearizable)
         // Add a read of a long-overwritten value.
-        history.append(Observation(.read(seen: 3), calledAt: 70_000, answeredAt: 70_001))
+        history.append(ObservedOperation(.read(seen: 3), calledAt: 70_000, answeredAt: 70_001))
         guard case .notLinearizable = checker.check(history) else {
             Issue.record("a stale read was not noticed")
             return

@@ -6,9 +6,9 @@ import Testing
 /// operation to a key, and returns the operation with its answer.
 func histories<Operation>(
     ofKeys keyCount: Int, callers: Int, operationsEach: Int, seed: UInt64,
-    perform: (_ key: Int, _ name: (caller: Int, number: Int), inout Draws) -> Operation
-) -> [[Observation<Operation>]] {
-    var draws = Draws(seed: seed)
+    perform: (_ key: Int, _ name: (caller: Int, number: Int), inout SeededRandom) -> Operation
+) -> [[ObservedOperation<Operation>]] {
+    var draws = SeededRandom(seed: seed)
     var calls: [(name: (caller: Int, number: Int), at: Int, doneAt: Int, answeredAt: Int)] = []
     for caller in 0..<callers {
         var time = draws.below(100)
@@ -19,11 +19,11 @@ func histories<Operation>(
             time = answeredAt + draws.below(20)
         }
     }
-    var histories: [[Observation<Operation>]] = Array(repeating: [], count: keyCount)
+    var histories: [[ObservedOperation<Operation>]] = Array(repeating: [], count: keyCount)
     for call in calls.sorted(by: { $0.doneAt < $1.doneAt }) {
         let key = draws.below(keyCount)
         histories[key].append(
-            Observation(
+            ObservedOperation(
                 perform(key, call.name, &draws), calledAt: UInt64(call.at),
                 answeredAt: draws.chance(3) ? nil : UInt64(call.answeredAt)))
     }
@@ -55,12 +55,13 @@ func histories<Operation>(
         }
         for key in 0..<10 {
             histories[key].append(
-                Observation(.get(seen: texts[key]), calledAt: 1_000_000, answeredAt: 1_000_001))
+                ObservedOperation(
+                    .get(seen: texts[key]), calledAt: 1_000_000, answeredAt: 1_000_001))
         }
         #expect(histories.map(Self.checker.check) == Array(repeating: .linearizable, count: 10))
         // Nothing more is written, yet the next get sees a shorter text.
         histories[7].append(
-            Observation(
+            ObservedOperation(
                 .get(seen: String(texts[7].dropLast(8))), calledAt: 1_000_002,
                 answeredAt: 1_000_003))
         for (key, history) in histories.enumerated() {
@@ -93,7 +94,7 @@ func histories<Operation>(
         }[0]
         #expect(Self.checker.check(history) == .linearizable)
         history.append(
-            Observation(
+            ObservedOperation(
                 .read(seen: values[values.count / 2]), calledAt: 1_000_000, answeredAt: 1_000_001))
         let verdict = Self.checker.check(history)
         guard case .notLinearizable = verdict else {

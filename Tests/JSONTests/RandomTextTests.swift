@@ -5,7 +5,7 @@ import Testing
 @Suite struct RandomTextTests {
     @Test(arguments: 0..<200 as Range<UInt64>)
     func `random values round-trip`(_ seed: UInt64) throws {
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         let value = draws.value(depth: 3)
         let limits = JSONLimits(byteCountMax: 1 << 20, depthMax: 8)
         let again = try JSONValue(parsing: Array(value.text.utf8), limits: limits)
@@ -17,7 +17,7 @@ import Testing
     /// Random input seldom gets past the first byte, but corrupted JSON reaches all of the parser.
     @Test(arguments: 0..<200 as Range<UInt64>)
     func `corrupted text is parsed, or rejected with a position inside it`(_ seed: UInt64) {
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         let limits = JSONLimits(byteCountMax: 1 << 12, depthMax: 8)
         for _ in 0..<20 {
             var bytes = Array(draws.value(depth: 3).text.utf8)
@@ -35,7 +35,7 @@ import Testing
     }
 }
 
-extension Draws {
+extension SeededRandom {
     fileprivate mutating func value(depth: Int) -> JSONValue {
         switch below(depth == 0 ? 4 : 6) {
         case 0: return JSONValue(.null)

@@ -91,7 +91,7 @@ import World
             let isOver = runSmall(on: reached, tiny, &acknowledged, &candidate)
             let unsynced = reached.unsyncedCount
             for policy in 0..<2 * unsynced + 2 + 6 {
-                var draws = Draws(seed: UInt64(operation * 1000 + policy))
+                var draws = SeededRandom(seed: UInt64(operation * 1000 + policy))
                 var asked = -1
                 let disk = reached.crashed {
                     asked += 1

@@ -112,7 +112,7 @@ import World
         let fixture = try Fixture(seed: 3, batchCount: 24, isSealed: isSealed)
         #expect(fixture.disk.segmentNames.count >= 2)
         var counts: [Outcome: Int] = [:]
-        var draws = Draws(seed: 1)
+        var draws = SeededRandom(seed: 1)
         for name in fixture.disk.segmentNames {
             for sector in 0..<128 {
                 let byte = draws.chance(40) ? draws.below(16) : draws.below(512)
@@ -152,7 +152,7 @@ import World
     @Test(arguments: 0..<40 as Range<UInt64>)
     func `widespread damage is detected too`(seed: UInt64) throws {
         let fixture = try Fixture(seed: seed, batchCount: 30, isSealed: seed % 2 == 0)
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         let disk = fixture.disk.copy()
         for name in disk.segmentNames {
             disk.change(name) { bytes in

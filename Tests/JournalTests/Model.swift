@@ -109,7 +109,7 @@ struct Payloads {
 
 /// Generates a random history of a few groups, including truncations, snapshots and releases.
 struct History {
-    var draws: Draws
+    var draws: SeededRandom
     var model = Model()
     var payloads = Payloads()
     /// Each replacement of entries uses a new term, as in Raft.
@@ -118,7 +118,7 @@ struct History {
     var releasePercent = 13
     var byteCountMax = 1500
 
-    init(seed: UInt64) { draws = Draws(seed: seed) }
+    init(seed: UInt64) { draws = SeededRandom(seed: seed) }
 
     mutating func steps(atMost count: Int) -> [Model.Step] {
         var ahead = model

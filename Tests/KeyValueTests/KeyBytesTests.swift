@@ -10,7 +10,7 @@ import Testing
     }
 
     @Test func `the bytes of numbers sort as the numbers do`() {
-        var draws = Draws(seed: 1)
+        var draws = SeededRandom(seed: 1)
         let edges = [0, 1, 255, 256, .max - 1, .max] as [UInt64]
         let numbers = edges + (0..<200).map { _ in draws.next() >> UInt64(draws.below(64)) }
         for bytes in [Self.ordered, { [UInt8](fixed: $0) }] {

@@ -15,7 +15,7 @@ import Testing
     {
         var seen: Set<Int> = []
         for kept in 0..<4 {
-            let device = MemoryDevice()
+            let device = InMemoryDisk()
             let store = MemoryStore(on: device)
             for byte in 0..<5 as Range<UInt8> {
                 try Self.put(byte, in: store)
@@ -35,7 +35,7 @@ import Testing
     @Test func `a flush that completes after the power cut has no effect`() throws {
         final class Box: Sendable { let time = Atomic<UInt64>(0) }
         let box = Box()
-        var conditions = MemoryDevice.SimulationHooks()
+        var conditions = InMemoryDisk.SimulationHooks()
         conditions.time = { box.time.load(ordering: .relaxed) }
         conditions.earliestPowerCutTime = { 0 }
         conditions.flush = { () throws(StoreError) in
@@ -43,7 +43,7 @@ import Testing
         }
         for (cut, least) in [(99 as UInt64, 0), (100, 2)] {
             box.time.store(0, ordering: .relaxed)
-            let device = MemoryDevice(conditions)
+            let device = InMemoryDisk(conditions)
             let store = MemoryStore(on: device)
             try Self.put(1, in: store)
             try store.flush()
@@ -56,15 +56,15 @@ import Testing
     }
 
     @Test func `a refused write changes nothing`() throws {
-        var conditions = MemoryDevice.SimulationHooks()
+        var conditions = InMemoryDisk.SimulationHooks()
         conditions.write = { () throws(StoreError) in throw StoreError(.full, "no space") }
-        let store = MemoryStore(on: MemoryDevice(conditions))
+        let store = MemoryStore(on: InMemoryDisk(conditions))
         #expect(throws: StoreError(.full, "no space")) { try Self.put(1, in: store) }
         #expect(try store.pairs().isEmpty)
     }
 
     @Test func `a checkpoint keeps its state`() throws {
-        let device = MemoryDevice()
+        let device = InMemoryDisk()
         let store = MemoryStore(on: device)
         try Self.put(1, in: store)
         try store.checkpoint(to: "copy")

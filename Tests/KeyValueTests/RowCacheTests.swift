@@ -19,7 +19,7 @@ import Testing
     /// Inserts, changes and removes far more rows than fit, in all sizes.
     @Test(arguments: 0..<20 as Range<UInt64>)
     func `a cache hit returns the latest value`(seed: UInt64) {
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         // With seed 0 the cache uses huge pages, and holds all rows.
         var cache = RowCache(byteCountMax: seed == 0 ? 1 << 30 : (2 + Int(seed) % 5) * 128 << 10)
         var rows: [[UInt8]: [UInt8]?] = [:]

@@ -5,12 +5,12 @@ import Testing
 /// Runs random operations against every store and a naive map. All results must agree.
 @Suite struct StoreModelTests {
     /// Generates short keys, so that they collide. Some are prefixes of others, and some are empty.
-    static func key(_ generator: inout Draws) -> [UInt8] {
+    static func key(_ generator: inout SeededRandom) -> [UInt8] {
         let bytes: [UInt8] = [0, 1, 0x7f, 0x80, 0xff]
         return (0..<generator.below(4)).map { _ in bytes[generator.below(bytes.count)] }
     }
 
-    static func range(_ generator: inout Draws) -> KeyRange {
+    static func range(_ generator: inout SeededRandom) -> KeyRange {
         switch generator.below(4) {
         case 0: .all
         case 1: KeyRange(prefix: key(&generator))
@@ -19,7 +19,7 @@ import Testing
     }
 
     static func changes(
-        _ generator: inout Draws, _ batch: inout WriteBatch, _ model: inout NaiveMap
+        _ generator: inout SeededRandom, _ batch: inout WriteBatch, _ model: inout NaiveMap
     ) {
         for _ in 0..<generator.below(12) {
             let key = key(&generator)
@@ -41,7 +41,7 @@ import Testing
     }
 
     static func expectEqual(
-        _ reader: some StoreReader, _ model: NaiveMap, _ generator: inout Draws
+        _ reader: some StoreReader, _ model: NaiveMap, _ generator: inout SeededRandom
     ) throws {
         #expect(try reader.pairs() == model.pairs)
         let range = range(&generator)
@@ -59,7 +59,7 @@ import Testing
         _ tested: TestedStore, _ seed: UInt64
     ) throws {
         try tested.withStore { store in
-            var generator = Draws(seed: seed)
+            var generator = SeededRandom(seed: seed)
             var model = NaiveMap()
             var snapshots: [(any StoreSnapshot, NaiveMap)] = []
             for _ in 0..<60 {
@@ -79,7 +79,7 @@ import Testing
         _ tested: TestedStore, _ seed: UInt64
     ) throws {
         try tested.withStore { store in
-            var generator = Draws(seed: seed)
+            var generator = SeededRandom(seed: seed)
             var model = NaiveMap()
             var batch = WriteBatch()
             Self.changes(&generator, &batch, &model)

@@ -12,7 +12,7 @@ enum TestedStore: CaseIterable, Sendable {
     func withStore(_ body: (any Store) throws -> Void) throws {
         switch self {
         case .memory:
-            try body(MemoryStore(on: MemoryDevice()))
+            try body(MemoryStore(on: InMemoryDisk()))
         case .rocks:
             try withFolder { folder in try body(RocksStore(in: folder + "/store")) }
         }

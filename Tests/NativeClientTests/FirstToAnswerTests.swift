@@ -22,7 +22,7 @@ import World
             var credentials = try cluster.credentials("\(number)")
             credentials.chain += credentials.authority
             let network = FramedNetwork(
-                over: SystemStreams(tls: try TLS(forClients: credentials)))
+                over: TCPNetwork(tls: try TLS(forClients: credentials)))
             let counter = Counter()
             listener = try network.listen(
                 at: Endpoint(host: "127.0.0.1", port: 0), settings: ConnectionSettings(), on: loop,

@@ -5,13 +5,13 @@ import World
 
 @Suite struct HealthTests {
     @Test func `a node without problems is healthy`() {
-        let health = Health(NodeSnapshot(node: 1))
+        let health = Health(NodeMetricsSnapshot(node: 1))
         #expect(health.state == .well)
         #expect(health.problems.isEmpty)
     }
 
     @Test func `a node that is not ready is failing, and says why`() {
-        let health = Health(NodeSnapshot(node: 1, obstacle: "group 0 has no leader"))
+        let health = Health(NodeMetricsSnapshot(node: 1, obstacle: "group 0 has no leader"))
         #expect(health.state == .failing)
         #expect(health.problems.map(\.message) == ["group 0 has no leader"])
     }
@@ -21,7 +21,7 @@ import World
             (DiskState.full, Health.State.failing), (.slow, .degraded), (.damaged, .degraded),
         ] as [(DiskState, Health.State)])
     func `a bad disk is reported with what to do`(_ disk: DiskState, _ state: Health.State) {
-        var look = NodeSnapshot(node: 1)
+        var look = NodeMetricsSnapshot(node: 1)
         look.host.disk = disk
         let health = Health(look)
         #expect(health.state == state)
@@ -30,7 +30,7 @@ import World
     }
 
     @Test func `fenced replicas, a wrong clock and an expiring certificate degrade health`() {
-        var look = NodeSnapshot(node: 1)
+        var look = NodeMetricsSnapshot(node: 1)
         look.host.fenced = [7]
         look.host.isClockOff = true
         look.certificateTime = .seconds(2 * 86_400)
@@ -41,7 +41,7 @@ import World
     }
 
     @Test func `memory near its limit is reported before commands are refused`() {
-        var look = NodeSnapshot(node: 1)
+        var look = NodeMetricsSnapshot(node: 1)
         look.host.entryByteCountMax = 1000
         look.host.entryByteCount = 901
         #expect(Health(look).problems.map(\.part) == ["memory"])
@@ -50,7 +50,7 @@ import World
     }
 
     @Test func `an informational problem leaves a node healthy`() {
-        var look = NodeSnapshot(node: 1)
+        var look = NodeMetricsSnapshot(node: 1)
         look.host.installing = [3]
         let health = Health(look)
         #expect(health.state == .well)

@@ -18,7 +18,8 @@ import World
         try await withFolder { path in
             let cluster = ClusterID(high: 1, low: 1)
             let now = SystemClock.shared.wallTime()
-            let (authority, authorityKey) = try ClusterAuthority.make(for: cluster, at: now)
+            let (authority, authorityKey) = try ClusterCertificateAuthority.make(
+                for: cluster, at: now)
             let (request, key) = try SigningRequest.make()
             let certificates = DataFolder.Certificates(
                 certificate: try authority.issue(for: request, to: 1, at: now).pem, key: key,
@@ -33,9 +34,10 @@ import World
                 folder, record, at: anyPort, tls: TLS(certificates.credentials),
                 whenFailed: { _ in },
                 whenNoticed: { _ in })
-            let registry = Registry()
+            let registry = MetricsRegistry()
             let log = Log(
-                clock: SystemClock.shared, metrics: registry, to: DescriptorSink.standardError,
+                clock: SystemClock.shared, metrics: registry,
+                to: FileDescriptorLogSink.standardError,
                 delivery: .immediate)
             let slow = SlowCommandLog(
                 log.logger(for: "commands"), threshold: .seconds(60), registry)
@@ -43,7 +45,7 @@ import World
                 record, replicas, NodeMetrics(registry, slow: slow), software: "test",
                 admission: try NodeAdmission(
                     certificates, of: cluster, replicas, life: .seconds(60)),
-                registry: registry, isReady: { true }, look: { NodeSnapshot(node: 1) })
+                registry: registry, isReady: { true }, look: { NodeMetricsSnapshot(node: 1) })
             let loop = try EventLoop(name: "native", mayBlock: true)
             let endpoint = try service.listen(
                 at: anyPort, tls: TLS(forClients: certificates.credentialsForClients), on: loop,

@@ -4,8 +4,8 @@ import Testing
 import World
 
 @Suite struct QuorumWatchTests {
-    private func group(_ number: UInt64, isLed: Bool) -> QuorumWatch.Group {
-        QuorumWatch.Group(number, isLed: isLed, voters: [1, 2, 3])
+    private func group(_ number: UInt64, isLed: Bool) -> QuorumMonitor.Group {
+        QuorumMonitor.Group(number, isLed: isLed, voters: [1, 2, 3])
     }
 
     private func after(_ duration: Duration) -> Instant {
@@ -13,7 +13,7 @@ import World
     }
 
     @Test func `a leaderless group is reported once with the nodes it needs, and on recovery`() {
-        var watch = QuorumWatch()
+        var watch = QuorumMonitor()
         let (led, lost) = ([group(4, isLed: true)], [group(4, isLed: false)])
         #expect(watch.look(led, reached: [1, 2, 3], at: after(.zero)) == [])
         #expect(watch.look(lost, reached: [1], at: after(.seconds(1))) == [])
@@ -30,7 +30,7 @@ import World
     }
 
     @Test func `a normal election is not reported`() {
-        var watch = QuorumWatch()
+        var watch = QuorumMonitor()
         for second in 0..<20 {
             let group = group(0, isLed: second % 4 == 3)
             #expect(watch.look([group], reached: [1], at: after(.seconds(second))) == [])

@@ -21,13 +21,13 @@ import World
         init(in host: ReplicaHost) { self.host = host }
 
         func stepped(_ group: UInt64, _ core: Replica, after input: Input, _ effects: Effects) {
-            guard group == GroupMachines.map, case .propose = input else { return }
+            guard group == StateMachineFactory.map, case .propose = input else { return }
             host.assumeIsolated { $0.fail(.device, "the disk is gone") }
         }
 
         func balanced(_ group: UInt64, to node: NodeID) {}
         func held(_ group: UInt64, byteCount: Int) {}
-        func took(_ report: StateReport) {}
+        func took(_ report: StateJobResult) {}
     }
 
     @Test func `pending and later requests to a failed node get the reason`()
@@ -49,7 +49,7 @@ import World
             for _ in 0..<2 {
                 let deadline = SystemClock.shared.now() + .seconds(60)
                 let error = await #expect(throws: Failure.self) {
-                    try await replicas.client.mark(group: GroupMachines.map, until: deadline)
+                    try await replicas.client.mark(group: StateMachineFactory.map, until: deadline)
                 }
                 #expect(error?.message == reason)
             }

@@ -81,7 +81,7 @@ import Testing
 
     @Test(arguments: 0..<20 as Range<UInt64>)
     func `keeps its rules over any sequence of changes`(seed: UInt64) {
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         let zones = ["attic", "cellar", "shed", nil]
         var members = [PlacementMember(node: 1, weight: 100, zone: nil)]
         var table: PlacementTable?

@@ -17,11 +17,11 @@ import World
             close(near)
             close(far)
         }
-        let watch = Mutex<DescriptorWatch?>(nil)
+        let watch = Mutex<FileDescriptorWatcher?>(nil)
         await withCheckedContinuation { done in
             loop.run {
                 let count = Atomic(0)
-                let made = DescriptorWatch(descriptor: near, on: loop) { readiness in
+                let made = FileDescriptorWatcher(descriptor: near, on: loop) { readiness in
                     #expect(readiness == .readable)
                     // The watch is level-triggered: unread bytes fire it again until it is
                     // disabled.
@@ -38,7 +38,7 @@ import World
         await withCheckedContinuation { done in
             loop.run {
                 watch.withLock { $0 = nil }
-                let made = DescriptorWatch(descriptor: near, on: loop) { readiness in
+                let made = FileDescriptorWatcher(descriptor: near, on: loop) { readiness in
                     #expect(readiness == [.readable, .writable])
                     // The watch is released in its own callback.
                     guard watch.withLock({ $0.take() }) != nil else { return }

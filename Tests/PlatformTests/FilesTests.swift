@@ -6,11 +6,11 @@ import World
 
 @Suite struct FilesTests {
     let folder: ScratchFolder
-    let files: SystemFiles
+    let files: OSFileSystem
 
     init() throws {
         folder = try ScratchFolder()
-        files = try SystemFiles(root: folder.path)
+        files = try OSFileSystem(root: folder.path)
     }
 
     func buffer(_ bytes: [UInt8], capacity: Int = AlignedBuffer.alignment) -> AlignedBuffer {
@@ -163,7 +163,7 @@ import World
             print("skipped: this user may not mount a small disk")
             return
         }
-        let files = try SystemFiles(root: folder.path)
+        let files = try OSFileSystem(root: folder.path)
         #expect(try files.byteCountFree() == 1 << 20)
         let file = try files.open("a", OpenMode(.mustBeNew))
         let page = buffer([UInt8](repeating: 3, count: 4096))
@@ -185,7 +185,7 @@ import World
     }
 
     @Test func `a missing folder cannot be opened`() {
-        #expect(kind { _ = try SystemFiles(root: folder.path + "/none") } == .notFound)
+        #expect(kind { _ = try OSFileSystem(root: folder.path + "/none") } == .notFound)
     }
 
     @Test func `a released file closes its descriptor`() throws {
@@ -198,13 +198,13 @@ import World
 
     @Test func `using files on a non-blocking loop traps`() async {
         await #expect(processExitsWith: .failure) {
-            let files = try SystemFiles(root: "/tmp")
+            let files = try OSFileSystem(root: "/tmp")
             let loop = try EventLoop(name: "test")
             loop.run { _ = try? files.list(".") }
             loop.stop()
         }
         await #expect(processExitsWith: .success) {
-            let files = try SystemFiles(root: "/tmp")
+            let files = try OSFileSystem(root: "/tmp")
             let loop = try EventLoop(name: "test", mayBlock: true)
             loop.run { _ = try? files.list(".") }
             loop.stop()

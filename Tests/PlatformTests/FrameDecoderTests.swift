@@ -44,7 +44,7 @@ import Testing
 
     @Test(arguments: 0..<200 as Range<UInt64>)
     func `messages round-trip, however the bytes are split`(_ seed: UInt64) {
-        var random = Draws(seed: seed)
+        var random = SeededRandom(seed: seed)
         let messages = (0..<20).map { _ in
             random.bytes(
                 Int.random(in: 0...(Bool.random(using: &random) ? 10 : 1000), using: &random))
@@ -108,7 +108,7 @@ import Testing
     func `garbage never yields an oversized message, and memory is bounded by the input`(
         _ seed: UInt64
     ) {
-        var random = Draws(seed: seed)
+        var random = SeededRandom(seed: seed)
         let bytes = Self.preface + random.bytes(5000).map { $0 & (seed % 2 == 0 ? 0x03 : 0xff) }
         let (messages, _) = Self.decode(bytes, pieces: [Int(seed) % 50 + 1])
         #expect(messages.allSatisfy { $0.count <= 1000 })

@@ -25,7 +25,7 @@ import World
         async throws
     {
         let server = try Server(on: loop, tls: Cluster("ours").tls("one"), settings: settings)
-        var random = Draws(seed: seed)
+        var random = SeededRandom(seed: seed)
         for start in [[], [0x16, 3, 1], [0x16, 3, 1, 0, 200, 1, 0, 0, 196, 3, 3]] as [[UInt8]] {
             let peer = RawPeer(connectedTo: server.listener.endpoint)
             peer.send(start + random.bytes(Int.random(in: 5..<20_000, using: &random)))

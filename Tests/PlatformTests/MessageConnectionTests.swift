@@ -67,7 +67,7 @@ import World
         tls: TLS? = nil, settings: ConnectionSettings = .patient,
         accept: @escaping @Sendable (any MessageConnection) -> Recorder?
     ) throws -> any Listener {
-        try FramedNetwork(over: SystemStreams(tls: tls)).listen(
+        try FramedNetwork(over: TCPNetwork(tls: tls)).listen(
             at: Endpoint(host: "127.0.0.1", port: 0), settings: settings, on: loop,
             accept: { link in
                 let recorder = accept(link)
@@ -82,7 +82,7 @@ import World
         _ recorder: Recorder
     ) async -> any MessageConnection {
         await loop.perform { [loop] in
-            FramedNetwork(over: SystemStreams(tls: tls)).connect(
+            FramedNetwork(over: TCPNetwork(tls: tls)).connect(
                 to: listener.endpoint, expecting: nil, settings: settings, on: loop,
                 handler: recorder)
         }
@@ -101,7 +101,7 @@ import World
         let near = Recorder()
         let link = await connect(to: listener, tls: tls, near)
         await until { near.notes.withLock { $0.openCount == 1 } }
-        var random = Draws(seed: 4)
+        var random = SeededRandom(seed: 4)
         let messages = (0..<300).map { number in
             random.bytes(number % 50 == 0 ? 100_000 : Int.random(in: 0..<300, using: &random))
         }
@@ -188,7 +188,7 @@ import World
         }
         defer { listener.close() }
         let peer = RawPeer(connectedTo: listener.endpoint)
-        var random = Draws(seed: seed)
+        var random = SeededRandom(seed: seed)
         peer.send([UInt8(seed)] + random.bytes(Int(seed) * 1000))
         await until { [self] in !refused.reasons.withLock { $0.isEmpty } }
         #expect(

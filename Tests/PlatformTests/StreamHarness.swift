@@ -154,7 +154,7 @@ final class Server: Sendable {
     ) throws {
         let shared = Shared()
         self.shared = shared
-        listener = try SystemStreams(tls: tls).listen(
+        listener = try TCPNetwork(tls: tls).listen(
             at: Endpoint(host: "127.0.0.1", port: 0), settings: settings, on: loop,
             accept: { stream in
                 guard let recorder = makeRecorder() else { return nil }
@@ -235,7 +235,7 @@ extension EventLoop {
         settings: StreamSettings = .patient, _ recorder: Recorder
     ) async -> any ByteStream {
         await perform {
-            SystemStreams(tls: tls).connect(
+            TCPNetwork(tls: tls).connect(
                 to: endpoint, expecting: expected, settings: settings, on: self, handler: recorder)
         }
     }

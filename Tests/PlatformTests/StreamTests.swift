@@ -34,7 +34,7 @@ import World
         let client = await loop.connect(to: server.listener.endpoint, tls: tls, recorder)
         await recorder.untilOpen()
         let accepted = try await server.next()
-        var random = Draws(seed: 1)
+        var random = SeededRandom(seed: 1)
         let sent = random.bytes(3 << 20)
         await loop.perform {
             _ = client.write(sent)
@@ -57,7 +57,7 @@ import World
         let client = await loop.connect(to: server.listener.endpoint, tls: tls, recorder)
         let accepted = try await server.next()
         await recorder.untilOpen()
-        var random = Draws(seed: seed)
+        var random = SeededRandom(seed: seed)
         let pieces = (0..<200).map { _ in
             random.bytes(1 << Int.random(in: 0..<17, using: &random) | 1)
         }
@@ -285,7 +285,7 @@ import World
         let taken = server.listener.endpoint
         func failure(_ endpoint: Endpoint) -> NetworkError? {
             do {
-                _ = try SystemStreams().listen(
+                _ = try TCPNetwork().listen(
                     at: endpoint, settings: StreamSettings(), on: loop,
                     accept: { _ in nil }, refused: { _, _ in })
                 return nil

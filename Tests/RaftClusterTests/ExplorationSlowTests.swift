@@ -5,15 +5,16 @@ import Testing
 @Suite struct ExplorationSlowTests {
     struct Story: CustomTestStringConvertible, Sendable {
         let testDescription: String
-        let scope: Exploration.Scope
+        let scope: StateSpaceSearch.Scope
         /// The minimum number of states. With fewer, the scope misses the cases that it is meant to
         /// cover.
         let stateCountMin: Int
 
-        init(_ text: String, _ stateCountMin: Int, _ change: (inout Exploration.Scope) -> Void) {
+        init(_ text: String, _ stateCountMin: Int, _ change: (inout StateSpaceSearch.Scope) -> Void)
+        {
             testDescription = text
             self.stateCountMin = stateCountMin
-            var scope = Exploration.Scope()
+            var scope = StateSpaceSearch.Scope()
             scope.silenceCount = 0
             scope.proposalCount = 0
             change(&scope)
@@ -35,7 +36,7 @@ import Testing
     ]
 
     @Test(arguments: stories) func `no order of events breaks a rule`(_ story: Story) {
-        var exploration = Exploration(story.scope)
+        var exploration = StateSpaceSearch(story.scope)
         let counterexample = exploration.run()
         #expect(counterexample == nil)
         #expect(exploration.isComplete)

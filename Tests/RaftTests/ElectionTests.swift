@@ -375,7 +375,7 @@ import Testing
     }
 
     /// Member 2 has lost its log, which went through index 2.
-    private static func damaged(_ count: Int, _ loss: LogLoss) throws -> Group {
+    private static func damaged(_ count: Int, _ loss: LostLogEntries) throws -> Group {
         var group = try Group(count)
         group.elect(1)
         group.propose("a", to: 1)
@@ -394,7 +394,7 @@ import Testing
     }
 
     @Test func `a member with a lost log votes only for a log that covers the loss`() throws {
-        var group = try Self.damaged(3, LogLoss(through: 2, term: 1))
+        var group = try Self.damaged(3, LostLogEntries(through: 2, term: 1))
         for _ in 0..<20 { group.tick(2) }
         for (lastTerm, lastIndex, isVoting) in [(1, 1, false), (1, 2, true)]
             as [(Term, LogIndex, Bool)]
@@ -412,7 +412,7 @@ import Testing
     }
 
     @Test func `in a group of two, the intact member leads the one that lost its log`() throws {
-        var group = try Self.damaged(2, LogLoss(through: 2, term: 1))
+        var group = try Self.damaged(2, LostLogEntries(through: 2, term: 1))
         group.crash(1)
         try group.restart(1)
         group.run(ticks: 200)
@@ -421,7 +421,7 @@ import Testing
     }
 
     @Test func `a damaged log neither votes nor refuses until it is repaired`() throws {
-        var group = try Self.damaged(3, LogLoss(through: 2))
+        var group = try Self.damaged(3, LostLogEntries(through: 2))
         group.forgetSent()
         let request = VoteRequest(
             isPreVote: true, campaignTerm: 9, round: 1, lastIndex: 0, lastTerm: 0, isTransfer: false

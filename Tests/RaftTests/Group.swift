@@ -38,7 +38,7 @@ struct Group {
         var flushed: LogBase
         var flushedState: [Entry] = []
         var knownPeers: [NodeID] = []
-        var loss = LogLoss()
+        var loss = LostLogEntries()
 
         init(id: NodeID, incarnation: Incarnation, membership: Membership) {
             self.id = id
@@ -353,7 +353,7 @@ struct Group {
         crash(id)
         let place = place(id)
         nodes[place].store.incarnation = incarnation
-        nodes[place].store.loss = LogLoss(through: index, isOfFormerStore: true)
+        nodes[place].store.loss = LostLogEntries(through: index, isOfFormerStore: true)
         try restart(id)
     }
 
@@ -384,7 +384,7 @@ struct Group {
         }
     }
 
-    var violations: [Violation] { nodes.compactMap(\.replica.violation) }
+    var violations: [InvariantViolation] { nodes.compactMap(\.replica.violation) }
 
     func sent(from: NodeID, _ matches: (Message.Body) -> Bool) -> [Message] {
         sent.filter { $0.from == from && matches($0.body) }

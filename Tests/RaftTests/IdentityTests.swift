@@ -87,7 +87,8 @@ import Testing
         group.run(ticks: 15)
         #expect(group.leader == 1)
         group.crash(3)
-        backup.loss = LogLoss(through: group.replica(1).lastIndex, term: group.replica(1).term)
+        backup.loss = LostLogEntries(
+            through: group.replica(1).lastIndex, term: group.replica(1).term)
         group[3].store = backup
         try group.restart(3)
         group.run(ticks: 100)
@@ -105,7 +106,7 @@ import Testing
         group.run(ticks: 2)
         let last = group.replica(1).lastIndex
         group.crash(3)
-        group[3].store.loss = LogLoss(
+        group[3].store.loss = LostLogEntries(
             through: LogIndex(last.rawValue + 5), term: group.replica(1).term)
         try group.restart(3)
         group.run(ticks: 20)
@@ -145,7 +146,8 @@ import Testing
         // Member 2 has discarded a damaged state, and waits for a snapshot.
         group.crash(2)
         var store = Group.Store(id: 2, incarnation: 0x22, membership: .empty)
-        store.loss = LogLoss(through: group.replica(1).lastIndex, term: group.replica(1).term)
+        store.loss = LostLogEntries(
+            through: group.replica(1).lastIndex, term: group.replica(1).term)
         group[2].store = store
         try group.restart(2)
         group.isLost = { if case .pullSnapshot = $0.body { true } else { false } }

@@ -32,7 +32,7 @@ import Testing
         group.step(
             1,
             .share(
-                GroupBudget(
+                GroupResourceBudget(
                     keptByteCount: 0, cachedByteCountMax: 0, uncommittedByteCountMax: 0,
                     applyingByteCountMax: 0)))
         let command = [UInt8](repeating: 7, count: 900)
@@ -143,6 +143,6 @@ import Testing
     @Test func `settings that contradict each other are refused`() throws {
         var settings = Settings()
         settings.messageByteCountMax = settings.commandByteCountMax
-        #expect(throws: Violation.self) { try Group(1, settings: settings) }
+        #expect(throws: InvariantViolation.self) { try Group(1, settings: settings) }
     }
 }

@@ -27,7 +27,7 @@ import Testing
 
 private struct World {
     var group: Group
-    var draws: Draws
+    var draws: SeededRandom
     let memberCount: Int
     let seed: UInt64
     /// The entry that any member has applied at each index.
@@ -61,7 +61,7 @@ private struct World {
         settings.quiescenceTicks = seed % 3 == 0 ? 8 : 0
         settings.usesLeases = false
         group = try Group(memberCount, settings: settings, seed: seed)
-        draws = Draws(seed: seed)
+        draws = SeededRandom(seed: seed)
         self.memberCount = memberCount
         self.seed = seed
     }
@@ -84,7 +84,7 @@ private struct World {
         group.run(ticks: 150)
         try check()
         guard let leader = group.leader else {
-            throw Violation("seed \(seed): no leader\n\(summary)")
+            throw InvariantViolation("seed \(seed): no leader\n\(summary)")
         }
         group.propose("last", to: leader, as: ProposalID(1 << 40))
         group.run(ticks: 60)
@@ -92,7 +92,8 @@ private struct World {
         for node in group.nodes where group.replica(leader).membership[node.store.id] != nil {
             let last = group.commands(node.store.id).last
             guard last == "last" else {
-                throw Violation("seed \(seed): \(node.store.id) did not catch up\n\(summary)")
+                throw InvariantViolation(
+                    "seed \(seed): \(node.store.id) did not catch up\n\(summary)")
             }
         }
     }
@@ -189,21 +190,21 @@ private struct World {
 
     private mutating func check() throws {
         for violation in group.violations {
-            throw Violation("seed \(seed): \(violation)\n\(summary)")
+            throw InvariantViolation("seed \(seed): \(violation)\n\(summary)")
         }
         for node in group.nodes where node.isUp {
             let id = node.store.id
             if node.replica.role == .leader {
                 let known = leaders[node.replica.term]
                 guard known == nil || known == id else {
-                    throw Violation("seed \(seed): two leaders\n\(summary)")
+                    throw InvariantViolation("seed \(seed): two leaders\n\(summary)")
                 }
                 leaders[node.replica.term] = id
             }
             let start = min(checked[id] ?? 0, node.state.count)
             for entry in node.state[start...] {
                 if let known = committed[entry.index], known != entry {
-                    throw Violation("seed \(seed): \(id) applied \(entry)\n\(summary)")
+                    throw InvariantViolation("seed \(seed): \(id) applied \(entry)\n\(summary)")
                 }
                 committed[entry.index] = entry
                 committedLast = max(committedLast, entry.index)
@@ -212,7 +213,7 @@ private struct World {
             for (read, outcome) in node.reads {
                 guard case .ready(let index) = outcome, let needed = asked[read] else { continue }
                 guard index >= needed else {
-                    throw Violation("seed \(seed): stale read\n\(summary)")
+                    throw InvariantViolation("seed \(seed): stale read\n\(summary)")
                 }
                 asked[read] = nil
             }

@@ -21,8 +21,8 @@ import victim
 }
 
 private func killAndCheck(in folder: String, roundCount: Int) throws {
-    let files = try SystemFiles(root: folder)
-    var draws = Draws(seed: 1)
+    let files = try OSFileSystem(root: folder)
+    var draws = SeededRandom(seed: 1)
     var reported: UInt64 = 0
     for round in 0..<roundCount {
         let child = try Child("victim", ["journal", folder])
@@ -40,7 +40,7 @@ private func killAndCheck(in folder: String, roundCount: Int) throws {
 }
 
 /// Checks the journal, and returns the number of its last batch.
-private func check(_ files: SystemFiles, _ round: Int) throws -> UInt64 {
+private func check(_ files: OSFileSystem, _ round: Int) throws -> UInt64 {
     // If the process was killed before it created the journal, this creates it, and there is
     // nothing to check.
     let (journal, recovery) = try JournalScript.open(files)

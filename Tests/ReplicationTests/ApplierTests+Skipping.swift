@@ -20,7 +20,7 @@ extension ApplierTests {
         #expect(subject.apply(poison) == .skipped)
         #expect(subject.apply(Command(kind: .skip, number: 2)) == .done([]))
         #expect(subject.request(session, 2, steps: steps) == .skipped)
-        #expect(subject.apply(Command(kind: .errand, operation: poison.operation)) == .skipped)
+        #expect(subject.apply(Command(kind: .sessionless, operation: poison.operation)) == .skipped)
         #expect(subject.request(session, 3, Self.put([2], [2])) == Self.isDone)
         #expect(try subject.value([1]) == nil)
 

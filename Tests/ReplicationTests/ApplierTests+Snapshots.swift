@@ -20,7 +20,7 @@ extension ApplierTests {
         let piece = subject.keep(
             .send(
                 Self.group, description.id, to: 2, offset: 0, byteCountMax: Int(byteCount),
-                PullOptions()))
+                SnapshotPullOptions()))
         guard case .piece(_, _, _, _, let piece)? = piece.first else {
             throw StoreError(.failed, "no piece was read")
         }
@@ -35,7 +35,7 @@ extension ApplierTests {
         let pull = Raft.Message(
             from: 2, to: 1, incarnation: Incarnation(1), term: 1,
             body: .pullSnapshot(description.id, offset: offset))
-        let place = PullPosition(id: description.id, offset: offset, pull: pull)
+        let place = SnapshotPullPosition(id: description.id, offset: offset, pull: pull)
         var report = target.keep(.compare(Self.group, place, nil)).first
         if case .wantsState? = report,
             case .captured(let state, _)? = target.carryOut(
@@ -64,14 +64,18 @@ extension ApplierTests {
         for start in stride(from: 0, to: bytes.count, by: 10_000) {
             let piece = Array(bytes[start..<min(start + 10_000, bytes.count)])
             _ = target.keep(
-                .store(Self.group, description.id, offset: UInt64(start), PulledPiece(bytes: piece))
+                .store(
+                    Self.group, description.id, offset: UInt64(start),
+                    PulledSnapshotPart(bytes: piece))
             )
             // A duplicate piece and a late piece must not undo any progress.
             _ = target.keep(
-                .store(Self.group, description.id, offset: UInt64(start), PulledPiece(bytes: piece))
+                .store(
+                    Self.group, description.id, offset: UInt64(start),
+                    PulledSnapshotPart(bytes: piece))
             )
             _ = target.keep(
-                .store(Self.group, description.id, offset: 0, PulledPiece(bytes: [1, 2, 3])))
+                .store(Self.group, description.id, offset: 0, PulledSnapshotPart(bytes: [1, 2, 3])))
         }
         guard case .installed? = target.install(description) else {
             Issue.record("the snapshot is installed")
@@ -125,7 +129,7 @@ extension ApplierTests {
     @Test func `blocks that were never compared don't count as held`() throws {
         let (description, _) = try snapshot(of: filled("a"))
         let target = filled("b")
-        let piece = PulledPiece(heldByteCount: 12_000, bytes: [1, 2, 3])
+        let piece = PulledSnapshotPart(heldByteCount: 12_000, bytes: [1, 2, 3])
         guard
             case .pieceStored(_, _, 0)? = target.keep(
                 .store(Self.group, description.id, offset: 0, piece)
@@ -141,7 +145,8 @@ extension ApplierTests {
         let (description, bytes) = try snapshot(of: filled("a"))
         let target = Subject("b")
         _ = target.open()
-        _ = target.keep(.store(Self.group, description.id, offset: 0, PulledPiece(bytes: bytes)))
+        _ = target.keep(
+            .store(Self.group, description.id, offset: 0, PulledSnapshotPart(bytes: bytes)))
         let query = StateJob.query(
             Self.group, ReadTicket(number: 1),
             encoded(MapQuery(question: .get(MapGet(key: [1])))))
@@ -154,7 +159,7 @@ extension ApplierTests {
         // The file is corrupted after it was verified.
         target.machine.disk.flipBit(
             8 * 70_000, of: "snapshots/1-\(description.id.index)-1.incoming")
-        var reports: [StateReport] = []
+        var reports: [StateJobResult] = []
         repeat {
             reports = target.carryOut(.goOnInstalling(Self.group), query)
             if case .installing? = reports.first { continue }
@@ -170,7 +175,8 @@ extension ApplierTests {
         let (description, bytes) = try snapshot(of: source)
         let target = filled("b")
         _ = target.apply(Command(kind: .openSession))
-        _ = target.keep(.store(Self.group, description.id, offset: 0, PulledPiece(bytes: bytes)))
+        _ = target.keep(
+            .store(Self.group, description.id, offset: 0, PulledSnapshotPart(bytes: bytes)))
         _ = target.carryOut(.install(Self.group, description), .goOnInstalling(Self.group))
         target.machine.kill()
         target.device.losePower { $0 - 1 }
@@ -181,7 +187,8 @@ extension ApplierTests {
     @Test func `an installation that lost its file is abandoned, and the node starts`() throws {
         let (description, bytes) = try snapshot(of: filled("a"))
         let target = filled("b")
-        _ = target.keep(.store(Self.group, description.id, offset: 0, PulledPiece(bytes: bytes)))
+        _ = target.keep(
+            .store(Self.group, description.id, offset: 0, PulledSnapshotPart(bytes: bytes)))
         _ = target.carryOut(.install(Self.group, description))
         target.machine.kill()
         try target.machine.disk.remove("snapshots/1-\(description.id.index)-1.incoming")
@@ -199,7 +206,8 @@ extension ApplierTests {
     @Test func `an incoming snapshot that is unreadable on disk is fetched again`() throws {
         let (description, bytes) = try snapshot(of: filled("a"))
         let target = Subject("b")
-        _ = target.keep(.store(Self.group, description.id, offset: 0, PulledPiece(bytes: bytes)))
+        _ = target.keep(
+            .store(Self.group, description.id, offset: 0, PulledSnapshotPart(bytes: bytes)))
         target.machine.disk.settings.readErrorProbability = 1
         guard case .cleared? = target.keep(.clear(Self.group, applied: .founding(.empty))).first
         else {
@@ -232,7 +240,7 @@ extension ApplierTests {
             source.keep(
                 .send(
                     Self.group, description.id, to: 2, offset: offset, byteCountMax: 1000,
-                    PullOptions())
+                    SnapshotPullOptions())
             ).first
         }
         guard case .piece? = send(100), case .pieceMissing? = send(4500),
@@ -255,7 +263,8 @@ extension ApplierTests {
         let target = Subject("b")
         _ = target.open()
         let before = try target.audit()
-        _ = target.keep(.store(Self.group, description.id, offset: 0, PulledPiece(bytes: bytes)))
+        _ = target.keep(
+            .store(Self.group, description.id, offset: 0, PulledSnapshotPart(bytes: bytes)))
         guard
             case .damaged(_, .snapshotDamaged)? = target.keep(.verify(Self.group, description))
                 .first

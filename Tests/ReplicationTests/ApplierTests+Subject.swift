@@ -14,7 +14,7 @@ extension ApplierTests {
     /// object is only used on the test's thread.
     final class Subject: @unchecked Sendable {
         let simulator = Simulator(seed: 1)
-        private(set) var device = MemoryDevice()
+        private(set) var device = InMemoryDisk()
         let machine: VirtualWorld.Machine
         private var applier: Applier?
         private var keeper: SnapshotManager?
@@ -32,11 +32,11 @@ extension ApplierTests {
             self.byteCountKnownMax = byteCountKnownMax
             self.sessionCountMax = sessionCountMax
             machine = VirtualWorld.Machine(name: name, simulator: simulator)
-            var conditions = MemoryDevice.SimulationHooks()
+            var conditions = InMemoryDisk.SimulationHooks()
             conditions.write = { [unowned self] () throws(StoreError) in
                 if isFull { throw StoreError(.full, "simulated") }
             }
-            device = MemoryDevice(conditions)
+            device = InMemoryDisk(conditions)
             do { try machine.disk.makeFolder("snapshots") } catch { Issue.record("\(error)") }
             start()
         }
@@ -77,7 +77,7 @@ extension ApplierTests {
         private(set) var outcome = Applier.Outcome()
         private var snapshotReports: [SnapshotReport] = []
 
-        func carryOut(_ jobs: StateJob...) -> [StateReport] {
+        func carryOut(_ jobs: StateJob...) -> [StateJobResult] {
             enter { applier in
                 let outcome = try applier.carryOut(jobs)
                 self.outcome = outcome
@@ -109,7 +109,7 @@ extension ApplierTests {
         }
 
         /// Verifies and installs the received snapshot. Returns nil if it is refused.
-        func install(_ description: SnapshotDescription) -> StateReport? {
+        func install(_ description: SnapshotDescription) -> StateJobResult? {
             guard case .verified? = keep(.verify(group, description)).first else { return nil }
             var report = carryOut(.install(group, description)).first
             while case .installing? = report { report = carryOut(.goOnInstalling(group)).first }

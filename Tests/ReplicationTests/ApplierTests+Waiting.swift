@@ -9,13 +9,13 @@ extension ApplierTests {
     private static func get(
         _ key: UInt8, _ number: UInt64, unlike known: [UInt8]? = nil
     ) -> StateJob {
-        let awaited = known.map { WaitCondition(key: [key], known: $0, patience: .seconds(1)) }
+        let awaited = known.map { LongPollCondition(key: [key], known: $0, patience: .seconds(1)) }
         return .query(
             group, ReadTicket(number: number),
             encoded(MapQuery(question: .get(MapGet(key: [key])))), awaited)
     }
 
-    private static func answer(_ report: StateReport?, _ number: UInt64) -> [UInt8]? {
+    private static func answer(_ report: StateJobResult?, _ number: UInt64) -> [UInt8]? {
         guard case .answered(ReadTicket(number: number), let answer)? = report else { return nil }
         return answer
     }

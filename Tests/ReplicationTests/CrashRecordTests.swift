@@ -10,10 +10,10 @@ import World
     private let machine = VirtualWorld.Machine(name: "a", simulator: Simulator(seed: 1))
 
     /// Starts a node with entries 1 to 5 in the log of group 1, none of them applied.
-    private func start() -> CrashRecord {
+    private func start() -> CrashLoopDetector {
         var restart = InitialState(id: NodeID(1), incarnation: Incarnation(1), seed: 1)
         restart.lastIndex = 5
-        return CrashRecord(in: machine.disk, [1: restart])
+        return CrashLoopDetector(in: machine.disk, [1: restart])
     }
 
     /// Runs a node once. It dies either inside the state machine, or after that has returned.

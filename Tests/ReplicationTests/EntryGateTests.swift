@@ -6,14 +6,14 @@ import Testing
 
 /// Entry 1 is committed, and the leader of term 1 has appended a decision to skip it as entry 2.
 @Suite struct EntryGateTests {
-    private let request = Command(kind: .errand, operation: [1, 2, 3]).bytes
+    private let request = Command(kind: .sessionless, operation: [1, 2, 3]).bytes
 
-    private func gate() throws -> EntryGate {
+    private func gate() throws -> CommittedEntryGate {
         let skip = Command(kind: .skip, number: 1).bytes
         let decision = try #require(
-            SkipDecision(Raft.Entry(index: 2, term: 1, payload: .command(skip))))
+            SkipEntryDecision(Raft.Entry(index: 2, term: 1, payload: .command(skip))))
         let entry = Raft.Entry(index: 1, term: 1, payload: .command(request))
-        return EntryGate(decisions: [decision], waiting: [[entry]])
+        return CommittedEntryGate(decisions: [decision], waiting: [[entry]])
     }
 
     /// A core whose log ends with an entry 2 of the given term.

@@ -47,11 +47,11 @@ import World
     // MARK: A node
 
     /// A single node on a virtual machine, whose disks persist across restarts.
-    final class SingleNode: RequestClient, @unchecked Sendable {
+    final class SingleNode: ResponseReceiver, @unchecked Sendable {
         let simulator = Simulator(seed: 1)
         let network: VirtualNetwork
         let machine: VirtualWorld.Machine
-        private let device = MemoryDevice()
+        private let device = InMemoryDisk()
         private var setup: NodeSetup
         private(set) var host: ReplicaHost?
         private(set) var failure: NodeFailure?

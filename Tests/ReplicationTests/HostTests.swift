@@ -12,7 +12,7 @@ import World
     static let group: UInt64 = 7
 
     /// `@unchecked Sendable`, because the object is only used on the test's thread.
-    final class Subject: ReplicaObserver, RequestClient, @unchecked Sendable {
+    final class Subject: ReplicaObserver, ResponseReceiver, @unchecked Sendable {
         let simulator = Simulator(seed: 1)
         let machine: VirtualWorld.Machine
         var isFull = false
@@ -31,14 +31,14 @@ import World
                 groups: [HostTests.group: try Membership(voters: [Member(1, incarnation: 1)])],
                 store: StoreID(high: 1, low: 1), isNew: true)
             change(&setup.settings)
-            var conditions = MemoryDevice.SimulationHooks()
+            var conditions = InMemoryDisk.SimulationHooks()
             let room: @Sendable () throws(StoreError) -> Void = {
                 [unowned self] () throws(StoreError) in
                 if isFull { throw StoreError(.full, "simulated") }
             }
             conditions.write = room
             conditions.flush = room
-            let device = MemoryDevice(conditions)
+            let device = InMemoryDisk(conditions)
             machine.boot { process in
                 do {
                     _ = try Node.start(
@@ -71,7 +71,7 @@ import World
         func balanced(_ group: UInt64, to node: NodeID) {}
         func held(_ group: UInt64, byteCount: Int) {}
 
-        func took(_ report: StateReport) {
+        func took(_ report: StateJobResult) {
             switch report {
             case .captured(_, .check): checkCount += 1
             case .setAside: setAsideCount += 1

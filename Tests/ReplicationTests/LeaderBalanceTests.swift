@@ -17,10 +17,10 @@ import VirtualWorld
             let seen = counts
             for node in led.keys.sorted() {
                 let candidates = (led[node] ?? []).map { group in
-                    LeaderBalance.Candidate(
+                    LeaderBalancer.Candidate(
                         group: group, successors: led.keys.filter { $0 != node })
                 }
-                let handover = LeaderBalance.handover(
+                let handover = LeaderBalancer.handover(
                     of: node, counts: seen, unfit: [], candidates: candidates, draw: draws.next())
                 guard let (group, target) = handover else { continue }
                 led[node]?.removeAll { $0 == group }
@@ -41,27 +41,27 @@ import VirtualWorld
     }
 
     @Test func `a difference of one group causes no transfer`() {
-        let candidate = LeaderBalance.Candidate(group: 7, successors: [2])
+        let candidate = LeaderBalancer.Candidate(group: 7, successors: [2])
         for draw in 0..<8 as Range<UInt64> {
             #expect(
-                LeaderBalance.handover(
+                LeaderBalancer.handover(
                     of: 1, counts: [1: 3, 2: 2], unfit: [], candidates: [candidate], draw: draw)
                     == nil)
         }
     }
 
     @Test func `a node whose leader count is unknown gets no groups`() {
-        let candidate = LeaderBalance.Candidate(group: 7, successors: [3])
+        let candidate = LeaderBalancer.Candidate(group: 7, successors: [3])
         #expect(
-            LeaderBalance.handover(
+            LeaderBalancer.handover(
                 of: 1, counts: [1: 9, 2: 0], unfit: [], candidates: [candidate], draw: 0) == nil)
     }
 
     @Test func `several overloaded nodes take turns to hand over a group`() {
-        let candidate = LeaderBalance.Candidate(group: 7, successors: [3])
+        let candidate = LeaderBalancer.Candidate(group: 7, successors: [3])
         let counts: [NodeID: Int] = [1: 5, 2: 5, 3: 0]
         let acting = (0..<10 as Range<UInt64>).count {
-            LeaderBalance.handover(
+            LeaderBalancer.handover(
                 of: 1, counts: counts, unfit: [], candidates: [candidate], draw: $0) != nil
         }
         #expect(acting == 5)
@@ -69,9 +69,9 @@ import VirtualWorld
 
     @Test func `a node with a bad disk gets no groups, and hands over its own`() {
         func handover(of node: NodeID, to others: [NodeID]) -> NodeID? {
-            LeaderBalance.handover(
+            LeaderBalancer.handover(
                 of: node, counts: [1: 9, 2: 0, 3: 5], unfit: [2, 3],
-                candidates: [LeaderBalance.Candidate(group: 7, successors: others)], draw: 1)?.to
+                candidates: [LeaderBalancer.Candidate(group: 7, successors: others)], draw: 1)?.to
         }
         #expect(handover(of: 1, to: [2, 3]) == nil)
         #expect(handover(of: 3, to: [1, 2]) == 1, "although the other node leads more groups")

@@ -23,7 +23,7 @@ import World
         private let network: VirtualNetwork
         private var writer: LogWriter?
         private var lane: VirtualLane?
-        private var number = WriteNumber(0)
+        private var number = WriteSequenceNumber(0)
         private var begun: InitialState?
 
         init(segmentCountMax: Int = 4) throws {
@@ -92,7 +92,7 @@ import World
                 }[...])
             write.hardState = Raft.HardState(term: term, vote: nil, commit: commit)
             let groupWrite = GroupWrite(
-                group: LogWriterTests.group, incarnation: 1, loss: LogLoss(), write: write)
+                group: LogWriterTests.group, incarnation: 1, loss: LostLogEntries(), write: write)
             enter { log in
                 let unwritten = try log.write([groupWrite])
                 #expect(unwritten.places.isEmpty)
@@ -128,15 +128,15 @@ import World
     private static func write(
         _ number: UInt64, _ index: UInt64?, _ state: Raft.HardState
     ) -> GroupWrite {
-        var write = Write(number: WriteNumber(number))
+        var write = Write(number: WriteSequenceNumber(number))
         if let index {
             let bytes = [UInt8](repeating: 1, count: 40 << 10)
             let entry = Raft.Entry(
                 index: LogIndex(index), term: state.term, payload: .command(bytes))
-            write = Write(number: WriteNumber(number), entries: [entry])
+            write = Write(number: WriteSequenceNumber(number), entries: [entry])
         }
         write.hardState = state
-        return GroupWrite(group: group, incarnation: 1, loss: LogLoss(), write: write)
+        return GroupWrite(group: group, incarnation: 1, loss: LostLogEntries(), write: write)
     }
 
     @Test func `a start finds a decision to skip behind more entries than one read returns`() throws
@@ -150,9 +150,9 @@ import World
             }
             let skip = Command(kind: .skip, number: 1).bytes
             let entry = Raft.Entry(index: 31, term: 1, payload: .command(skip))
-            let write = Write(number: WriteNumber(31), entries: [entry])
+            let write = Write(number: WriteSequenceNumber(31), entries: [entry])
             _ = try log.write([
-                GroupWrite(group: Self.group, incarnation: 1, loss: LogLoss(), write: write)
+                GroupWrite(group: Self.group, incarnation: 1, loss: LostLogEntries(), write: write)
             ])
         }
         let restart = try #require(subject.restart())
@@ -182,7 +182,7 @@ import World
                 index + 1, nil, Raft.HardState(term: 2, vote: 3, commit: LogIndex(index)))
             let left = try log.write([entry, vote])
             #expect(left.places == [0, 1])
-            #expect(left.promised.map(\.number) == [WriteNumber(index + 1)])
+            #expect(left.promised.map(\.number) == [WriteSequenceNumber(index + 1)])
             lastIndex.withLock { $0 = index }
         }
         subject.machine.disk.settings.byteCountMax = 1 << 30

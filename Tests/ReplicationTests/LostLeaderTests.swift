@@ -11,7 +11,7 @@ import World
     private static let group: UInt64 = 7
 
     /// `@unchecked Sendable`, because the object is only used on the test's thread.
-    private final class Caller: RequestClient, @unchecked Sendable {
+    private final class Caller: ResponseReceiver, @unchecked Sendable {
         private(set) var answers: [Answer] = []
 
         func answered(_ ticket: UInt64, _ answer: Answer) { answers.append(answer) }
@@ -31,7 +31,7 @@ import World
             store: StoreID(high: 1, low: node.rawValue), isNew: true)
         let other: NodeID = node == 1 ? 2 : 1
         setup.peers = [other: Endpoint(host: "\(other)", port: 7000)]
-        let device = MemoryDevice()
+        let device = InMemoryDisk()
         var host: ReplicaHost?
         machine.boot { process in
             do {

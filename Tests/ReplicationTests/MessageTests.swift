@@ -4,13 +4,13 @@ import Replication
 import Schema
 import Testing
 
-extension Draws {
+extension SeededRandom {
     fileprivate mutating func flag() -> Bool { below(2) == 0 }
     fileprivate mutating func number() -> UInt64 { next() >> UInt64(below(62) + 1) }
 }
 
 @Suite struct MessageTests {
-    static func membership(_ draws: inout Draws) throws -> Membership {
+    static func membership(_ draws: inout SeededRandom) throws -> Membership {
         let count = 1 + draws.below(5)
         let members = (1...count).map { number in
             Member(
@@ -32,7 +32,7 @@ extension Draws {
             epoch: UInt16(draws.below(3)))
     }
 
-    static func entries(after previous: LogIndex, _ draws: inout Draws) throws -> Entries {
+    static func entries(after previous: LogIndex, _ draws: inout SeededRandom) throws -> Entries {
         var term = draws.number() >> 8
         var entries: [Raft.Entry] = []
         for place in 0..<draws.below(5) {
@@ -50,7 +50,7 @@ extension Draws {
         return entries[...]
     }
 
-    static func body(_ draws: inout Draws) throws -> Raft.Message.Body {
+    static func body(_ draws: inout SeededRandom) throws -> Raft.Message.Body {
         let (index, term) = (LogIndex(draws.number()), Term(draws.number()))
         switch draws.below(16) {
         case 0:
@@ -114,7 +114,7 @@ extension Draws {
 
     @Test(arguments: 1...400 as ClosedRange<UInt64>)
     func `a message arrives as it was sent`(seed: UInt64) throws {
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         let message = Raft.Message(
             from: 1, to: 2, incarnation: Incarnation(draws.next()), term: Term(draws.number()),
             body: try Self.body(&draws))

@@ -37,7 +37,7 @@ import World
         machine.boot { process in
             do {
                 _ = try Node.start(
-                    own, openStore: { MemoryStore(on: MemoryDevice()) }, machine: OrderedMap(),
+                    own, openStore: { MemoryStore(on: InMemoryDisk()) }, machine: OrderedMap(),
                     world: process.world(on: network),
                     whenStarted: { started in host.withLock { $0 = started } },
                     whenFailed: { Issue.record("\($0)") })
@@ -92,7 +92,7 @@ import World
             VirtualWorld.Machine(name: place, simulator: simulator).boot { [self] process in
                 do {
                     _ = try Node.start(
-                        own, openStore: { MemoryStore(on: MemoryDevice()) }, machine: OrderedMap(),
+                        own, openStore: { MemoryStore(on: InMemoryDisk()) }, machine: OrderedMap(),
                         world: process.world(on: network),
                         whenStarted: { started in self.hosts.withLock { $0[node] = started } },
                         whenFailed: { Issue.record("\($0)") })
@@ -150,7 +150,7 @@ import World
         #expect(try pair.look(2) { $0.connectedPeers.contains(1) })
     }
 
-    final class RecordingClient: RequestClient {
+    final class RecordingClient: ResponseReceiver {
         let answer = Mutex<Answer?>(nil)
 
         func answered(_ ticket: UInt64, _ answer: Answer) { self.answer.withLock { $0 = answer } }
@@ -169,7 +169,7 @@ import World
         #expect(asker.answer.withLock { $0 } == .done([]))
     }
 
-    final class Sessions: RequestClient {
+    final class Sessions: ResponseReceiver {
         let openedCount = Mutex(0)
 
         func answered(_ ticket: UInt64, _ answer: Answer) {
@@ -232,7 +232,7 @@ import World
         machines[0].boot { process in
             do {
                 _ = try Node.start(
-                    callee, openStore: { MemoryStore(on: MemoryDevice()) },
+                    callee, openStore: { MemoryStore(on: InMemoryDisk()) },
                     machine: OrderedMap(), world: process.world(on: network),
                     whenStarted: { started in host.withLock { $0 = started } },
                     whenFailed: { Issue.record("\($0)") })

@@ -11,9 +11,9 @@ import World
     static let group: UInt64 = 7
 
     /// `@unchecked Sendable`, because the object is only used on the test's thread.
-    final class Subject: RequestClient, @unchecked Sendable {
+    final class Subject: ResponseReceiver, @unchecked Sendable {
         let machine: VirtualWorld.Machine
-        private(set) var device = MemoryDevice()
+        private(set) var device = InMemoryDisk()
         private(set) var startCount = 0
         private(set) var failures: [NodeFailure] = []
         private(set) var notices: [NodeEvent] = []
@@ -31,11 +31,11 @@ import World
             self.keepsLog = keepsLog
             machine = VirtualWorld.Machine(name: "a", simulator: simulator)
             network = VirtualNetwork(simulator: simulator)
-            var conditions = MemoryDevice.SimulationHooks()
+            var conditions = InMemoryDisk.SimulationHooks()
             conditions.write = { [unowned self] () throws(StoreError) in
                 if let fault { throw StoreError(fault, "simulated") }
             }
-            device = MemoryDevice(conditions)
+            device = InMemoryDisk(conditions)
         }
 
         /// Starts the node, after killing its running process, if any.

@@ -14,7 +14,7 @@ import VirtualWorld
     ) throws {
         let subject = ApplierTests.Subject(byteCountKnownMax: seed % 2 == 0 ? 1 << 20 : 2_000)
         let session = subject.open()
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         var model: [[UInt8]: [UInt8]] = [:]
         for number in 1...150 as ClosedRange<UInt64> {
             var steps: [MapStepAction] = []

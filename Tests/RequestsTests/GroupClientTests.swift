@@ -257,7 +257,7 @@ import Testing
 
     // MARK: Drives
 
-    private static let drive = Slots.firstDrive(of: 7) + 1
+    private static let drive = HashSlots.firstDrive(of: 7) + 1
 
     @Test func `a drive's command follows its slot, under a new number`() {
         var harness = ClientHarness()

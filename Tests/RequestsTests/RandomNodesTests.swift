@@ -52,7 +52,7 @@ import Testing
         case expire
     }
 
-    struct Draws: RandomNumberGenerator {
+    struct SeededRandom: RandomNumberGenerator {
         var state: UInt64
 
         mutating func next() -> UInt64 {
@@ -83,7 +83,7 @@ import Testing
 
     @Test(arguments: 0..<100 as Range<UInt64>)
     func `a successful command is applied once, and one that is not done never is`(seed: UInt64) {
-        var draws = Draws(state: seed)
+        var draws = SeededRandom(state: seed)
         func soon(_ time: Duration) -> Duration {
             .microseconds(Int.random(in: 0...Int(time / .microseconds(1)), using: &draws))
         }

@@ -3,10 +3,10 @@ import Schema
 import Testing
 
 @Suite struct SlotMapTests {
-    private static let drive = Slots.firstDrive(of: 4)
+    private static let drive = HashSlots.firstDrive(of: 4)
 
     private static func table(_ shard: UInt64, epoch: UInt64) -> SlotsAnswer {
-        SlotsAnswer(epoch: epoch, runs: [SlotRun(slotCount: Slots.count, shard: shard)])
+        SlotsAnswer(epoch: epoch, runs: [SlotRun(slotCount: HashSlots.count, shard: shard)])
     }
 
     /// The refusal was sent before the slot moved to shard 3, and shard 2 is removed by now.

@@ -123,7 +123,7 @@ import Testing
         try withFolder { folder in
             let store = try RocksStore(in: folder + "/store")
             var batch = WriteBatch()
-            var draws = Draws(seed: 1)
+            var draws = SeededRandom(seed: 1)
             for number in 0..<4000 { batch.put(Array("\(number)".utf8), draws.bytes(100)) }
             try store.write(batch)
             try store.flush()

@@ -50,7 +50,7 @@ import World
         var latePlan = plan
         latePlan.clients = Array(repeating: 1000, count: 9)
         let report = Run.report(of: plan) { cluster in
-            let users = (2...9).map { DriveUser($0, of: latePlan, cluster: cluster) }
+            let users = (2...9).map { DriveWorkload($0, of: latePlan, cluster: cluster) }
             cluster.simulator.schedule(after: .milliseconds(9500)) {
                 for user in users { user.begin() }
             }

@@ -16,7 +16,7 @@ import Testing
     }
 
     @Test func `a summary says the same to people and to programs`() throws {
-        var order = RunCommand.Order(seeds: 1...1)
+        var order = RunCommand.RunOptions(seeds: 1...1)
         order.scenario = "calm"
         order.isBrief = true
         order.printsDigests = true

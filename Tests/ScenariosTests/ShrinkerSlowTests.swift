@@ -33,7 +33,7 @@ import VirtualWorld
             stop 3s
             end 15s
             """)
-        var shrinker = try #require(Shrinker(plan, failure: failure))
+        var shrinker = try #require(PlanShrinker(plan, failure: failure))
         shrinker.shrink()
         let text = shrinker.plan.text
         #expect(shrinker.plan.faults.count == 1, "\(text)")
@@ -61,7 +61,7 @@ import VirtualWorld
             stop 1s
             end 13s
             """)
-        var shrinker = try #require(Shrinker(plan, failure: failure))
+        var shrinker = try #require(PlanShrinker(plan, failure: failure))
         shrinker.shrink()
         let text = shrinker.plan.text
         #expect(shrinker.plan.faults.count == 2, "\(text)")

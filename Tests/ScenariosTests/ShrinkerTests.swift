@@ -5,7 +5,7 @@ import VirtualWorld
 /// Shrinks for failures that hang on the plan alone, so that each takes no time.
 @Suite struct ShrinkerTests {
     private func shrunk(_ plan: Plan, _ fails: @escaping (Plan) -> Bool) -> Plan? {
-        var shrinker = Shrinker(plan) { fails($0) ? Run.Report(plan: $0) : nil }
+        var shrinker = PlanShrinker(plan) { fails($0) ? Run.Report(plan: $0) : nil }
         shrinker?.shrink()
         return shrinker?.plan
     }

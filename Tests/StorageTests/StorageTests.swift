@@ -9,7 +9,7 @@ import World
 
 @Suite struct StorageTests {
     static func contents(_ count: Int, seed: UInt64 = 7) -> [[UInt8]] {
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         return (0..<count).map { place in
             let byteCount = draws.chance(10) ? 1_500_000 : 1 + draws.below(9_000)
             return (0..<byteCount).map { UInt8(truncatingIfNeeded: $0 &* 31 &+ place &+ Int(seed)) }
@@ -308,7 +308,7 @@ import World
         if copyCount == 1 { cluster.stop(2) }
         cluster.wipe(3)
         cluster.simulator.run(for: .milliseconds(500))
-        cluster.host(3)?.run { await $0.upkeep?.change { $0.repairRateBusy = 1 << 20 } }
+        cluster.host(3)?.run { await $0.maintenance?.change { $0.repairRateBusy = 1 << 20 } }
         // Each chunk takes half a second. Users use the first node only.
         let reports = (0..<80).compactMap { _ in
             cluster.host(1)?.run { host in
@@ -332,7 +332,7 @@ import World
         cluster.stop(2)
         cluster.wipe(3)
         cluster.simulator.run(for: .milliseconds(500))
-        cluster.host(3)?.run { await $0.upkeep?.change { $0.repairRate = 1 << 30 } }
+        cluster.host(3)?.run { await $0.maintenance?.change { $0.repairRate = 1 << 30 } }
         // Each chunk takes half a second. In slices, each chunk would take longer than that.
         let counts = (0..<80).compactMap { _ in
             cluster.host(1)?.run { host in
@@ -347,7 +347,7 @@ import World
     /// Messages are lost, connections break, and one node at a time loses power.
     @Test(arguments: 0..<20 as Range<UInt64>)
     func `acknowledged chunks are read back after any faults`(seed: UInt64) {
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         var settings = NetworkSettings()
         settings.lossProbability = 0.01
         settings.breakProbability = 0.01

@@ -11,7 +11,7 @@ private struct LogFixture {
     /// The clock starts in the last second of February in a leap year.
     let clock = ManualClock(wall: 951_868_799_000_000_000)
     let sink: TestSink
-    let metrics = Registry()
+    let metrics = MetricsRegistry()
     let log: Log
 
     init(
@@ -85,7 +85,7 @@ private struct LogFixture {
     @Test(arguments: 0..<50 as Range<UInt64>)
     func `random bytes are written as JSON that reads back`(seed: UInt64) throws {
         let bench = LogFixture()
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         let bytes = draws.bytes(500)
         bench.log.logger(for: "test").info("bytes", ["bytes": .bytes(bytes)])
         let fields = try #require(bench.parsed.first?["fields"] as? [String: Any])
@@ -102,7 +102,7 @@ private struct LogFixture {
     func `times are in UTC, including leap years`(nanoseconds: Int64, text: String) {
         let sink = TestSink()
         let log = Log(
-            clock: ManualClock(wall: nanoseconds), metrics: Registry(), to: sink,
+            clock: ManualClock(wall: nanoseconds), metrics: MetricsRegistry(), to: sink,
             delivery: .immediate)
         log.logger(for: "test").info("now")
         #expect(sink.text.hasPrefix("{\"time\":\"\(text)\""))
@@ -131,7 +131,7 @@ private struct LogFixture {
         let bench = LogFixture(options)
         let raft = bench.log.logger(for: "raft")
         let http = bench.log.logger(for: "http")
-        func shown(_ level: Level) -> [Bool] { [raft.isOn(level), http.isOn(level)] }
+        func shown(_ level: LogSeverity) -> [Bool] { [raft.isOn(level), http.isOn(level)] }
         #expect(shown(.info) == [true, false])
         bench.log.setLevel(.debug)
         #expect(shown(.debug) == [true, false])
@@ -279,15 +279,15 @@ private struct LogFixture {
             read.withLock { $0 = data }
             done.signal()
         }
-        #expect(DescriptorSink(output).write(unsafe Array(text.utf8).span.bytes))
+        #expect(FileDescriptorLogSink(output).write(unsafe Array(text.utf8).span.bytes))
         try pipe.fileHandleForWriting.close()
         #expect(done.wait(timeout: .now() + 30) == .success)
         #expect(String(decoding: read.withLock { $0 }, as: UTF8.self) == text)
-        #expect(!DescriptorSink(-1).write(unsafe Array("x".utf8).span.bytes))
+        #expect(!FileDescriptorLogSink(-1).write(unsafe Array("x".utf8).span.bytes))
     }
 }
 
-extension Registry {
+extension MetricsRegistry {
     var text: String {
         var bytes: [UInt8] = []
         write(to: &bytes)

@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct MetricsTests {
     @Test func `the output is in Prometheus's text format`() throws {
-        let registry = Registry()
+        let registry = MetricsRegistry()
         let requests = registry.counter(
             "cairn_requests_total", "Requests.\nBy \\ code.", labels: ["method", "code"])
         requests.child("GET", "200").add(3)
@@ -57,8 +57,9 @@ import Testing
     }
 
     @Test func `a value lands in the first bucket that is not below it`() throws {
-        let registry = Registry()
-        let size = registry.histogram("cairn_read_bytes", "Size.", Buckets(.bytes, [1, 10, 100]))
+        let registry = MetricsRegistry()
+        let size = registry.histogram(
+            "cairn_read_bytes", "Size.", HistogramBuckets(.bytes, [1, 10, 100]))
         for value in [0, 1, 2, 10, 11, 100, 101, 1 << 60] as [UInt64] { size.observe(value) }
         let read = try Exposition(registry.text)
         let counts = ["1", "10", "100", "+Inf"].map {
@@ -68,7 +69,7 @@ import Testing
     }
 
     @Test func `concurrent increments add up exactly`() throws {
-        let registry = Registry()
+        let registry = MetricsRegistry()
         let counter = registry.counter("cairn_adds_total", "Adds.")
         let gauge = registry.gauge("cairn_level", "Level.")
         let histogram = registry.histogram("cairn_batch", "Batch.", .batch)
@@ -94,7 +95,7 @@ import Testing
     @Test func `label values beyond the limit are merged, and the overflow names the metric`()
         throws
     {
-        let registry = Registry(childCountMax: 2)
+        let registry = MetricsRegistry(childCountMax: 2)
         let family = registry.counter("cairn_logins_total", "Logins.", labels: ["user"])
         for user in ["a", "b", "c", "d", "a"] { family.child(user).add() }
         let long = registry.counter("cairn_paths_total", "Paths.", labels: ["path"])
@@ -111,7 +112,7 @@ import Testing
     }
 
     @Test func `the same registration gives the same metric`() {
-        let registry = Registry()
+        let registry = MetricsRegistry()
         registry.counter("cairn_x_total", "X.").add()
         registry.counter("cairn_x_total", "X.").add()
         #expect(registry.counter("cairn_x_total", "X.").value == 2)
@@ -119,22 +120,22 @@ import Testing
 
     @Test func `another registration under the same name is a bug`() async {
         await #expect(processExitsWith: .failure) {
-            let registry = Registry()
+            let registry = MetricsRegistry()
             _ = registry.counter("cairn_x_total", "X.")
             _ = registry.gauge("cairn_x_total", "X.")
         }
     }
 
     @Test func `a bad name is a bug`() async {
-        await #expect(processExitsWith: .failure) { _ = Registry().gauge("1x", "X.") }
-        await #expect(processExitsWith: .failure) { _ = Registry().counter("x", "X.") }
+        await #expect(processExitsWith: .failure) { _ = MetricsRegistry().gauge("1x", "X.") }
+        await #expect(processExitsWith: .failure) { _ = MetricsRegistry().counter("x", "X.") }
         await #expect(processExitsWith: .failure) {
-            _ = Registry().gauge("x", "X.", labels: ["le"])
+            _ = MetricsRegistry().gauge("x", "X.", labels: ["le"])
         }
     }
 
     @Test func `a mirrored counter never decreases`() {
-        let registry = Registry()
+        let registry = MetricsRegistry()
         let counter = registry.counter("cairn_things_total", "Things.")
         counter.advance(to: 7)
         counter.advance(to: 5)
@@ -147,7 +148,7 @@ import Testing
     }
 
     @Test func `replacing a family's children removes the omitted ones`() {
-        let registry = Registry(childCountMax: 2)
+        let registry = MetricsRegistry(childCountMax: 2)
         let peers = registry.seconds("cairn_trip_seconds", "Trips.", labels: ["peer"])
         peers.show([
             (values: ["1"], set: { $0.set(.seconds(1)) }),

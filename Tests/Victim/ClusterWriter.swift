@@ -53,7 +53,7 @@ enum ClusterWriter {
 
 /// A caller that reads its latest number, then writes consecutive numbers.
 /// `@unchecked Sendable`: it runs only on the node's lane.
-private final class Writer: RequestClient, @unchecked Sendable {
+private final class Writer: ResponseReceiver, @unchecked Sendable {
     private let caller: Int
     private let host: ReplicaHost
     private var number: UInt64

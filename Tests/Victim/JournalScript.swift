@@ -21,7 +21,7 @@ package enum JournalScript {
 
     /// Opens the journal. Creates a journal if the files are missing, or if a kill left less than
     /// one segment.
-    package static func open(_ files: SystemFiles) throws -> (Journal, Recovery) {
+    package static func open(_ files: OSFileSystem) throws -> (Journal, Recovery) {
         let clock = SystemClock.shared
         if try !files.list(".").contains(folder) { try files.makeFolder(folder) }
         func open() throws(JournalError) -> (Journal, Recovery) {

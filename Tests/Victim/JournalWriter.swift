@@ -5,7 +5,7 @@ internal import World
 /// Writes to a journal, and prints the number of each batch for which `write` has returned.
 enum JournalWriter {
     static func run(_ words: [String]) throws {
-        let files = try SystemFiles(root: words[0])
+        let files = try OSFileSystem(root: words[0])
         let (journal, recovery) = try JournalScript.open(files)
         var number = JournalScript.lastNumber(in: recovery)
         let batch = Batch()

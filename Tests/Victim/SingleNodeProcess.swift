@@ -118,7 +118,7 @@ enum NumberWorkload {
 
 /// Writes one number after another, each until it is acknowledged. `@unchecked Sendable`: it runs
 /// only on the node's lane.
-private final class Writer: RequestClient, @unchecked Sendable {
+private final class Writer: ResponseReceiver, @unchecked Sendable {
     private let host: ReplicaHost
     private let descriptor: Int32
     private var number: UInt64 = 1
@@ -160,7 +160,7 @@ private final class Writer: RequestClient, @unchecked Sendable {
 
 /// Retries a read until it succeeds and the node has fully recovered. `@unchecked Sendable`: it
 /// runs only on the node's lane.
-private final class RecoveryProbe: RequestClient, @unchecked Sendable {
+private final class RecoveryProbe: ResponseReceiver, @unchecked Sendable {
     private let host: ReplicaHost
     private let id: NodeID
     private var attemptCount = 0

@@ -222,7 +222,7 @@ import Testing
                 try server.cairn("admin", "backup", "create", "--backups", backups, "--new").code
                     == 0)
             #expect(server.stop() == 0)
-            let archive = BackupArchive(FolderBackupStore(try SystemFiles(root: backups)))
+            let archive = BackupArchive(FolderBackupStore(try OSFileSystem(root: backups)))
             var manifest = try archive.newest().manifest
             manifest.groups.removeAll { $0.group == 1 }
             manifest.made += 1

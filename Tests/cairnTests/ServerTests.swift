@@ -71,7 +71,7 @@ import World
             defer { loop.stop() }
 
             func connect(_ tls: TLS?) {
-                let network = FramedNetwork(over: SystemStreams(tls: tls))
+                let network = FramedNetwork(over: TCPNetwork(tls: tls))
                 loop.run {
                     _ = network.connect(
                         to: endpoint, expecting: nil, settings: ConnectionSettings(), on: loop,

@@ -31,16 +31,16 @@ internal import World
     let cairn: String
     /// Called for each node before it founds or joins the cluster.
     var prepare: @MainActor (ServerNode) async throws -> Void = { _ in }
-    let progress = WriteProgress()
+    let progress = WriteOutageTracker()
     private(set) var nodes: [ServerNode] = []
     private(set) var token = ""
     private(set) var counts: [String: Int] = [:]
     private let begun = SystemClock.shared.now()
     private let network: String
     private let say: (String) -> Void
-    private var load: RegisterLoad?
+    private var load: RegisterWorkload?
     private var loadTask: Task<Void, Never>?
-    private var files: FileLoad?
+    private var files: FileWorkload?
     private var filesTask: Task<Void, any Error>?
     private var timeline = ""
     private var toolCount = 0
@@ -74,7 +74,7 @@ internal import World
 
     /// Starts a cluster of `count` nodes, and waits until they are ready.
     private func begin(
-        _ count: Int, of countMax: Int? = nil, _ settings: RegisterLoad.Settings = .init()
+        _ count: Int, of countMax: Int? = nil, _ settings: RegisterWorkload.Settings = .init()
     )
         async throws
     {
@@ -94,14 +94,14 @@ internal import World
         token = String(made[start.lowerBound...].prefix { $0 != "\"" })
         try await self.start(nodes[0])
         for number in 1..<count { try await join(nodes[number]) }
-        let callers = try RegisterLoad(
+        let callers = try RegisterWorkload(
             nodes.map { Endpoint(host: $0.host, port: 7402) }, token: AccessToken(parsing: token),
             settings, seed: order.seed, progress: progress)
         load = callers
         loadTask = Task { await callers.run() }
         let gateway = "http://\(nodes[0].host):7400"
-        let people = try await FileLoad.createUsers(through: gateway, by: self)
-        let files = try FileLoad(people, through: gateway, seed: order.seed)
+        let people = try await FileWorkload.createUsers(through: gateway, by: self)
+        let files = try FileWorkload(people, through: gateway, seed: order.seed)
         self.files = files
         filesTask = Task { try await files.run() }
         set(nodes[0], nil)
@@ -246,7 +246,7 @@ internal import World
     /// violation was found.
     func run(
         startingWith count: Int, of countMax: Int? = nil,
-        _ settings: RegisterLoad.Settings = .init(),
+        _ settings: RegisterWorkload.Settings = .init(),
         _ body: @escaping @MainActor () async throws -> Void
     ) async throws -> Bool {
         var found: (any Error)?

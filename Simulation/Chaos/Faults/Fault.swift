@@ -39,7 +39,7 @@ enum Fault: String, CaseIterable, Sendable {
         }
     }
 
-    static func draw(_ draws: inout Draws, inLab: Bool) -> Fault {
+    static func draw(_ draws: inout SeededRandom, inLab: Bool) -> Fault {
         let possible = allCases.filter { inLab || !$0.needsLab }
         var dice = draws.below(possible.reduce(0) { $0 + $1.weight })
         for fault in possible {

@@ -5,13 +5,13 @@ internal import RandomDraws
 @MainActor package final class RandomFaults {
     private let trial: ChaosRun
     private let duration: Duration
-    private var draws: Draws
+    private var draws: SeededRandom
     private var isAskedToEnd = false
 
     package init(_ trial: ChaosRun, for duration: Duration) {
         self.trial = trial
         self.duration = duration
-        draws = Draws(seed: trial.order.seed)
+        draws = SeededRandom(seed: trial.order.seed)
     }
 
     /// A line that lists the possible faults, and the impossible faults with the reason.

@@ -28,8 +28,8 @@
     }
 
     /// Settings for a load in which every request has to be answered.
-    var patient: RegisterLoad.Settings {
-        var settings = RegisterLoad.Settings()
+    var patient: RegisterWorkload.Settings {
+        var settings = RegisterWorkload.Settings()
         settings.timeout = .seconds(60)
         return settings
     }

@@ -39,7 +39,7 @@ extension ChaosScenario {
     @concurrent private nonisolated static func sendGarbage(
         at host: String, _ port: UInt16, _ seed: UInt64
     ) async {
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         // A TLS record that says it is a ClientHello of 512 bytes.
         let hello: [UInt8] = [22, 3, 1, 2, 0, 1, 0, 1, 252, 3, 3]
         var halfOpen: [Int32] = []

@@ -10,7 +10,7 @@ internal import VirtualWorld
 final class NodeObserver: ReplicaObserver, @unchecked Sendable {
     private let node: NodeID
     private let life: Int
-    private let record: RunRecord
+    private let record: SharedCheckerState
 
     /// The state of a Raft core after its last step.
     private struct ObservedState {
@@ -27,7 +27,7 @@ final class NodeObserver: ReplicaObserver, @unchecked Sendable {
 
     private var seen: [UInt64: ObservedState] = [:]
 
-    init(_ node: NodeID, life: Int, _ record: RunRecord) {
+    init(_ node: NodeID, life: Int, _ record: SharedCheckerState) {
         self.node = node
         self.life = life
         self.record = record
@@ -191,7 +191,7 @@ final class NodeObserver: ReplicaObserver, @unchecked Sendable {
         note(.snapshotPartlyHeld)
     }
 
-    func took(_ report: StateReport) {
+    func took(_ report: StateJobResult) {
         switch report {
         case .applied(let group, _, _, let entries):
             for entry in entries {
@@ -233,7 +233,7 @@ final class NodeObserver: ReplicaObserver, @unchecked Sendable {
         }
     }
 
-    private func look(at finding: Finding) {
+    private func look(at finding: RecoveryFinding) {
         switch finding {
         case .tornTail: note(.journalTailTorn)
         case .damagedSectors: note(.journalSectorsDamaged)

@@ -1,6 +1,6 @@
 /// The `cairn-sim run` command.
 package enum RunCommand {
-    package struct Order: Sendable {
+    package struct RunOptions: Sendable {
         package var seeds: ClosedRange<UInt64>
         /// If nil, the scenario files run first, and then all scenarios in turn.
         package var scenario: String?
@@ -19,7 +19,7 @@ package enum RunCommand {
 
     /// Runs seeds in order until one fails, none is left, or the time is up.
     package static func run(
-        _ order: Order, from catalog: Catalog, print: (String) -> Void
+        _ order: RunOptions, from catalog: Catalog, print: (String) -> Void
     ) throws(CatalogError) -> Summary {
         let clock = ContinuousClock()
         let start = clock.now

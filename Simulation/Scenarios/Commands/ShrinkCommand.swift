@@ -9,7 +9,7 @@ package enum ShrinkCommand {
         let start = clock.now
         guard let flaw = Run.report(of: plan.plan).flaw else { return nil }
         say("seed \(plan.plan.seed) of \(plan.scenario): \(flaw)\n")
-        let shrinker = Shrinker(
+        let shrinker = PlanShrinker(
             plan.plan,
             failure: { candidate in
                 let report = Run.report(of: candidate)

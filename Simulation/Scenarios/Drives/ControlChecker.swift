@@ -12,7 +12,7 @@ final class ControlChecker: @unchecked Sendable {
     /// The index of the last executed entry.
     private(set) var index: UInt64 = 0
     let limits = ControlLimits()
-    private var founding = (initial: Founding.initial, time: 0 as UInt64)
+    private var founding = (initial: InitialClusterState.initial, time: 0 as UInt64)
 
     func executed(
         _ command: ControlCommand, at index: UInt64, time: UInt64, _ answerBytes: [UInt8]
@@ -27,7 +27,7 @@ final class ControlChecker: @unchecked Sendable {
         guard model != nil else {
             guard answer.refused == nil else { return }
             if case .initCluster(let initial) = command.body { founding = (initial, time) }
-            if command.body == Founding.administrator {
+            if command.body == InitialClusterState.administrator {
                 model = Model(
                     limits: limits, time: time, initial: founding.initial, founded: founding.time)
             }
@@ -48,7 +48,7 @@ final class ControlChecker: @unchecked Sendable {
     /// the model.
     func flaw(of rows: some StoreReader, isFirst: Bool) throws(StoreError) -> String? {
         guard let model else { return nil }
-        if let problem = try ControlAuditor.problems(in: rows, limits: limits).first {
+        if let problem = try ControlConsistencyChecker.problems(in: rows, limits: limits).first {
             return problem
         }
         guard model.moves.isEmpty else { return "moves came to no end: \(model.moves)" }
@@ -65,7 +65,9 @@ final class ControlChecker: @unchecked Sendable {
 
     /// Finds tokens and audit records that should have been swept by this time of the group.
     func sweepFlaw(at time: UInt64) -> String? {
-        guard let due = model?.sweepDue, due + RunRecord.sweepPatience < time else { return nil }
+        guard let due = model?.sweepDue, due + SharedCheckerState.sweepPatience < time else {
+            return nil
+        }
         return "at \(time), there still is what was due to be swept at \(due)"
     }
 }

@@ -57,10 +57,10 @@ actor FileGateway: PlacementSubscriber {
 /// Storage nodes beside a simulated cluster, and their faults.
 ///
 /// `@unchecked Sendable`: the whole simulation runs on one thread.
-final class FileStorage: @unchecked Sendable {
+final class SimulatedStorageNodes: @unchecked Sendable {
     let machines: StorageMachines
     private(set) var gateways: [UInt64: FileGateway] = [:]
-    let record = FileRecord()
+    let record = UploadHistory()
     private let faults: StorageFaults?
     private var random: SeededGenerator
     /// The fixed slot table. Nil if the control group assigns slots.
@@ -96,7 +96,7 @@ final class FileStorage: @unchecked Sendable {
 
 /// Storage nodes ask the shards through any running gateway. A gateway that has died gives no
 /// answer.
-extension FileStorage: ChunkReferences {
+extension SimulatedStorageNodes: ChunkReferences {
     func areReferenced(
         _ chunks: [Digest], isOfFiles: Bool, _ answer: @escaping @Sendable ([Bool]?) -> Void
     ) {
@@ -152,7 +152,7 @@ extension FileStorage: ChunkReferences {
 }
 
 /// The contents that users have sent, and the versions of files that were acknowledged.
-final class FileRecord {
+final class UploadHistory {
     struct Version: Hashable {
         let drive: UInt64
         let item: UInt64
@@ -190,16 +190,16 @@ final class FileRecord {
     }
 
     /// Drops the versions that a rollback has lost, since their numbers are reused.
-    func keepVersions(of shards: Shards) {
+    func keepVersions(of shards: ShardChecker) {
         versions.removeAll { !shards.has($0) }
         acknowledged = acknowledged.filter { shards.has($0.key) }
     }
 }
 
-extension Shards {
-    func has(_ version: FileRecord.Version) -> Bool { chunks(of: version) != nil }
+extension ShardChecker {
+    func has(_ version: UploadHistory.Version) -> Bool { chunks(of: version) != nil }
 
-    func chunks(of version: FileRecord.Version) -> [Digest]? {
+    func chunks(of version: UploadHistory.Version) -> [Digest]? {
         guard let model = model(of: version.drive), model.path(of: version.item) != nil else {
             return nil
         }

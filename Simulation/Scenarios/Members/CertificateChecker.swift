@@ -8,15 +8,15 @@ internal import World
 ///
 /// A certificate may expire only while its node can't reach any signer.
 final class CertificateChecker {
-    private struct Holder {
-        var renewal: CertificateRenewal
+    private struct CertificateHolder {
+        var renewal: CertificateRenewalScheduler
         var life: Int
         /// The time since which the node has been running and able to reach a signer.
         var reachedSince: Instant?
     }
 
     private unowned let cluster: SimulatedCluster
-    private var holders: [NodeID: Holder] = [:]
+    private var holders: [NodeID: CertificateHolder] = [:]
     private(set) var renewalCount = 0
     private(set) var flaw: String?
 
@@ -32,11 +32,13 @@ final class CertificateChecker {
         let clock = node.machine.clock
         var holder =
             holders[node.id]
-            ?? Holder(renewal: CertificateRenewal(Self.sign(by: node)), life: node.life)
+            ?? CertificateHolder(
+                renewal: CertificateRenewalScheduler(Self.sign(by: node)), life: node.life)
         defer { holders[node.id] = holder }
         if holder.life != node.life {
             // The node has restarted, and knows only its certificate.
-            holder = Holder(renewal: CertificateRenewal(holder.renewal.age), life: node.life)
+            holder = CertificateHolder(
+                renewal: CertificateRenewalScheduler(holder.renewal.age), life: node.life)
         }
         let signer = cluster.nodes.first { canSign($0, for: node) }
         holder.reachedSince = signer == nil ? nil : holder.reachedSince ?? clock.now()
@@ -59,9 +61,9 @@ final class CertificateChecker {
                 && !network.isCut(from: signer.machine, to: node.machine)
     }
 
-    private static func sign(by node: SimulatedCluster.Node) -> CertificateAge {
+    private static func sign(by node: SimulatedCluster.Node) -> CertificateRenewalTimes {
         let date = node.machine.clock.wallTime().nanosecondsSince1970
-        return CertificateAge(
+        return CertificateRenewalTimes(
             from: WallTime(nanosecondsSince1970: date - leeway.nanoseconds),
             to: WallTime(nanosecondsSince1970: date + life.nanoseconds), leeway: leeway)
     }

@@ -27,8 +27,8 @@ final class MembershipChecker: @unchecked Sendable {
     private var full: Set<UInt64> = []
     private var absences = AbsenceTracker()
     private let certificates: CertificateChecker
-    private let newcomer: RegistryCaller
-    private let member: RegistryCaller
+    private let newcomer: NodeRegistryClient
+    private let member: NodeRegistryClient
     private(set) var flaw: String?
 
     var counts: [String: Int] {
@@ -51,14 +51,14 @@ final class MembershipChecker: @unchecked Sendable {
         self.cluster = cluster
         random = cluster.simulator.draws(for: "memberships")
         certificates = CertificateChecker(cluster)
-        newcomer = RegistryCaller("newcomer", cluster)
-        member = RegistryCaller("member", cluster)
+        newcomer = NodeRegistryClient("newcomer", cluster)
+        member = NodeRegistryClient("member", cluster)
     }
 
     /// The reconciler settings of the nodes in a cluster that manages its own memberships.
     static var settings: GroupReconciler.Settings {
         var settings = GroupReconciler.Settings(versions: versions)
-        settings.unlisted = [GroupMachines.map]
+        settings.unlisted = [StateMachineFactory.map]
         settings.voterCountMax = voterCountMax
         settings.awayTime = .seconds(1)
         settings.lostTime = .seconds(5)
@@ -111,7 +111,9 @@ final class MembershipChecker: @unchecked Sendable {
     }
 
     private var groups: [UInt64] {
-        (model.map { $0.shards.keys.sorted() } ?? [GroupMachines.control, 1]) + [GroupMachines.map]
+        (model.map { $0.shards.keys.sorted() } ?? [StateMachineFactory.control, 1]) + [
+            StateMachineFactory.map
+        ]
     }
 
     private func latest(_ group: UInt64) -> GroupStatus? {
@@ -134,7 +136,7 @@ final class MembershipChecker: @unchecked Sendable {
         checkForGaps(model)
         checkForEarlyReplacement(model)
         for group in cluster.groupNumbers
-        where model.shards[group] == nil && group != GroupMachines.map {
+        where model.shards[group] == nil && group != StateMachineFactory.map {
             cluster.serve(group, from: nil)
         }
         for number in model.nodes.keys.sorted() where model.nodes[number]?.state == .removed {
@@ -189,7 +191,7 @@ final class MembershipChecker: @unchecked Sendable {
         for (number, row) in model.nodes {
             absences.note(number, isHere: isHeard(number), isFit: row.state == .active, at: now)
         }
-        for group in [GroupMachines.control, GroupMachines.map] {
+        for group in [StateMachineFactory.control, StateMachineFactory.map] {
             guard flaw == nil, let membership = latest(group)?.membership else { continue }
             let voters = membership.configuration.incoming.voters
             let newcomers = (membership.target?.voters ?? voters).subtracting(voters)
@@ -231,7 +233,7 @@ final class MembershipChecker: @unchecked Sendable {
             return count("remove node", .state(node, .removed))
         case 75..<80:
             let count = Int.random(in: 0...Self.voterCountMax, using: &random)
-            let shards = model.shards.keys.filter { $0 != GroupMachines.control }.sorted()
+            let shards = model.shards.keys.filter { $0 != StateMachineFactory.control }.sorted()
             guard let shard = shards.randomElement(using: &random) else { return nil }
             let nodes = active.shuffled(using: &random).prefix(count).map { ChosenNode(node: $0) }
             return self.count("place shard", .placeShard(PlaceShard(shard: shard, nodes: nodes)))
@@ -244,7 +246,7 @@ final class MembershipChecker: @unchecked Sendable {
             return count("add shard", .addShard(AddShard(members: [member])))
         default:
             let empty = model.shards.filter { shard, row in
-                shard != GroupMachines.control && row.slotCount == 0
+                shard != StateMachineFactory.control && row.slotCount == 0
             }
             guard let shard = empty.keys.sorted().randomElement(using: &random) else { return nil }
             return count("remove shard", .removeShard(RemoveShard(shard: shard)))
@@ -274,15 +276,15 @@ final class MembershipChecker: @unchecked Sendable {
         guard model.tokens.values.contains(where: { $0.hash == hash }) else {
             return .createToken(
                 CreateToken(
-                    hash: hash, roles: Founding.all, useCount: 1000,
-                    expires: model.time + Founding.hour, notes: ""))
+                    hash: hash, roles: InitialClusterState.all, useCount: 1000,
+                    expires: model.time + InitialClusterState.hour, notes: ""))
         }
         let zone = ["a", "b"].first { model.zones[$0] == nil }
         if let zone, cluster.simulator.seed % 2 == 0 {
             return .putZone(PutZone(name: zone, notes: ""))
         }
         let zones = model.zones.keys.filter { $0 == "a" || $0 == "b" }.sorted()
-        var identity = Founding.identity(
+        var identity = InitialClusterState.identity(
             "machine-\(number)", key: number,
             zone: zones.isEmpty ? nil : zones[number % zones.count], expires: .max)
         identity.versionMax = Self.versions.upperBound
@@ -366,7 +368,7 @@ final class MembershipChecker: @unchecked Sendable {
                 guard NodeSet(chosen.prefix(wanted)).isSubset(of: voters) else {
                     return "\(text), and nodes \(chosen) were chosen for it"
                 }
-                if group != GroupMachines.control, voters.count == wanted,
+                if group != StateMachineFactory.control, voters.count == wanted,
                     let (voter, other) = crowded(voters, alive, besides: chosen, model)
                 {
                     return "\(text), where node \(other) in place of \(voter) would be better "
@@ -376,7 +378,7 @@ final class MembershipChecker: @unchecked Sendable {
                 guard noted == voters else { return "\(text), and \(noted) are written down" }
                 guard row.state != .starting else { return "shard \(group) is starting still" }
             }
-            if group == GroupMachines.control {
+            if group == StateMachineFactory.control {
                 guard alive.isSubset(of: configuration.members) else {
                     return "\(text), which not all of \(alive) can read"
                 }

@@ -364,8 +364,8 @@ static const ProtobufCFieldDescriptor cairn__store_chunk__field_descriptors[6] =
     6,
     PROTOBUF_C_LABEL_OPTIONAL,
     PROTOBUF_C_TYPE_BOOL,
-    offsetof(Cairn__StoreChunk, has_for_upkeep),
-    offsetof(Cairn__StoreChunk, for_upkeep),
+    offsetof(Cairn__StoreChunk, has_for_maintenance),
+    offsetof(Cairn__StoreChunk, for_maintenance),
     NULL,
     NULL,
     0,             /* flags */
@@ -433,7 +433,7 @@ static const ProtobufCFieldDescriptor cairn__read_chunk__field_descriptors[5] =
     PROTOBUF_C_LABEL_REQUIRED,
     PROTOBUF_C_TYPE_BOOL,
     0,   /* quantifier_offset */
-    offsetof(Cairn__ReadChunk, for_upkeep),
+    offsetof(Cairn__ReadChunk, for_maintenance),
     NULL,
     NULL,
     0,             /* flags */

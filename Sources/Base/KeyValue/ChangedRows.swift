@@ -63,7 +63,7 @@ package final class ChangedRows {
     // MARK: Writing out
 
     /// Adds the changes in the order in which their keys were first changed.
-    package func add(to state: inout some OrderedState) throws(StoreError) {
+    package func add(to state: inout some StateMachineRows) throws(StoreError) {
         let rows = rows
         for number in rows.values.indices {
             let key = rows.keys.key(number)

@@ -3,10 +3,10 @@ internal import Synchronization
 /// A store in memory, for the simulator and for tests. It loses unflushed writes when its device
 /// loses power, as the store on disk does.
 package final class MemoryStore: Store {
-    private let device: MemoryDevice
+    private let device: InMemoryDisk
 
     /// The store begins with the device's contents.
-    package init(on device: MemoryDevice) {
+    package init(on device: InMemoryDisk) {
         self.device = device
     }
 

@@ -46,7 +46,7 @@ package struct PendingWrites: StoreReader {
     }
 
     /// Applies the changes to another state.
-    package func add(to state: inout some OrderedState) throws(StoreError) {
+    package func add(to state: inout some StateMachineRows) throws(StoreError) {
         try changes.add(to: &state)
     }
 

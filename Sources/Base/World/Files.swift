@@ -20,19 +20,19 @@ package protocol FileSystem: AnyObject, Sendable {
 }
 
 package struct OpenMode: Sendable, Hashable {
-    package enum Existence: Sendable, Hashable {
+    package enum CreationPolicy: Sendable, Hashable {
         case mustExist
         case mustBeNew
         case createIfMissing
     }
 
-    package var existence: Existence
+    package var existence: CreationPolicy
     package var isReadOnly: Bool
     /// Bypasses the page cache. Offsets, lengths and memory addresses must then be multiples of
     /// `AlignedBuffer.alignment`.
     package var isDirect: Bool
 
-    package init(_ existence: Existence, isReadOnly: Bool = false, isDirect: Bool = false) {
+    package init(_ existence: CreationPolicy, isReadOnly: Bool = false, isDirect: Bool = false) {
         self.existence = existence
         self.isReadOnly = isReadOnly
         self.isDirect = isDirect

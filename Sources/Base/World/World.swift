@@ -8,15 +8,15 @@ package struct World: Sendable {
     package let messages: any MessageNetwork
     package let random: any RandomSource
     /// Creates a lane, which has its own real or virtual thread.
-    package let makeLane: LaneMaker
+    package let makeLane: LaneFactory
 
-    package typealias LaneMaker =
+    package typealias LaneFactory =
         @Sendable (_ name: String, _ mayBlock: Bool) throws(NetworkError) -> any Lane
 
     package init(
         clock: any Clock, files: any FileSystem, messages: any MessageNetwork,
         random: any RandomSource,
-        makeLane: @escaping LaneMaker
+        makeLane: @escaping LaneFactory
     ) {
         self.clock = clock
         self.files = files

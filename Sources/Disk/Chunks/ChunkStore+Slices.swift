@@ -25,7 +25,7 @@ extension ChunkStore {
         }
     }
 
-    package enum SliceOutcome {
+    package enum SlicedWriteOutcome {
         case unfinished
         /// The chunk is durable, as after `write`.
         case stored
@@ -58,7 +58,7 @@ extension ChunkStore {
     }
 
     /// Writes the next slice. An error aborts the whole write.
-    package func writeSlice() throws(ChunkError) -> SliceOutcome {
+    package func writeSlice() throws(ChunkError) -> SlicedWriteOutcome {
         guard var write = sliced.take() else { return .givenUp }
         guard let volume = current, volume.number == write.place.volume, !write.isOvertaken else {
             try discard(write.place)  // Rule 2: abandon the write.

@@ -220,7 +220,7 @@ package final class Batch: @unchecked Sendable {
     private func sectorCount(adding payload: Int, records added: Int) -> Int {
         let undescribed = pending == nil ? 0 : Self.recordByteCountMax
         return Sector.count(for: payloadByteCount + payload) + 2
-            * Sector.count(for: Directory.fixedByteCount + records.count + undescribed + added)
+            * Sector.count(for: BatchDirectory.fixedByteCount + records.count + undescribed + added)
     }
 
     private func add(_ payload: RawSpan) {
@@ -262,9 +262,9 @@ package final class Batch: @unchecked Sendable {
     // MARK: Writing
 
     /// The records as a reader will find them.
-    var directory: Directory {
+    var directory: BatchDirectory {
         precondition(isFinished)
-        return Directory(
+        return BatchDirectory(
             records: records, recordCount: recordCount, payloadByteCount: payloadByteCount)
     }
 
@@ -280,7 +280,7 @@ package final class Batch: @unchecked Sendable {
             openSector()
             closeSector()
         }
-        let fixed = Directory.fixedPart(
+        let fixed = BatchDirectory.fixedPart(
             recordByteCount: records.count, recordCount: recordCount,
             payloadByteCount: payloadByteCount)
         for _ in 0..<2 {
@@ -293,7 +293,7 @@ package final class Batch: @unchecked Sendable {
 
     private var shape: (payloadSectors: Int, directorySectors: Int, sectorCount: Int) {
         let payload = Sector.count(for: payloadByteCount)
-        let directory = Sector.count(for: Directory.fixedByteCount + records.count)
+        let directory = Sector.count(for: BatchDirectory.fixedByteCount + records.count)
         return (payload, directory, Sector.wholeBlocks(payload + 2 * directory))
     }
 
@@ -303,7 +303,7 @@ package final class Batch: @unchecked Sendable {
         var sequenceBefore: UInt64
         var segment: UInt32
         var sector: Int
-        var seeds: SectorSeeds
+        var seeds: SectorChecksumSeeds
     }
 
     /// Fills in the fields that depend on the batch's position: its predecessor, and the sector
@@ -323,8 +323,10 @@ package final class Batch: @unchecked Sendable {
                     if directories[0] == header.position || directories[1] == header.position {
                         let directory = start + SectorHeader.byteCount
                         bytes.store(
-                            place.sequenceBefore, at: directory + Directory.sequenceBeforeOffset)
-                        bytes.store(UInt64(place.segment), at: directory + Directory.segmentOffset)
+                            place.sequenceBefore,
+                            at: directory + BatchDirectory.sequenceBeforeOffset)
+                        bytes.store(
+                            UInt64(place.segment), at: directory + BatchDirectory.segmentOffset)
                     }
                     let seed = place.seeds.seed(of: place.sector + header.position)
                     header.stamp(&bytes, at: start, seed: seed)

@@ -9,7 +9,7 @@ extension Journal {
     ) throws(JournalError) -> Journal {
         let journal = Journal(
             files: files, folder: folder, store: store, settings: settings, clock: clock)
-        var findings: [Finding] = []
+        var findings: [RecoveryFinding] = []
         guard try journal.list(&findings).isEmpty else { throw .exists(folder: folder) }
         // Sequences restart, so data in an earlier journal's spares could be mistaken for newer
         // batches.
@@ -33,7 +33,7 @@ extension Journal {
     }
 
     private func recover() throws(JournalError) -> Recovery {
-        var findings: [Finding] = []
+        var findings: [RecoveryFinding] = []
         let names = try list(&findings)
         guard !names.isEmpty else { throw .absent(folder: folder) }
         // A killed process may have left file names that aren't durable yet.
@@ -124,7 +124,7 @@ extension Journal {
     // MARK: Files
 
     /// Returns the names of the segments, in order. Also removes unfinished files and opens spares.
-    private func list(_ findings: inout [Finding]) throws(JournalError) -> [SegmentName] {
+    private func list(_ findings: inout [RecoveryFinding]) throws(JournalError) -> [SegmentName] {
         var segments: [(number: UInt32, name: SegmentName)] = []
         var spares: [UInt32] = []
         let names: [String]
@@ -158,7 +158,7 @@ extension Journal {
         return segments.map(\.name)
     }
 
-    private func openSpare(_ id: UInt32, _ findings: inout [Finding]) throws(JournalError) {
+    private func openSpare(_ id: UInt32, _ findings: inout [RecoveryFinding]) throws(JournalError) {
         let name = SegmentName.spare(file: id).text
         let (file, header, byteCount) = try openFile(name, id)
         if let header, header.sectorCount == settings.sectorCountInSegment,
@@ -171,7 +171,7 @@ extension Journal {
         }
     }
 
-    private func open(_ name: SegmentName, _ findings: inout [Finding])
+    private func open(_ name: SegmentName, _ findings: inout [RecoveryFinding])
         throws(JournalError) -> Segment
     {
         guard case .segment(let number, let sequenceFirst, let id) = name else {
@@ -181,7 +181,7 @@ extension Journal {
         let (file, header, byteCount) = try openFile(name.text, id)
         var segment = Segment(
             number: number, sequenceFirst: sequenceFirst, fileID: id, file: file,
-            seeds: SectorSeeds(store: store, file: id),
+            seeds: SectorChecksumSeeds(store: store, file: id),
             sectorCount: header?.sectorCount
                 ?? max(
                     byteCount / Sector.byteCount, settings.sectorCountInSegment))

@@ -1,7 +1,7 @@
 internal import World
 
 /// The progress of copying entries out of the oldest segment.
-struct CopyForwardProgress {
+struct SegmentCompactionProgress {
     let segment: UInt32
     /// The groups to copy, sorted by ID.
     let groups: [UInt64]
@@ -35,7 +35,8 @@ extension Journal {
         let segment = Segment(
             number: (segments.last?.number ?? 0) + 1, sequenceFirst: sequenceNext,
             fileID: spare.fileID, file: spare.file,
-            seeds: SectorSeeds(store: store, file: spare.fileID), sectorCount: spare.sectorCount)
+            seeds: SectorChecksumSeeds(store: store, file: spare.fileID),
+            sectorCount: spare.sectorCount)
         try rename(spare.name, to: segment.name)
         spares.removeLast()
         segments.append(segment)
@@ -148,9 +149,9 @@ extension Journal {
         let oldest = segments[0]
         // Copying only part of the segment would use up the reserve and free nothing.
         if isReserveInUse, !hasSpace(for: catalog.live[oldest.number]) { return }
-        var progress = copying ?? CopyForwardProgress(segment: 0, groups: [])
+        var progress = copying ?? SegmentCompactionProgress(segment: 0, groups: [])
         if progress.segment != oldest.number {
-            progress = CopyForwardProgress(
+            progress = SegmentCompactionProgress(
                 segment: oldest.number, groups: catalog.groups.keys.sorted())
         }
         copies.removeAll()
@@ -165,13 +166,13 @@ extension Journal {
         copying = progress
     }
 
-    private func hasSpace(for live: LiveCounts.Count) -> Bool {
+    private func hasSpace(for live: SegmentUsage.Count) -> Bool {
         let sectorCount = segments[segments.count - 1].sectorCountForBatches - tail
         return live.bytes + live.bytes / 8 + 128 * live.entries <= sectorCount * Sector.byteCount
     }
 
     private func collect(
-        _ progress: inout CopyForwardProgress, of oldest: Segment, byteCountMax: Int
+        _ progress: inout SegmentCompactionProgress, of oldest: Segment, byteCountMax: Int
     ) throws(JournalError) {
         var reader = SectorReader(oldest, window: windowForReads, block: block)
         while progress.position < progress.groups.count {

@@ -28,7 +28,7 @@ internal import World
 /// **On disk.** Segments have a fixed size. A new segment is filled with zeros first, because
 /// overwriting blocks needs no change of metadata and is twice as fast. Segments are reused under a
 /// new number when no group needs their content. `SegmentHeader` and `SegmentName` describe the
-/// files, `SectorHeader` how each 512 bytes are protected, and `Directory` what a batch holds.
+/// files, `SectorHeader` how each 512 bytes are protected, and `BatchDirectory` what a batch holds.
 /// Batches begin and end at blocks of 4096 bytes:
 ///
 ///      segment   [ header | checkpoint | batch | batch | … | seal ]
@@ -48,7 +48,7 @@ package final class Journal {
     var segments: [Segment] = []
     var spares: [SpareSegment] = []
     var fileIDNext: UInt32 = 1
-    var catalog = Catalog()
+    var catalog = GroupCatalog()
 
     /// The sector of the last segment at which the next batch is written.
     var tail = Sector.first
@@ -72,7 +72,7 @@ package final class Journal {
     let window = AlignedBuffer(capacity: 1 << 20)
     let windowForReads = AlignedBuffer(capacity: 128 << 10)
     let block = AlignedBuffer(capacity: SegmentHeader.byteCount)
-    var copying: CopyForwardProgress?
+    var copying: SegmentCompactionProgress?
     var scrubbing: ScrubProgress?
     /// The number of the segment that was scrubbed last.
     var scrubbedLast: UInt32 = 0
@@ -99,7 +99,7 @@ package final class Journal {
         try checkUsable()
         precondition(!batch.isEmpty, "nothing to write")
         let sectorCount = batch.finish()
-        try admit(CatalogPreview(batch.directory, over: catalog), entryCount: batch.entryCount)
+        try admit(BatchValidator(batch.directory, over: catalog), entryCount: batch.entryCount)
         if batch.entryCount > 0, isReserveInUse {
             reclaimSegments(byteCountWritten: 0)  // otherwise only successful writes free segments
             if isReserveInUse { throw full }
@@ -118,7 +118,7 @@ package final class Journal {
         if !isSealed || isTailDirty { try putSeal() }
     }
 
-    private func admit(_ preview: CatalogPreview, entryCount: Int) throws(JournalError) {
+    private func admit(_ preview: BatchValidator, entryCount: Int) throws(JournalError) {
         guard entryCount == 0 || catalog.live.entryCount + entryCount <= settings.entryCountMax
         else { throw .tooManyEntries(max: settings.entryCountMax) }
         let max = checkpointByteCountMax(for: preview, entryCount: entryCount)
@@ -134,7 +134,7 @@ package final class Journal {
         checkpointByteCount += preview.checkpointByteCount
     }
 
-    private func checkpointByteCountMax(for preview: CatalogPreview, entryCount: Int) -> Int {
+    private func checkpointByteCountMax(for preview: BatchValidator, entryCount: Int) -> Int {
         // New groups get the strictest limit, unless the batch removes at least as much as it adds.
         if preview.createsGroups && preview.checkpointByteCount > 0 {
             return settings.checkpointByteCountMax
@@ -189,7 +189,7 @@ package final class Journal {
         try sync(segment.file)
         let outcome = catalog.apply(
             batch.directory,
-            at: Catalog.BatchPlacement(
+            at: GroupCatalog.BatchPlacement(
                 segment: segment.number, sector: tail, sequence: sequenceIssued))
         precondition(outcome.damage == nil)
         sequenceDurable = sequenceIssued

@@ -8,7 +8,7 @@ struct Segment {
     let sequenceFirst: UInt64
     let fileID: UInt32
     let file: any File
-    let seeds: SectorSeeds
+    let seeds: SectorChecksumSeeds
     let sectorCount: Int
     /// A file whose header is damaged, or that is too short, is not used again.
     var isReusable = true

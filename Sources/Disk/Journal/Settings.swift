@@ -27,7 +27,7 @@ package struct Settings: Sendable, Equatable {
         let sectorCount = min(
             sectorCountInSegment / 2 - Sector.first - Sector.countInBlock, Sector.countInBatchMax)
         return sectorCount / Sector.countInBlock * Sector.countInBlock / 2
-            * Sector.payloadByteCount - Directory.fixedByteCount
+            * Sector.payloadByteCount - BatchDirectory.fixedByteCount
     }
     /// The checkpoint size up to which entries are accepted, since each may begin a term. It is
     /// halfway between the other two limits.

@@ -1,5 +1,5 @@
 /// Writes the Swift layer of one `.proto` file. Layout is left to `swift format`.
-struct Emitter {
+struct SwiftEmitter {
     private(set) var text = ""
 
     init(_ file: SchemaFile, shapes: [MessageModel]) {

@@ -22,7 +22,7 @@ internal import Foundation
             try MessageModel.refuseRecursion(files.flatMap(\.1))
             for (file, shapes) in files {
                 let name = pascalCase(file.name.replacing(".proto", with: "")) + ".swift"
-                write(Emitter(file, shapes: shapes).text, to: folder.appending(path: name))
+                write(SwiftEmitter(file, shapes: shapes).text, to: folder.appending(path: name))
             }
         } catch {
             stop("schema: \(error)", code: 1)

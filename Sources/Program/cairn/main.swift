@@ -4,7 +4,7 @@ internal import Platform
 internal import Node
 
 let (job, settings) = Terminal.start(program)
-if job == .server, settings[ServerKeys.check] {
+if job == .server, settings[ServerConfigKeys.check] {
     Terminal.put(settings.effective)
     Terminal.exit(.done)
 }

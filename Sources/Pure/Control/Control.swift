@@ -30,7 +30,7 @@ package struct Control: Sendable {
 
     /// Takes an encoded `ControlCommand`, and answers with an encoded `ControlAnswer`.
     package func apply(
-        _ command: ArraySlice<UInt8>, time: UInt64, to state: inout some OrderedState
+        _ command: ArraySlice<UInt8>, time: UInt64, to state: inout some StateMachineRows
     ) throws(StoreError) -> [UInt8] {
         guard let command = decoded(ControlCommand.self, command) else { return Self.malformed }
         let (answer, changes) = try executed(command, time: time, on: state)
@@ -44,7 +44,7 @@ package struct Control: Sendable {
     private static let malformed = encoded(ControlAnswer(refused: .malformed))
 
     package func apply(
-        _ command: ControlCommand, time: UInt64, to state: inout some OrderedState
+        _ command: ControlCommand, time: UInt64, to state: inout some StateMachineRows
     ) throws(StoreError) -> ControlAnswer {
         let (answer, changes) = try executed(command, time: time, on: state)
         // The only place where rows change.

@@ -28,7 +28,7 @@ package struct Drive: Sendable {
 
     /// Takes an encoded `DriveCommand`, and answers with an encoded `DriveAnswer`.
     package func apply(
-        _ command: ArraySlice<UInt8>, time: UInt64, to state: inout some OrderedState,
+        _ command: ArraySlice<UInt8>, time: UInt64, to state: inout some StateMachineRows,
         _ ancestors: AncestorCache? = nil
     ) throws(StoreError) -> [UInt8] {
         guard let command = decoded(DriveCommand.self, command) else { return Self.malformed }
@@ -41,7 +41,7 @@ package struct Drive: Sendable {
     }
 
     package func apply(
-        _ command: DriveCommand, time: UInt64, to state: inout some OrderedState,
+        _ command: DriveCommand, time: UInt64, to state: inout some StateMachineRows,
         _ ancestors: AncestorCache? = nil
     ) throws(StoreError) -> DriveAnswer {
         let (answer, changes) = try executed(command, time: time, on: state, ancestors)
@@ -142,7 +142,8 @@ package struct Drive: Sendable {
     /// Changes a drive without an actor.
     private func change(
         _ drive: UInt64, time: UInt64, on state: any StoreReader, _ ancestors: AncestorCache?,
-        even others: Transaction.UnusualStates = [], _ body: (Transaction) throws(Failure) -> Void
+        even others: Transaction.RestrictedDriveStates = [],
+        _ body: (Transaction) throws(Failure) -> Void
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes) {
         let transaction = try Transaction(
             drive: drive, actor: Actor(user: 0), time: time, limits, on: state, ancestors,
@@ -189,7 +190,9 @@ package struct Drive: Sendable {
                 }
             }
             guard let next else { return nil }
-            if try slotRow(Slots.slot(of: next.1), in: state, nil)?.isServed == true { return next }
+            if try slotRow(HashSlots.slot(of: next.1), in: state, nil)?.isServed == true {
+                return next
+            }
         }
         return nil
     }
@@ -271,8 +274,8 @@ package struct Drive: Sendable {
                         last = rest
                         return false
                     }
-                    guard Slots.slot(of: source) == served else {
-                        passed = Slots.slot(of: source)
+                    guard HashSlots.slot(of: source) == served else {
+                        passed = HashSlots.slot(of: source)
                         return false
                     }
                     last = rest
@@ -478,7 +481,7 @@ extension Drive {
     private func openSlots(
         _ open: OpenSlots, on state: any StoreReader, _ ancestors: AncestorCache?
     ) throws(Failure) -> (DriveAnswer, Transaction.Changes) {
-        guard open.first < Slots.count, open.slotCount <= Slots.count - open.first,
+        guard open.first < HashSlots.count, open.slotCount <= HashSlots.count - open.first,
             open.slotCount > 0
         else { throw refusal(.malformed) }
         let rows = ChangedRows()

@@ -78,7 +78,7 @@ extension GroupClient {
         in group: UInt64, _ failure: Failure, into effects: inout Effects
     ) {
         guard let state = groups[group], state.sessions.isEmpty else { return }
-        groups[group]?.unnumbered = CallerQueue()
+        groups[group]?.unnumbered = CallerIDQueue()
         for caller in state.unnumbered.all where requests[caller]?.group == group {
             refuse(caller, failure, into: &effects)
         }

@@ -80,9 +80,9 @@ struct GroupQueue: Sendable {
     var sessions: [CommandSession] = []
     var openingCount = 0
     /// Waiting commands that have no number yet.
-    var unnumbered = CallerQueue()
+    var unnumbered = CallerIDQueue()
     /// All other requests that wait for the group.
-    var ready = CallerQueue()
+    var ready = CallerIDQueue()
     var requestCount = 0
     var byteCount = 0
 
@@ -119,7 +119,7 @@ struct GroupQueue: Sendable {
 }
 
 /// A FIFO queue of caller numbers.
-struct CallerQueue: Sendable {
+struct CallerIDQueue: Sendable {
     private var callers: [UInt64] = []
     private var head = 0
 

@@ -10,16 +10,16 @@ package struct SlotMap: Sendable {
     package private(set) var epoch: UInt64 = 0
 
     package init(_ shard: (_ slot: UInt32) -> UInt64) {
-        shards = (0..<Slots.count).map(shard)
+        shards = (0..<HashSlots.count).map(shard)
     }
 
-    package func shard(of drive: UInt64) -> UInt64 { shards[Int(Slots.slot(of: drive))] }
+    package func shard(of drive: UInt64) -> UInt64 { shards[Int(HashSlots.slot(of: drive))] }
 
     /// Records the new shard that a drive's former shard has named. A late answer may name a shard
     /// that has since lost the drive and was removed. So the next read asks for the whole table,
     /// not only for changes.
     package mutating func learn(_ drive: UInt64, isIn shard: UInt64) {
-        shards[Int(Slots.slot(of: drive))] = shard
+        shards[Int(HashSlots.slot(of: drive))] = shard
         epoch = 0
     }
 
@@ -28,10 +28,10 @@ package struct SlotMap: Sendable {
         // slots.
         guard answer.epoch >= epoch, epoch > 0 || !answer.runs.isEmpty else { return }
         let table = answer.runs.flatMap {
-            Array(repeating: $0.shard, count: Int(min($0.slotCount, Slots.count)))
+            Array(repeating: $0.shard, count: Int(min($0.slotCount, HashSlots.count)))
         }
         if table.count == shards.count { shards = table }
-        for change in answer.changes where change.slot < Slots.count {
+        for change in answer.changes where change.slot < HashSlots.count {
             shards[Int(change.slot)] = change.shard
         }
         epoch = answer.epoch

@@ -26,7 +26,7 @@ package final class NodeServer: Sendable {
         /// The collector for spans. Nil turns tracing off.
         package var traces: SpanExporter.Settings?
         /// The lifetime of the certificates that this node signs.
-        package var certificateLife = ClusterAuthority.nodeLife
+        package var certificateLife = ClusterCertificateAuthority.nodeLife
         /// The format versions that the node announces.
         package var versions = FormatVersions.program
         /// The program's name and version, for display.
@@ -70,7 +70,7 @@ package final class NodeServer: Sendable {
     /// has to exit.
     package init(
         _ folder: DataFolder, _ settings: Settings, on loop: EventLoop, log: Log,
-        registry: Registry,
+        registry: MetricsRegistry,
         whenReady: @escaping @Sendable () -> Void,
         whenFailed: @escaping @Sendable (NodeFailure) -> Void
     ) async throws {
@@ -83,7 +83,8 @@ package final class NodeServer: Sendable {
         cluster = record.cluster
         // An expired certificate is renewed once the node runs.
         let now = SystemClock.shared.wallTime()
-        let isGood = try CertificateAge(certificate: certificates.certificate).isGood(at: now)
+        let isGood = try CertificateRenewalTimes(certificate: certificates.certificate).isGood(
+            at: now)
         var (credentials, forClients) = (
             certificates.credentials, certificates.credentialsForClients
         )
@@ -206,9 +207,9 @@ package final class NodeServer: Sendable {
     private static func look(
         _ node: UInt64, _ readiness: Readiness, _ replicas: Replicas, _ storage: NodeStorage,
         _ folder: DataFolder
-    ) async -> NodeSnapshot {
+    ) async -> NodeMetricsSnapshot {
         await withTaskExecutorPreference(globalConcurrentExecutor) { @concurrent in
-            var look = NodeSnapshot(node: node, obstacle: readiness.obstacle)
+            var look = NodeMetricsSnapshot(node: node, obstacle: readiness.obstacle)
             look.host = await replicas.look { $0.statistics }
             look.tasks = await replicas.tasks.statistics
             look.store = replicas.storeStatistics

@@ -37,8 +37,8 @@ extension BackupArchive {
     }
 
     func add(_ manifest: BackupManifest, to chunks: inout ChunkSet) throws(BackupError) {
-        let references = StateRows(keysFrom: GroupMachines.referencePrefix)
-        for group in manifest.groups where GroupMachines.hasDrives(group.group) {
+        let references = BackupRowScanner(keysFrom: StateMachineFactory.referencePrefix)
+        for group in manifest.groups where StateMachineFactory.hasDrives(group.group) {
             for list in group.chunks where chunks.blobs.insert(list.sum.array).inserted {
                 chunks.ids.formUnion(Digest.split(try blob(list.sum.array)))
             }

@@ -45,7 +45,7 @@ package import Schema
 /// be retried, except for a page: if a page fails, the run ends, and the next run reuses the stored
 /// blobs.
 package struct BackupRun: Sendable {
-    package enum Ask: Equatable, Sendable {
+    package enum BackupRequest: Equatable, Sendable {
         /// Captures the group's state on a member that isn't far behind.
         case open(group: UInt64)
         case mark(group: UInt64, after: UInt64)
@@ -75,7 +75,7 @@ package struct BackupRun: Sendable {
 
     package struct Effects: Sendable {
         package var blobs: [[UInt8]] = []
-        package var asks: [Ask] = []
+        package var asks: [BackupRequest] = []
         /// The manifest, set when the run is complete. Publish it once all blobs are durable.
         package var manifest: BackupManifest?
         package var failure: Failure?
@@ -193,7 +193,7 @@ package struct BackupRun: Sendable {
     }
 
     package mutating func take(
-        _ answer: Answer, to ask: Ask, into effects: inout Effects
+        _ answer: Answer, to ask: BackupRequest, into effects: inout Effects
     ) {
         if case .groups(let groups) = answer { return take(groups, into: &effects) }
         guard phase != .over, let group = ask.group, let part = parts[group] else { return }
@@ -326,7 +326,7 @@ package struct BackupRun: Sendable {
     private static func chunks(in entries: ArraySlice<LogEntry>, of group: UInt64) -> [UInt8] {
         entries.flatMap { entry -> [UInt8] in
             guard entry.kind == .command, let command = Command(entry.payload) else { return [] }
-            return GroupMachines.chunks(in: command.operation, of: group)
+            return StateMachineFactory.chunks(in: command.operation, of: group)
         }
     }
 

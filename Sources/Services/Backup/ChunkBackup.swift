@@ -19,7 +19,7 @@ package protocol ChunkSource: Sendable {
 /// Only a restore can tell the two apart, and it reports such a file as lost. Any other missing
 /// chunk is reported as lost at once.
 package struct ChunkBackup: Sendable {
-    package struct Copied: Sendable {
+    package struct ChunkCopyResult: Sendable {
         package fileprivate(set) var count = 0
         package fileprivate(set) var byteCount = 0
         /// Chunks that the backup needs, and that no node could send.
@@ -54,11 +54,11 @@ package struct ChunkBackup: Sendable {
     package func copy(
         for manifest: inout BackupManifest,
         progress: (_ copiedCount: Int, _ count: Int) -> Void = { _, _ in }
-    ) async throws -> Copied {
+    ) async throws -> ChunkCopyResult {
         let stored = try archive.sums()
         var wanted = try archive.chunks(of: manifest).filter { !stored.contains($0.array) }.sorted()
         let count = wanted.count
-        var copied = Copied()
+        var copied = ChunkCopyResult()
         for turn in 0..<Self.attemptCountMax where !wanted.isEmpty {
             if turn > 0 { try await source.pause() }
             var (absent, unread): ([Digest], [Digest]) = ([], [])

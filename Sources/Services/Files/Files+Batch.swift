@@ -1,7 +1,7 @@
 package import Schema
 
 /// A whole file, for saving many at once.
-package struct BatchFile: Sendable {
+package struct BatchUploadFile: Sendable {
     package let order: UploadRequest
     package let data: [UInt8]
 
@@ -25,7 +25,7 @@ extension Files {
 
     /// Returns a result for each file, in the same order.
     package func save(
-        _ files: [BatchFile], _ person: Requester, request: IdempotencyKey?
+        _ files: [BatchUploadFile], _ person: Requester, request: IdempotencyKey?
     ) async -> [Result<DriveResult, any Error>] {
         var results: [Result<DriveResult, any Error>] = []
         var commandCount = 0
@@ -49,15 +49,15 @@ extension Files {
             order.request = id
             do {
                 results.append(
-                    .success(try await upload(order, from: MemorySource(file.data), person)))
+                    .success(try await upload(order, from: InMemoryByteSource(file.data), person)))
             } catch { results.append(.failure(error)) }
         }
         return results
     }
 
     /// Returns the leading files that can share a command (invariant 2).
-    private func smallFiles(from files: ArraySlice<BatchFile>) -> [BatchFile] {
-        var group: [BatchFile] = []
+    private func smallFiles(from files: ArraySlice<BatchUploadFile>) -> [BatchUploadFile] {
+        var group: [BatchUploadFile] = []
         var byteCount = 0
         for file in files.prefix(Self.fileCountOfCommand) {
             byteCount += file.data.count
@@ -70,7 +70,7 @@ extension Files {
     }
 
     private func saveTogether(
-        _ files: [BatchFile], _ person: Requester, request: IdempotencyKey?
+        _ files: [BatchUploadFile], _ person: Requester, request: IdempotencyKey?
     ) async -> [Result<DriveResult, any Error>] {
         let writes = files.map { file in
             Result { try file.order.write(smallContent(file.data, file.order)) }

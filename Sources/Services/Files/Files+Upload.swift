@@ -15,7 +15,7 @@ package protocol ByteSource {
 /// A source whose bytes are all in memory.
 ///
 /// `@unchecked Sendable`: only one upload reads it.
-package final class MemorySource: ByteSource, @unchecked Sendable {
+package final class InMemoryByteSource: ByteSource, @unchecked Sendable {
     private let bytes: [UInt8]
     private var position = 0
 

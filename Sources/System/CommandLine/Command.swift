@@ -14,9 +14,9 @@ package struct Command<Action: Sendable>: Sendable {
     package let examples: [Example]
     /// The positional arguments, in order. A list takes all words that the other arguments don't
     /// need.
-    package let arguments: [Declaration]
-    package let sections: [Section]
-    package let rules: [Rule]
+    package let arguments: [KeyDeclaration]
+    package let sections: [HelpSection]
+    package let rules: [KeyConstraint]
     /// The key in `sections` that names a JSON configuration file for the other keys.
     package let file: Key<String?>?
     package let body: Body
@@ -25,7 +25,7 @@ package struct Command<Action: Sendable>: Sendable {
 
     package init(
         _ name: String, summary: String, discussion: String = "", examples: [Example] = [],
-        arguments: [any Declared] = [], sections: [Section] = [], rules: [Rule] = [],
+        arguments: [any AnyKey] = [], sections: [HelpSection] = [], rules: [KeyConstraint] = [],
         file: Key<String?>? = nil, action: Action
     ) {
         self.name = name
@@ -85,7 +85,7 @@ package struct Command<Action: Sendable>: Sendable {
         return command
     }
 
-    package var keys: [Declaration] { sections.flatMap(\.keys) }
+    package var keys: [KeyDeclaration] { sections.flatMap(\.keys) }
 
     package var commands: [Command] {
         switch body {
@@ -96,11 +96,11 @@ package struct Command<Action: Sendable>: Sendable {
 }
 
 /// Keys that belong together, under a title of their own in the help.
-package struct Section: Sendable {
+package struct HelpSection: Sendable {
     package let title: String
-    package let keys: [Declaration]
+    package let keys: [KeyDeclaration]
 
-    package init(_ title: String, _ keys: [any Declared]) {
+    package init(_ title: String, _ keys: [any AnyKey]) {
         self.title = title
         self.keys = keys.map(\.declaration)
     }

@@ -173,7 +173,7 @@ private struct CompletionContext {
     }
 }
 
-extension Declaration {
+extension KeyDeclaration {
     /// The allowed words, parsed from the text that `Kind.choice` produces.
     fileprivate var choices: [String]? {
         let start = "one of "

@@ -92,18 +92,18 @@ struct Help<Action: Sendable> {
             + "{\"option\": \"VALUE\"}, with arrays, numbers and booleans where they fit."
     }
 
-    private func synopsis(_ key: Declaration) -> String {
+    private func synopsis(_ key: KeyDeclaration) -> String {
         guard key.isSwitch else { return "\(key.flag) \(key.placeholder)" }
         let long = key.reach == .flag ? key.flag : "--[no-]\(key.name)"
         return (key.shortFlags + [long]).joined(separator: ", ")
     }
 
-    func describe(_ key: Declaration) -> String {
+    func describe(_ key: KeyDeclaration) -> String {
         [key.help, notes(key)].filter { !$0.isEmpty }.joined(separator: " ")
     }
 
     /// Returns a key's notes, such as `(1KiB to 1MiB; default: 64KiB; env: CAIRN_NAME)`.
-    private func notes(_ key: Declaration) -> String {
+    private func notes(_ key: KeyDeclaration) -> String {
         var notes = key.isSwitch || key.allowed.isEmpty ? [] : [key.allowed]
         switch key.fallback {
         case .required: if !isArgument(key) { notes.append("required") }
@@ -120,7 +120,7 @@ struct Help<Action: Sendable> {
         return notes.isEmpty ? "" : "(\(notes.joined(separator: "; ")))"
     }
 
-    private func isArgument(_ key: Declaration) -> Bool {
+    private func isArgument(_ key: KeyDeclaration) -> Bool {
         command.arguments.contains { $0.name == key.name }
     }
 

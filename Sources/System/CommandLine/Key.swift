@@ -4,38 +4,39 @@ package import JSON
 ///
 /// Its name is written `--the-name` as a flag, `PREFIX_THE_NAME` as a variable and `"the-name"` in
 /// a file.
-package struct Key<Value: Sendable>: Declared {
-    package let declaration: Declaration
-    let extract: @Sendable (Declaration.Stored?) -> Value
+package struct Key<Value: Sendable>: AnyKey {
+    package let declaration: KeyDeclaration
+    let extract: @Sendable (KeyDeclaration.Stored?) -> Value
 
     package init(
         _ name: String, _ kind: Kind<Value>, default: Value, help: String,
-        reach: Declaration.AllowedSources = .everywhere, isSecret: Bool = false, short: String = ""
+        reach: KeyDeclaration.AllowedSources = .everywhere, isSecret: Bool = false,
+        short: String = ""
     ) {
-        declaration = Declaration(
-            name, kind, fallback: .value(Declaration.Stored(`default`, as: kind)), help: help,
+        declaration = KeyDeclaration(
+            name, kind, fallback: .value(KeyDeclaration.Stored(`default`, as: kind)), help: help,
             reach: reach, isSecret: isSecret, short: short)
-        extract = { Declaration.value(in: $0) }
+        extract = { KeyDeclaration.value(in: $0) }
     }
 
     /// A required key.
     package init(
         required name: String, _ kind: Kind<Value>, help: String,
-        reach: Declaration.AllowedSources = .everywhere, isSecret: Bool = false
+        reach: KeyDeclaration.AllowedSources = .everywhere, isSecret: Bool = false
     ) {
-        declaration = Declaration(
+        declaration = KeyDeclaration(
             name, kind, fallback: .required, help: help, reach: reach, isSecret: isSecret)
-        extract = { Declaration.value(in: $0) }
+        extract = { KeyDeclaration.value(in: $0) }
     }
 
     /// An optional key without a default.
     package init<Present>(
         optional name: String, _ kind: Kind<Present>, help: String,
-        reach: Declaration.AllowedSources = .everywhere, isSecret: Bool = false
+        reach: KeyDeclaration.AllowedSources = .everywhere, isSecret: Bool = false
     ) where Value == Present? {
-        declaration = Declaration(
+        declaration = KeyDeclaration(
             name, kind, fallback: .absent, help: help, reach: reach, isSecret: isSecret)
-        extract = { stored in stored.map { Declaration.value(in: $0) } }
+        extract = { stored in stored.map { KeyDeclaration.value(in: $0) } }
     }
 }
 
@@ -48,12 +49,12 @@ extension Key<Bool> {
 }
 
 /// A key, regardless of its value type.
-package protocol Declared: Sendable {
-    var declaration: Declaration { get }
+package protocol AnyKey: Sendable {
+    var declaration: KeyDeclaration { get }
 }
 
 /// A key's description, independent of the type of its values.
-package struct Declaration: Declared {
+package struct KeyDeclaration: AnyKey {
     package enum AllowedSources: Sendable {
         /// The key can be set by a flag, a variable or the file. This suits configuration.
         case everywhere
@@ -95,7 +96,7 @@ package struct Declaration: Declared {
     let short: String
     let read: @Sendable (RawValue) throws(Refusal) -> Stored
 
-    package var declaration: Declaration { self }
+    package var declaration: KeyDeclaration { self }
 
     init<Value: Sendable>(
         _ name: String, _ kind: Kind<Value>, fallback: Fallback, help: String,

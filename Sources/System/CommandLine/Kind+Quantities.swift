@@ -111,7 +111,7 @@ extension Kind<Percentage> {
 }
 
 /// Parses and formats whole numbers with a unit suffix.
-private struct Units: Sendable {
+private struct UnitFormatter: Sendable {
     /// The units accepted in input.
     let names: [(name: String, factor: Int)]
     /// The units used for output, largest first.
@@ -135,7 +135,7 @@ private struct Units: Sendable {
     }
 }
 
-private let sizes = Units(
+private let sizes = UnitFormatter(
     names: [
         ("", 1), ("B", 1), ("KiB", 1 << 10), ("MiB", 1 << 20), ("GiB", 1 << 30), ("TiB", 1 << 40),
         ("PiB", 1 << 50), ("kB", 1_000), ("KB", 1_000), ("MB", 1_000_000), ("GB", 1_000_000_000),
@@ -148,12 +148,12 @@ private let sizes = Units(
     ])
 
 /// The units of durations, with factors in nanoseconds.
-private let durations: Units = {
+private let durations: UnitFormatter = {
     let units = [
         ("h", 3_600_000_000_000), ("m", 60_000_000_000), ("s", 1_000_000_000), ("ms", 1_000_000),
         ("us", 1_000), ("ns", 1),
     ]
-    return Units(names: units + [("d", 86_400_000_000_000)], preferred: units)
+    return UnitFormatter(names: units + [("d", 86_400_000_000_000)], preferred: units)
 }()
 
 extension ClosedRange {

@@ -35,7 +35,7 @@ package struct Program<Action: Sendable>: Sendable {
             if let flag = rest.first { return .refusal(path.flagBeforeCommand(flag)) }
             return .refusal(help(path, environment))
         }
-        var resolver = Resolver(
+        var resolver = SettingsResolver(
             path, variablePrefix: variablePrefix,
             variablesKnown: Set(variables(below: root)))
         let settings = resolver.resolve(rest, environment)

@@ -22,8 +22,8 @@ package enum Source: Equatable, Sendable, CustomStringConvertible {
 /// The values of all keys of a command, validated individually and against the command's rules.
 package struct Settings: Sendable {
     struct Entry: Sendable {
-        let declaration: Declaration
-        let stored: Declaration.Stored?
+        let declaration: KeyDeclaration
+        let stored: KeyDeclaration.Stored?
         let source: Source
     }
 
@@ -51,11 +51,11 @@ package struct Settings: Sendable {
         key.extract(existing(key.declaration).stored)
     }
 
-    package func source(of key: some Declared) -> Source {
+    package func source(of key: some AnyKey) -> Source {
         existing(key.declaration).source
     }
 
-    private func existing(_ key: Declaration) -> Entry {
+    private func existing(_ key: KeyDeclaration) -> Entry {
         guard let entry = entry(of: key.name) else {
             preconditionFailure("the command has no key \(key.name)")
         }

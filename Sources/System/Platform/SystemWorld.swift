@@ -15,8 +15,8 @@ extension World {
     /// it is given.
     package static func system(folder: String, tls: TLS?) throws(FileError) -> World {
         World(
-            clock: SystemClock.shared, files: try SystemFiles(root: folder),
-            messages: FramedNetwork(over: SystemStreams(tls: tls)), random: SystemRandom(),
+            clock: SystemClock.shared, files: try OSFileSystem(root: folder),
+            messages: FramedNetwork(over: TCPNetwork(tls: tls)), random: SystemRandom(),
             makeLane: { (name, mayBlock) throws(NetworkError) in
                 try EventLoop(name: name, mayBlock: mayBlock)
             })

@@ -8,10 +8,10 @@ internal import World
 struct AdminCommands {
     static let dryRun = Key(
         flag: "dry-run", short: "n", help: "Show what would be done, and change nothing.")
-    static let how = Section("Options", [dryRun])
+    static let how = HelpSection("Options", [dryRun])
     static let node = Key(required: "node", .string, help: "The node's ID or name.")
 
-    static let command = JobCommand(
+    static let command = AdminCLICommand(
         group: "admin", summary: "Inspect and manage the cluster.",
         discussion: "Every command accepts --json. Commands that make changes accept --dry-run, "
             + "and refuse a change that would lose a quorum. Exit codes: 0 success, 1 failed or "

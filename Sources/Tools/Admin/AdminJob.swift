@@ -1,7 +1,7 @@
 package import CommandLine
 
 /// A command of the command line. Not `Replication.Command`, which is an entry of a group's log.
-typealias JobCommand = Command<AdminJob>
+typealias AdminCLICommand = Command<AdminJob>
 
 /// The action that an administrator's command performs.
 package enum AdminJob: Sendable {
@@ -27,7 +27,7 @@ package enum AdminJob: Sendable {
 
     package static let commands: [Command<AdminJob>] = [
         TokenCommands.command, AdminCommands.command, KeyValueCommands.command,
-        PlacementCommands.command, Bench.command,
+        PlacementCommands.command, ClientBenchmark.command,
     ]
 
     package func run(_ settings: Settings, with folders: any NodeFolders) async throws {
@@ -67,7 +67,7 @@ package enum AdminJob: Sendable {
         case .kvGet, .kvPut, .kvDelete, .kvCompareAndSet, .kvRange:
             try await KeyValueCommands(settings).run(self)
         case .placementSimulate: try PlacementCommands(settings: settings).run()
-        case .benchPut, .benchGet, .benchMixed: try await Bench(settings, self).run()
+        case .benchPut, .benchGet, .benchMixed: try await ClientBenchmark(settings, self).run()
         }
     }
 }

@@ -8,7 +8,7 @@ internal import Synchronization
 internal import World
 
 /// The flags that tell every command where its cluster is.
-enum ClusterKeys {
+enum ClusterConnectionFlags {
     static let address = Key(
         "address", .list(of: .endpoint), default: [Endpoint(host: "127.0.0.1", port: 7402)],
         help:
@@ -30,7 +30,7 @@ enum ClusterKeys {
         help: "A W3C Trace Context header. Nodes with an --otlp-endpoint report their spans for "
             + "this trace.", reach: .outsideFile)
 
-    static let section = Section(
+    static let section = HelpSection(
         "Cluster", [data, address, token, timeout, Terminal.json, traceparent])
 
     /// The nodes to connect to.
@@ -42,7 +42,7 @@ enum ClusterKeys {
     }
 
     /// The data folder, unless `key` takes precedence. A flag overrides a variable.
-    private static func folder(insteadOf key: some Declared, _ settings: Settings) -> String? {
+    private static func folder(insteadOf key: some AnyKey, _ settings: Settings) -> String? {
         switch (settings.source(of: key), settings.source(of: data)) {
         case (.default, _), (.variable, .flag): settings[data]
         default: nil
@@ -109,14 +109,14 @@ final class ClusterConnection: ControlClient {
     private let idle: IdleClientPool
 
     init(_ settings: Settings) throws {
-        token = try ClusterKeys.administratorToken(settings)
+        token = try ClusterConnectionFlags.administratorToken(settings)
         do {
-            trace = try settings[ClusterKeys.traceparent].flatMap(RequestTrace.parsing)
+            trace = try settings[ClusterConnectionFlags.traceparent].flatMap(RequestTrace.parsing)
         } catch {
             throw UsageError(description: "--traceparent: \(error)")
         }
-        addresses = ClusterKeys.addresses(settings)
-        timeout = settings[ClusterKeys.timeout]
+        addresses = ClusterConnectionFlags.addresses(settings)
+        timeout = settings[ClusterConnectionFlags.timeout]
         isAlone = false
         idle = IdleClientPool()
         loop = try EventLoop(name: "client", mayBlock: true)
@@ -127,8 +127,8 @@ final class ClusterConnection: ControlClient {
     init(_ settings: Settings, as owner: (node: PeerName, token: AccessToken)) throws {
         token = owner.token
         trace = nil
-        addresses = ClusterKeys.addresses(settings)
-        timeout = settings[ClusterKeys.timeout]
+        addresses = ClusterConnectionFlags.addresses(settings)
+        timeout = settings[ClusterConnectionFlags.timeout]
         isAlone = false
         idle = IdleClientPool()
         loop = try EventLoop(name: "client", mayBlock: true)
@@ -168,7 +168,7 @@ final class ClusterConnection: ControlClient {
             // The timeout is longer than an election, but short: a lost quorum isn't worth waiting
             // for.
             let query = ControlQuery(actor: 0, question: .cluster(ClusterQuery()))
-            let read = ClientRead(group: GroupMachines.control, query: try query.encoded())
+            let read = ClientRead(group: StateMachineFactory.control, query: try query.encoded())
             _ = try await ask(
                 addresses, .read(read), isAlone: isAlone, timeout: min(timeout, .seconds(3)),
                 silenceMax: .seconds(2))
@@ -274,7 +274,7 @@ final class ClusterConnection: ControlClient {
     @discardableResult
     func control(_ body: ControlCommandBody) async throws -> ControlAnswer {
         let command = ControlCommand(actor: 0, body: body)
-        let bytes = try await self.command(GroupMachines.control, command.encoded())
+        let bytes = try await self.command(StateMachineFactory.control, command.encoded())
         let answer = try ControlAnswer(decoding: bytes)
         if let refused = answer.refused { throw refused }
         return answer
@@ -287,7 +287,7 @@ final class ClusterConnection: ControlClient {
     }
 
     func control(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
-        try await ask(question) { try await client.read(GroupMachines.control, $0) }
+        try await ask(question) { try await client.read(StateMachineFactory.control, $0) }
     }
 
     func ask(_ question: ControlQueryQuestion) async throws -> ControlQueryAnswerAnswer {
@@ -297,7 +297,7 @@ final class ClusterConnection: ControlClient {
     /// The control group's time. It may be ahead of this machine's clock, because it doesn't go
     /// back after a node's clock ran ahead.
     func time() async throws -> UInt64 {
-        let mark = ClientRequestBody.mark(ClientMark(group: GroupMachines.control, after: 0))
+        let mark = ClientRequestBody.mark(ClientMark(group: StateMachineFactory.control, after: 0))
         guard case .done(let done) = try await client.ask(mark) else { return 0 }
         return try ClientMarked(decoding: done.answer).time
     }

@@ -68,7 +68,7 @@ package struct RestoredCluster: Sendable {
 }
 
 /// Keys of the commands that create a cluster: `cairn init` and `cairn admin backup restore`.
-package enum InitKeys {
+package enum InitFlags {
     package static let data = Key(
         required: "data", .path, help: "The first node's data folder.")
     package static let name = Key(

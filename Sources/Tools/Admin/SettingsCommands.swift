@@ -22,22 +22,24 @@ struct SettingsCommands {
         help: "Fail unless the setting has this revision, as shown by `get --json`; 0 means the "
             + "default.", reach: .flag)
 
-    static let command = JobCommand(
+    static let command = AdminCLICommand(
         group: "settings", summary: "Manage cluster-wide settings.",
         commands: [
             Command(
                 "get", summary: "Show one setting, or all.", arguments: [oneName],
-                sections: [ClusterKeys.section], action: .settingsGet),
+                sections: [ClusterConnectionFlags.section], action: .settingsGet),
             Command(
                 "set", summary: "Change a setting on all nodes, with immediate effect.",
                 arguments: [name, value],
                 sections: [
-                    Section("Options", [revision, AdminCommands.dryRun]), ClusterKeys.section,
+                    HelpSection("Options", [revision, AdminCommands.dryRun]),
+                    ClusterConnectionFlags.section,
                 ], action: .settingsSet),
             Command(
                 "reset", summary: "Reset a setting to its default.", arguments: [name],
                 sections: [
-                    Section("Options", [revision, AdminCommands.dryRun]), ClusterKeys.section,
+                    HelpSection("Options", [revision, AdminCommands.dryRun]),
+                    ClusterConnectionFlags.section,
                 ], action: .settingsReset),
         ])
 

@@ -43,32 +43,36 @@ struct UserCommands {
         optional: "token-number", .integer(1...Int.max),
         help: "The token's ID, from `cairn admin user tokens`.", reach: .flag)
 
-    static let command: JobCommand = {
-        let about = Section(
+    static let command: AdminCLICommand = {
+        let about = HelpSection(
             "Account", [displayName, email, administrator, quota, AdminCommands.dryRun])
-        func one(_ name: String, _ summary: String, _ job: AdminJob) -> JobCommand {
+        func one(_ name: String, _ summary: String, _ job: AdminJob) -> AdminCLICommand {
             Command(
                 name, summary: summary, arguments: [user],
-                sections: [AdminCommands.how, ClusterKeys.section], action: job)
+                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: job)
         }
         return Command(
             group: "user", summary: "Manage user accounts.",
             commands: [
                 Command(
-                    "list", summary: "List the accounts.", sections: [ClusterKeys.section],
+                    "list", summary: "List the accounts.",
+                    sections: [ClusterConnectionFlags.section],
                     action: .userList),
                 Command(
                     "describe", summary: "Show an account's details.", arguments: [user],
-                    sections: [ClusterKeys.section], action: .userDescribe),
+                    sections: [ClusterConnectionFlags.section], action: .userDescribe),
                 Command(
                     "add", summary: "Create an account, and print a link for its first login.",
                     arguments: [name],
-                    sections: [about, Section("Login", [page]), ClusterKeys.section],
+                    sections: [
+                        about, HelpSection("Login", [page]), ClusterConnectionFlags.section,
+                    ],
                     action: .userAdd),
                 Command(
                     "set", summary: "Change an account.", arguments: [user],
                     sections: [
-                        about, Section("Login", [disableTwoFactor]), ClusterKeys.section,
+                        about, HelpSection("Login", [disableTwoFactor]),
+                        ClusterConnectionFlags.section,
                     ], action: .userSet),
                 one("disable", "Disable an account, and end its sessions.", .userDisable),
                 one("enable", "Enable a disabled account.", .userEnable),
@@ -76,8 +80,8 @@ struct UserCommands {
                     "remove", summary: "Permanently delete an account and its files.",
                     arguments: [user],
                     sections: [
-                        Section("Options", [AdminCommands.dryRun, Terminal.yes]),
-                        ClusterKeys.section,
+                        HelpSection("Options", [AdminCommands.dryRun, Terminal.yes]),
+                        ClusterConnectionFlags.section,
                     ], action: .userRemove),
                 Command(
                     "revoke", summary: "Revoke an account's sessions and API tokens.",
@@ -85,8 +89,8 @@ struct UserCommands {
                         + "session or token, of any kind.",
                     arguments: [user],
                     sections: [
-                        Section("Options", [tokenNumber, AdminCommands.dryRun]),
-                        ClusterKeys.section,
+                        HelpSection("Options", [tokenNumber, AdminCommands.dryRun]),
+                        ClusterConnectionFlags.section,
                     ], action: .userRevoke),
                 one("token", "Create another admin token.", .userToken),
                 one("tokens", "List the sessions and tokens of an account.", .userTokens),
@@ -97,7 +101,8 @@ struct UserCommands {
                         "The account's current password and sessions are revoked immediately.",
                     arguments: [user],
                     sections: [
-                        Section("Options", [page, AdminCommands.dryRun]), ClusterKeys.section,
+                        HelpSection("Options", [page, AdminCommands.dryRun]),
+                        ClusterConnectionFlags.section,
                     ], action: .userPassword),
                 Command(
                     "recover",
@@ -111,10 +116,11 @@ struct UserCommands {
                     ], arguments: [user],
                     sections: [
                         AdminCommands.how,
-                        Section(
+                        HelpSection(
                             "Cluster",
                             [
-                                data, ClusterKeys.address, ClusterKeys.timeout, Terminal.json,
+                                data, ClusterConnectionFlags.address,
+                                ClusterConnectionFlags.timeout, Terminal.json,
                             ]),
                     ], action: .userRecover),
             ] + UserGroupCommands.commands)

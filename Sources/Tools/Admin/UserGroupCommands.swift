@@ -11,15 +11,15 @@ struct UserGroupCommands {
     private static let domain = Key(required: "domain", .string, help: "Such as example.org.")
     private static let user = UserCommands.user
 
-    static let commands: [JobCommand] = {
-        let changing = [AdminCommands.how, ClusterKeys.section]
+    static let commands: [AdminCLICommand] = {
+        let changing = [AdminCommands.how, ClusterConnectionFlags.section]
         return [
             Command(
                 group: "group", summary: "Manage user groups, for sharing with group:NAME.",
                 commands: [
                     Command(
                         "list", summary: "List the groups and their members.",
-                        sections: [ClusterKeys.section], action: .userGroupList),
+                        sections: [ClusterConnectionFlags.section], action: .userGroupList),
                     Command(
                         "add", summary: "Create a group.", arguments: [group], sections: changing,
                         action: .userGroupAdd),
@@ -40,7 +40,8 @@ struct UserGroupCommands {
                 discussion: "An account belongs to the domain of its --email.",
                 commands: [
                     Command(
-                        "list", summary: "List the domains.", sections: [ClusterKeys.section],
+                        "list", summary: "List the domains.",
+                        sections: [ClusterConnectionFlags.section],
                         action: .domainList),
                     Command(
                         "add", summary: "Allow sharing with all accounts of a domain.",

@@ -16,13 +16,13 @@ package final class APIClient: @unchecked Sendable {
     /// The cached result of `sharedItems`.
     var knownSharedItems: [RemoteItem]?
 
-    var link: LinkAccess? { login.link }
+    var link: PublicLinkSession? { login.link }
 
     /// The maximum number of attempts for a request when gateways fail.
     private static let attemptCountMax = 8
 
     package init(
-        _ login: Login, progress: HTTPConnection.Progress = .init()
+        _ login: Login, progress: HTTPConnection.ByteCounters = .init()
     ) throws {
         self.login = login
         gateways = [login.gateway]

@@ -3,7 +3,7 @@ internal import World
 
 /// A pool of connections for concurrent transfers, each on its own thread.
 package actor ClientPool {
-    package nonisolated let progress = HTTPConnection.Progress()
+    package nonisolated let progress = HTTPConnection.ByteCounters()
     package nonisolated let connectionCount: Int
     nonisolated let isUploadOnly: Bool
     private var free: [Worker] = []

@@ -45,7 +45,7 @@ package import Synchronization
     }
 
     /// Counts the bytes sent and received, for progress display.
-    package final class Progress: Sendable {
+    package final class ByteCounters: Sendable {
         package let sent = Atomic<Int>(0)
         package let received = Atomic<Int>(0)
 
@@ -53,9 +53,9 @@ package import Synchronization
     }
 
     private let handle: OpaquePointer
-    private let progress: Progress
+    private let progress: ByteCounters
 
-    package init(authority: String?, progress: Progress) throws {
+    package init(authority: String?, progress: ByteCounters) throws {
         guard let handle = unsafe curl_easy_init() else {
             throw Failure(kind: .notConnected, description: "libcurl can't be used")
         }
@@ -91,7 +91,7 @@ package import Synchronization
     /// The certificates that a server presents, in PEM. The unverified connection stays private to
     /// this function, so that no request can be sent over it.
     static func unverifiedChain(of url: String) throws -> [String] {
-        let connection = try HTTPConnection(authority: nil, progress: Progress())
+        let connection = try HTTPConnection(authority: nil, progress: ByteCounters())
         defer { withExtendedLifetime(connection) {} }
         connection.set(CURLOPT_SSL_VERIFYPEER, 0)
         connection.set(CURLOPT_SSL_VERIFYHOST, 0)
@@ -116,9 +116,9 @@ package import Synchronization
         var position = 0
         var response = Response()
         let sink: (([UInt8]) -> Bool)?
-        let progress: Progress
+        let progress: ByteCounters
 
-        init(_ body: Body, _ sink: (([UInt8]) -> Bool)?, _ progress: Progress) {
+        init(_ body: Body, _ sink: (([UInt8]) -> Bool)?, _ progress: ByteCounters) {
             self.body = body
             self.sink = sink
             self.progress = progress

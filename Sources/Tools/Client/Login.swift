@@ -14,7 +14,7 @@ package struct Login: Sendable {
     /// The file with the cluster's CA certificate. Nil if a public CA is used.
     package var authority: String?
     /// Set for a guest of a public link, who has no token.
-    var link: LinkAccess?
+    var link: PublicLinkSession?
 
     package init(gateway: String, token: String, name: String?, authority: String?) {
         self.gateway = gateway

@@ -11,7 +11,7 @@ package struct RemotePath: Equatable, Sendable {
         case drive
         case shared(by: String, name: String)
         case id(String)
-        case link(LinkAddress)
+        case link(PublicLinkURL)
     }
 
     package let root: Root
@@ -20,9 +20,9 @@ package struct RemotePath: Equatable, Sendable {
     /// Resolves `.` and `..`.
     package init(_ text: String) {
         let parts = text.pathComponents
-        if let link = LinkAddress(parts) {
+        if let link = PublicLinkURL(parts) {
             root = .link(link)
-            names = Self.resolved(parts.dropFirst(LinkAddress.partCount))
+            names = Self.resolved(parts.dropFirst(PublicLinkURL.partCount))
             return
         }
         let user = text.utf8.prefix { Self.isAlphanumeric($0) || ".-_".utf8.contains($0) }

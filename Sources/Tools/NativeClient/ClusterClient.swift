@@ -76,7 +76,7 @@ package actor ClusterClient {
         self.silenceMax = silenceMax
         self.isRecovering = isRecovering
         self.loop = loop
-        network = FramedNetwork(over: SystemStreams(tls: try TLS(pinning: token.authority)))
+        network = FramedNetwork(over: TCPNetwork(tls: try TLS(pinning: token.authority)))
         secret = token.accountSecret
         var settings = GroupClient.Settings()
         settings.needsLinks = true

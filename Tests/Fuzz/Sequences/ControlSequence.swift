@@ -15,9 +15,9 @@ internal import Schema
 /// workload, which picks existing rows from the model. A `Mutation` then adds extreme values.
 package struct ControlSequence {
     private let machine: Control
-    private var rows = PendingWrites(on: MemoryStore(on: MemoryDevice()))
+    private var rows = PendingWrites(on: MemoryStore(on: InMemoryDisk()))
     private var model: Model
-    private var time = Founding.start
+    private var time = InitialClusterState.start
     private var placement: PlacementTable?
     /// A placement takes as long as a thousand commands.
     private var placementCountLeft = 2
@@ -25,20 +25,21 @@ package struct ControlSequence {
     package static func run(_ input: [UInt8]) throws {
         var sequence = ControlSequence(
             limits: (input.first ?? 0) & 1 == 0 ? ControlLimits() : lowLimits)
-        for body in [.initCluster(Founding.initial), Founding.administrator] {
-            sequence.time += Founding.second
+        for body in [.initCluster(InitialClusterState.initial), InitialClusterState.administrator] {
+            sequence.time += InitialClusterState.second
             _ = try sequence.machine.apply(
                 ControlCommand(actor: 0, body: body), time: sequence.time, to: &sequence.rows)
         }
         for var step in Step.all(in: input.dropFirst()) { try sequence.take(&step) }
-        let problems = try ControlAuditor.problems(
+        let problems = try ControlConsistencyChecker.problems(
             in: sequence.rows, limits: sequence.machine.limits)
         try require(problems.isEmpty, "\(problems)")
     }
 
     private init(limits: ControlLimits) {
         machine = Control(limits: limits)
-        model = Model(limits: limits, time: Founding.start + 2 * Founding.second)
+        model = Model(
+            limits: limits, time: InitialClusterState.start + 2 * InitialClusterState.second)
     }
 
     /// Limits that a short sequence reaches.
@@ -57,7 +58,7 @@ package struct ControlSequence {
     }
 
     private mutating func take(_ step: inout Step) throws {
-        time += Founding.second
+        time += InitialClusterState.second
         let mutation = Mutation(&step)
         let kind = step.below(32)
         // Repetitions send either the same command or a series of different ones.
@@ -76,14 +77,17 @@ package struct ControlSequence {
         case 27: try addNode(&step)
         case 28:
             let setting = step.pick(Setting.all)
-            try apply(.set(setting.name, step.pick([1, Founding.second]) &* step.number()))
+            try apply(
+                .set(setting.name, step.pick([1, InitialClusterState.second]) &* step.number()))
         case 29 where step.oneIn(4): try planPlacement()
         case 30 where step.oneIn(8):
             let restore = RestoreCluster(
-                cluster: FixedBytes { _ in 9 }, node: Founding.identity("restored", key: 99))
+                cluster: FixedBytes { _ in 9 },
+                node: InitialClusterState.identity("restored", key: 99))
             try apply(.restoreCluster(restore))
         default:
-            time = min(time + step.pick([0, 1, 8 * 24, 366 * 24]) * Founding.hour, 1 << 62)
+            time = min(
+                time + step.pick([0, 1, 8 * 24, 366 * 24]) * InitialClusterState.hour, 1 << 62)
             try apply(.sweep(SweepControl()))
         }
     }
@@ -116,13 +120,14 @@ package struct ControlSequence {
     /// Adds an active node. The workload rarely draws these three commands in a row.
     private mutating func addNode(_ step: inout Step) throws {
         let key = 100 + model.nodes.count
-        let hash = Founding.bytes(key)
-        var node = Founding.identity("n\(key)", key: key, expires: .max)
+        let hash = InitialClusterState.bytes(key)
+        var node = InitialClusterState.identity("n\(key)", key: key, expires: .max)
         node.weight = step.pick([100, 1, 3, 1 << 16, ControlLimits.weightMax])
         node.zone = step.pick([nil, "a", "b", "c"])
         if let zone = node.zone { try apply(.putZone(PutZone(name: zone, notes: ""))) }
         let token = CreateToken(
-            hash: hash, roles: Founding.all, useCount: 1, expires: time + Founding.hour, notes: "")
+            hash: hash, roles: InitialClusterState.all, useCount: 1,
+            expires: time + InitialClusterState.hour, notes: "")
         try apply(.createToken(token))
         try apply(.registerNode(RegisterNode(tokenHash: hash, node: node)))
         try apply(.state(model.nodes.keys.max() ?? 0, .active))
@@ -149,7 +154,7 @@ package struct ControlSequence {
         let text = step.text()
         let account = step.pick([
             AccountQuery(account: number), AccountQuery(name: text), AccountQuery(email: text),
-            AccountQuery(token: Founding.bytes(Int(number % 30))),
+            AccountQuery(token: InitialClusterState.bytes(Int(number % 30))),
         ])
         let after = number &- 1
         return step.pick([

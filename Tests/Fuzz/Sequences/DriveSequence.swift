@@ -19,7 +19,7 @@ package struct DriveSequence {
 
     private let machine: Drive
     private let cache = AncestorCache(byteCountMax: 320 << 10)
-    private var rows = PendingWrites(on: MemoryStore(on: MemoryDevice()))
+    private var rows = PendingWrites(on: MemoryStore(on: InMemoryDisk()))
     /// The replica without a cache (invariant 3). Only some inputs have one, because it halves the
     /// speed.
     private var uncachedRows: PendingWrites?
@@ -40,14 +40,15 @@ package struct DriveSequence {
         var sequence = DriveSequence(
             machine: Drive(limits: options & 1 == 0 ? Limits() : lowLimits))
         if options & 6 == 6 {
-            sequence.uncachedRows = PendingWrites(on: MemoryStore(on: MemoryDevice()))
+            sequence.uncachedRows = PendingWrites(on: MemoryStore(on: InMemoryDisk()))
         }
         let quota: UInt64 = options & 8 == 0 ? .max : 1 << 20
         try sequence.apply(.openSlots(OpenSlots(first: 0, slotCount: 1)))
         try sequence.apply(
             .createDrive(CreateDrive(drive: drive, owner: owner, byteCountMax: quota)))
         for var step in Step.all(in: input.dropFirst()) { try sequence.take(&step) }
-        let problems = try Auditor.problems(in: sequence.rows, limits: sequence.machine.limits)
+        let problems = try ConsistencyChecker.problems(
+            in: sequence.rows, limits: sequence.machine.limits)
         try require(problems.isEmpty, "\(problems)")
     }
 

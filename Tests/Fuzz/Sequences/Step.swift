@@ -19,7 +19,7 @@ package struct Step {
 
     /// An input of random steps, for tests without a fuzzer.
     package static func randomInput(seed: UInt64, stepCount: Int) -> [UInt8] {
-        var draws = Draws(seed: seed)
+        var draws = SeededRandom(seed: seed)
         return draws.bytes(stepCount * byteCount)
     }
 

@@ -138,8 +138,8 @@ struct  Cairn__StoreChunk
   /*
    * Whether this is a repair write instead of an upload.
    */
-  protobuf_c_boolean has_for_upkeep;
-  protobuf_c_boolean for_upkeep;
+  protobuf_c_boolean has_for_maintenance;
+  protobuf_c_boolean for_maintenance;
 };
 #define CAIRN__STORE_CHUNK__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&cairn__store_chunk__descriptor) \
@@ -161,7 +161,7 @@ struct  Cairn__ReadChunk
   /*
    * Whether this is a repair read, which yields to user requests.
    */
-  protobuf_c_boolean for_upkeep;
+  protobuf_c_boolean for_maintenance;
   /*
    * No other node has the chunk, so it is sent at full speed even if this node is busy.
    */

@@ -3,7 +3,7 @@ internal import Glibc
 package import World
 
 /// A validity period. Certificates store it in whole seconds.
-package struct Validity: Hashable, Sendable {
+package struct ValidityPeriod: Hashable, Sendable {
     package let from: WallTime
     package let to: WallTime
 
@@ -27,7 +27,7 @@ package struct Validity: Hashable, Sendable {
     /// The serial number, in lower-case hexadecimal.
     package let serial: String
     /// Dates are clamped to the range of 64-bit nanoseconds (1677 to 2262).
-    package let validity: Validity
+    package let validity: ValidityPeriod
     package let names: [SubjectName]
     package let isAuthority: Bool
     /// The SHA-256 of the DER encoding. Certificates are equal if their fingerprints are.
@@ -50,7 +50,7 @@ package struct Validity: Hashable, Sendable {
                         start: ASN1_STRING_get0_data(number), count: Int(ASN1_STRING_length(number))
                     ).span)
             } ?? ""
-        validity = Validity(
+        validity = ValidityPeriod(
             from: try unsafe Certificate.time(X509_get0_notBefore(handle)),
             to: try unsafe Certificate.time(X509_get0_notAfter(handle)))
         names = try unsafe Certificate.names(of: handle)

@@ -22,7 +22,7 @@ package final class CertificateAuthority: Sendable {
 
     /// Creates a self-signed certificate authority.
     package static func create(
-        commonName: String, validity: Validity, key: PrivateKey
+        commonName: String, validity: ValidityPeriod, key: PrivateKey
     ) throws(CryptoError) -> CertificateAuthority {
         let draft = try UnsignedCertificate(validity: validity, key: key.publicKey())
         let name = try DistinguishedName(commonName: commonName)
@@ -39,7 +39,7 @@ package final class CertificateAuthority: Sendable {
     /// The authority chooses the names, never the requester. The caller must have checked that the
     /// holder of `publicKey` (see `CertificateRequest`) may have them.
     package func issue(
-        to publicKey: PublicKey, commonName: String, names: [SubjectName], validity: Validity
+        to publicKey: PublicKey, commonName: String, names: [SubjectName], validity: ValidityPeriod
     ) throws(CryptoError) -> Certificate {
         let draft = try UnsignedCertificate(validity: validity, key: publicKey)
         try draft.name(
@@ -57,7 +57,8 @@ package final class CertificateAuthority: Sendable {
 
     /// Signs a node's certificate, which names its identity and its addresses.
     package func issue(
-        to publicKey: PublicKey, node: NodeIdentity, addresses: [SubjectName], validity: Validity
+        to publicKey: PublicKey, node: NodeIdentity, addresses: [SubjectName],
+        validity: ValidityPeriod
     ) throws(CryptoError) -> Certificate {
         try issue(
             to: publicKey, commonName: node.nodeID, names: [.uri(node.uri)] + addresses,
@@ -69,7 +70,7 @@ package final class CertificateAuthority: Sendable {
 @safe private final class UnsignedCertificate {
     private let handle: OpaquePointer
 
-    init(validity: Validity, key: PublicKey) throws(CryptoError) {
+    init(validity: ValidityPeriod, key: PublicKey) throws(CryptoError) {
         guard validity.from < validity.to else {
             throw .mismatch("a certificate must expire after it becomes valid")
         }

@@ -126,18 +126,18 @@ package struct StoreChunk: Message {
     /// The latest placement that the caller knows.
     package var epoch: UInt64
     /// Whether this is a repair write instead of an upload.
-    package var forUpkeep: Bool?
+    package var forMaintenance: Bool?
 
     package init(
         chunk: FixedBytes<32>, byteCount: UInt32, offset: UInt32, checksum: UInt32, epoch: UInt64,
-        forUpkeep: Bool? = nil
+        forMaintenance: Bool? = nil
     ) {
         self.chunk = chunk
         self.byteCount = byteCount
         self.offset = offset
         self.checksum = checksum
         self.epoch = epoch
-        self.forUpkeep = forUpkeep
+        self.forMaintenance = forMaintenance
     }
 
     package static let layout = unsafe Layout(cairn__store_chunk__init)
@@ -149,7 +149,8 @@ package struct StoreChunk: Message {
         offset = unsafe c.pointee.offset
         checksum = unsafe c.pointee.checksum
         epoch = unsafe c.pointee.epoch
-        forUpkeep = unsafe c.pointee.has_for_upkeep != 0 ? c.pointee.for_upkeep != 0 : nil
+        forMaintenance =
+            unsafe c.pointee.has_for_maintenance != 0 ? c.pointee.for_maintenance != 0 : nil
     }
 
     package func fill(_ arena: Arena) throws(SchemaError) -> Native {
@@ -159,9 +160,9 @@ package struct StoreChunk: Message {
         unsafe c.pointee.offset = offset
         unsafe c.pointee.checksum = checksum
         unsafe c.pointee.epoch = epoch
-        if let forUpkeep {
-            unsafe c.pointee.has_for_upkeep = 1
-            unsafe c.pointee.for_upkeep = forUpkeep ? 1 : 0
+        if let forMaintenance {
+            unsafe c.pointee.has_for_maintenance = 1
+            unsafe c.pointee.for_maintenance = forMaintenance ? 1 : 0
         }
         return unsafe Native(c)
     }
@@ -174,18 +175,18 @@ package struct ReadChunk: Message {
     package var offset: UInt32
     package var byteCount: UInt32
     /// Whether this is a repair read, which yields to user requests.
-    package var forUpkeep: Bool
+    package var forMaintenance: Bool
     /// No other node has the chunk, so it is sent at full speed even if this node is busy.
     package var isLastCopy: Bool?
 
     package init(
-        chunk: FixedBytes<32>, offset: UInt32, byteCount: UInt32, forUpkeep: Bool,
+        chunk: FixedBytes<32>, offset: UInt32, byteCount: UInt32, forMaintenance: Bool,
         isLastCopy: Bool? = nil
     ) {
         self.chunk = chunk
         self.offset = offset
         self.byteCount = byteCount
-        self.forUpkeep = forUpkeep
+        self.forMaintenance = forMaintenance
         self.isLastCopy = isLastCopy
     }
 
@@ -196,7 +197,7 @@ package struct ReadChunk: Message {
         chunk = unsafe try readFixedBytes(c.pointee.chunk, "ReadChunk.chunk")
         offset = unsafe c.pointee.offset
         byteCount = unsafe c.pointee.byte_count
-        forUpkeep = unsafe c.pointee.for_upkeep != 0
+        forMaintenance = unsafe c.pointee.for_maintenance != 0
         isLastCopy = unsafe c.pointee.has_is_last_copy != 0 ? c.pointee.is_last_copy != 0 : nil
     }
 
@@ -205,7 +206,7 @@ package struct ReadChunk: Message {
         unsafe c.pointee.chunk = try arena.bytes(chunk, "ReadChunk.chunk")
         unsafe c.pointee.offset = offset
         unsafe c.pointee.byte_count = byteCount
-        unsafe c.pointee.for_upkeep = forUpkeep ? 1 : 0
+        unsafe c.pointee.for_maintenance = forMaintenance ? 1 : 0
         if let isLastCopy {
             unsafe c.pointee.has_is_last_copy = 1
             unsafe c.pointee.is_last_copy = isLastCopy ? 1 : 0

@@ -94,7 +94,7 @@ enum Sector: Equatable {
 }
 
 /// Derives the seeds of one file's checksums. Seeds of different sectors of a file always differ.
-struct SectorSeeds: Equatable {
+struct SectorChecksumSeeds: Equatable {
     private let ofFile: UInt32
 
     init(store: StoreID, file: UInt32) {

@@ -23,7 +23,7 @@ struct EntryLocation: Equatable {
 }
 
 /// The amount of live data in each segment.
-struct LiveCounts {
+struct SegmentUsage {
     struct Count: Equatable {
         var entries = 0
         var bytes = 0
@@ -107,7 +107,7 @@ struct GroupLog {
     }
 
     /// Appends an entry to the log.
-    mutating func append(term: UInt64, _ location: EntryLocation, _ live: inout LiveCounts) {
+    mutating func append(term: UInt64, _ location: EntryLocation, _ live: inout SegmentUsage) {
         if runs.last?.term != term { runs.append(TermRun(index: lastIndex + 1, term: term)) }
         locations.append(location)
         if location.isLost { lostCount += 1 }
@@ -115,7 +115,8 @@ struct GroupLog {
     }
 
     /// Changes an entry's location. Its index and term stay.
-    mutating func relocate(_ index: UInt64, to location: EntryLocation, _ live: inout LiveCounts) {
+    mutating func relocate(_ index: UInt64, to location: EntryLocation, _ live: inout SegmentUsage)
+    {
         let position = droppedCount + Int(index - baseIndex - 1)
         lostCount += (location.isLost ? 1 : 0) - (locations[position].isLost ? 1 : 0)
         live.remove(locations[position])
@@ -123,7 +124,7 @@ struct GroupLog {
         locations[position] = location
     }
 
-    mutating func truncate(from index: UInt64, _ live: inout LiveCounts) {
+    mutating func truncate(from index: UInt64, _ live: inout SegmentUsage) {
         while lastIndex >= index, count > 0 {
             let location = locations.removeLast()
             if location.isLost { lostCount -= 1 }
@@ -132,7 +133,7 @@ struct GroupLog {
         while let run = runs.last, run.index > lastIndex { runs.removeLast() }
     }
 
-    mutating func release(below index: UInt64, _ live: inout LiveCounts) {
+    mutating func release(below index: UInt64, _ live: inout SegmentUsage) {
         guard index > baseIndex + 1 else { return }
         let base = min(index - 1, lastIndex)
         baseTerm = term(at: base) ?? 0
@@ -152,7 +153,7 @@ struct GroupLog {
         }
     }
 
-    mutating func reset(index: UInt64, term: UInt64, _ live: inout LiveCounts) {
+    mutating func reset(index: UInt64, term: UInt64, _ live: inout SegmentUsage) {
         truncate(from: baseIndex + 1, &live)
         locations.removeAll()
         droppedCount = 0
@@ -183,7 +184,7 @@ struct GroupLog {
 
     /// Makes the log match a checkpoint. Entries with the same index and term keep their locations.
     /// The others count as lost, unless they are found elsewhere later.
-    mutating func reconcile(with checkpoint: GroupCheckpoint, _ live: inout LiveCounts) {
+    mutating func reconcile(with checkpoint: GroupCheckpoint, _ live: inout SegmentUsage) {
         hardState = checkpoint.hardState
         isTrusted = checkpoint.isTrusted
         guard self.checkpoint != checkpoint else { return }

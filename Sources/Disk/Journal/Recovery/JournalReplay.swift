@@ -20,8 +20,8 @@ struct JournalReplay {
     private let window: AlignedBuffer
     private let block = AlignedBuffer(capacity: SegmentHeader.byteCount)
 
-    private(set) var catalog = Catalog()
-    var findings: [Finding] = []
+    private(set) var catalog = GroupCatalog()
+    var findings: [RecoveryFinding] = []
     /// The sequence of the last accepted batch. Nil before the first batch.
     private(set) var sequenceLast: UInt64?
     /// The highest sequence in any sector that could be mistaken for a new one.
@@ -83,7 +83,7 @@ struct JournalReplay {
     private struct RecoveredBatch {
         var header: SectorHeader
         /// The batch's directory. Nil if both copies are damaged.
-        var directory: Directory?
+        var directory: BatchDirectory?
     }
 
     private func floor(of segment: Segment) -> UInt64 {
@@ -111,9 +111,9 @@ struct JournalReplay {
     }
 
     private func readable(_ bytes: [UInt8], _ header: SectorHeader, _ segment: Segment)
-        -> Directory?
+        -> BatchDirectory?
     {
-        guard let directory = try? Directory(bytes),
+        guard let directory = try? BatchDirectory(bytes),
             directory.segment == UInt64(segment.number),
             Sector.count(for: directory.payloadByteCount) + 2 * header.directorySectorCount
                 <= header.sectorCount
@@ -138,7 +138,7 @@ struct JournalReplay {
         }
         sequenceLast = header.sequence
         doubt = nil
-        let placement = Catalog.BatchPlacement(
+        let placement = GroupCatalog.BatchPlacement(
             segment: segment.number, sector: sector, sequence: header.sequence, damaged: damaged)
         let outcome = catalog.apply(directory, at: placement)
         if outcome.damage != nil { loseBatch(segment, at: sector) }
@@ -252,7 +252,7 @@ struct JournalReplay {
     /// Assembles the directory from both copies, which are identical sector by sector.
     private mutating func directory(
         of batch: SectorHeader, _ segment: Segment, _ reader: inout SectorReader
-    ) throws(FileError) -> Directory? {
+    ) throws(FileError) -> BatchDirectory? {
         var bytes: [UInt8] = []
         for part in 0..<batch.directorySectorCount {
             let last = tail + batch.sectorCount - batch.directorySectorCount + part

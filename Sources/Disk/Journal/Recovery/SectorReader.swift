@@ -3,7 +3,7 @@ internal import World
 /// Reads a segment's sectors through a window. Blocks that the disk can't read count as damaged.
 struct SectorReader {
     private let file: any File
-    private let seeds: SectorSeeds
+    private let seeds: SectorChecksumSeeds
     private let window: AlignedBuffer
     private let block: AlignedBuffer
     private var sectorFirst = 0

@@ -67,8 +67,8 @@ private let initCommand = Command<Job>(
         Example("cairn init --data /var/lib/cairn/data", "Create a cluster that others can join.")
     ],
     sections: [
-        Section("Cluster", [InitKeys.data, InitKeys.name, Terminal.json]),
-        Section("Testing upgrades", [ServerKeys.formatVersionMax]),
+        HelpSection("Cluster", [InitFlags.data, InitFlags.name, Terminal.json]),
+        HelpSection("Testing upgrades", [ServerConfigKeys.formatVersionMax]),
     ],
     action: .initCluster)
 
@@ -93,7 +93,7 @@ private let serverCommand = Command<Job>(
             "cairn server --config /etc/cairn.json --check",
             "Validate the configuration, and print each value with its source."),
     ],
-    sections: ServerKeys.sections,
-    rules: ServerKeys.rules,
-    file: ServerKeys.config,
+    sections: ServerConfigKeys.sections,
+    rules: ServerConfigKeys.rules,
+    file: ServerConfigKeys.config,
     action: .server)

@@ -5,10 +5,10 @@ internal import CommandLine
 internal import Node
 
 func makeCluster(_ settings: Settings) async throws {
-    let path = settings[InitKeys.data]
+    let path = settings[InitFlags.data]
     var founding = ClusterBootstrap(
-        nodeName: settings[InitKeys.name], addresses: LocalNodes.addresses)
-    founding.versions = ServerKeys.versions(settings)
+        nodeName: settings[InitFlags.name], addresses: LocalNodes.addresses)
+    founding.versions = ServerConfigKeys.versions(settings)
     let folder = try DataFolder(path)
     let made = try await founding.found(in: folder)
     if settings[Terminal.json] {

@@ -15,7 +15,7 @@ internal import World
 /// transfers its leaderships, and answers the requests in progress.
 struct NodeProcess {
     private let settings: Settings
-    private let registry = Registry()
+    private let registry = MetricsRegistry()
     private let log: Log
     private let logger: Logger
 
@@ -25,18 +25,18 @@ struct NodeProcess {
     init(_ settings: Settings) {
         self.settings = settings
         var options = Log.Options()
-        options.level = settings[ServerKeys.logLevel].level
-        options.levels = settings[ServerKeys.logLevels].mapValues(\.level)
+        options.level = settings[ServerConfigKeys.logLevel].level
+        options.levels = settings[ServerConfigKeys.logLevels].mapValues(\.level)
         log = Log(
             options, clock: SystemClock.shared, metrics: registry,
-            to: DescriptorSink.standardError, delivery: .queued)
+            to: FileDescriptorLogSink.standardError, delivery: .queued)
         logger = log.logger(for: "server")
     }
 
     func runUntilStopped() async throws {
         FileDescriptorLimit.raiseLimit()
-        let folder = try DataFolder(settings[ServerKeys.data])
-        let firstStart = FirstStart(settings, folder)
+        let folder = try DataFolder(settings[ServerConfigKeys.data])
+        let firstStart = FirstStartBootstrap(settings, folder)
         try await firstStart?.createClusterIfNeeded()
         let loops = try makeLoops()
         try await joinIfRequested(folder, on: loops[0])
@@ -49,7 +49,7 @@ struct NodeProcess {
                 _ = log.flush(within: .seconds(1))
                 Terminal.exit(.failed)
             })
-        let clients = try await ClientService(
+        let clients = try await HTTPService(
             settings, folder, node: node, registry: registry, log: log, on: loops)
         // A full disk must not stop the node. Admin commands then need --address.
         try? LocalAdminAccess(in: folder.path).write(address: node.nativeEndpoint.reachableLocally)
@@ -89,17 +89,18 @@ struct NodeProcess {
 
     private var nodeSettings: NodeServer.Settings {
         var node = NodeServer.Settings(
-            nodeListen: settings[ServerKeys.nodeListen],
-            nativeListen: settings[ServerKeys.nativeListen],
-            storageListen: settings[ServerKeys.storageListen], host: settings[ServerKeys.advertise])
-        node.peers = settings[ServerKeys.peers]
+            nodeListen: settings[ServerConfigKeys.nodeListen],
+            nativeListen: settings[ServerConfigKeys.nativeListen],
+            storageListen: settings[ServerConfigKeys.storageListen],
+            host: settings[ServerConfigKeys.advertise])
+        node.peers = settings[ServerConfigKeys.peers]
         node.software = "cairn \(version)"
-        node.slowAfter = settings[ServerKeys.slowAfter]
-        node.traces = settings[ServerKeys.otlpEndpoint].map { collector in
-            .init(collector: collector, every: UInt64(settings[ServerKeys.traceEvery]))
+        node.slowAfter = settings[ServerConfigKeys.slowAfter]
+        node.traces = settings[ServerConfigKeys.otlpEndpoint].map { collector in
+            .init(collector: collector, every: UInt64(settings[ServerConfigKeys.traceEvery]))
         }
-        node.certificateLife = settings[ServerKeys.certificateLife]
-        node.versions = ServerKeys.versions(settings)
+        node.certificateLife = settings[ServerConfigKeys.certificateLife]
+        node.versions = ServerConfigKeys.versions(settings)
         node.cacheByteCount = cacheByteCount
         return node
     }
@@ -107,22 +108,23 @@ struct NodeProcess {
     /// The cache size. If the amount of memory is unknown, 2 GiB is assumed.
     private var cacheByteCount: Int {
         let memory = ProcessMemory().byteCountMax ?? 2 << 30
-        return memory / 10_000 * settings[ServerKeys.cacheShare].hundredths
+        return memory / 10_000 * settings[ServerConfigKeys.cacheShare].hundredths
     }
 
     /// Does nothing if the node already belongs to a cluster, so the join flags may stay in place
     /// after the first start.
     private func joinIfRequested(_ folder: DataFolder, on loop: EventLoop) async throws {
-        guard let seeds = settings[ServerKeys.join], let text = settings[ServerKeys.token],
+        guard let seeds = settings[ServerConfigKeys.join],
+            let text = settings[ServerConfigKeys.token],
             try !folder.isNodes
         else { return }
         let token = try AccessToken(parsing: text)
         guard token.kind == .join else { throw WrongToken() }
         let endpoints = [nodeSettings.nodeListen, nodeSettings.nativeListen]
-        let further = [nodeSettings.storageListen] + settings[ServerKeys.clientListen]
+        let further = [nodeSettings.storageListen] + settings[ServerConfigKeys.clientListen]
         // Check before joining: the cluster would wait for a node that has joined and can't start.
         for endpoint in endpoints + further {
-            try SystemStreams.requireFree(endpoint)
+            try TCPNetwork.requireFree(endpoint)
         }
         if endpoints.contains(where: { $0.port == 0 }) { throw NoFixedPort() }
         let addresses = endpoints.map(nodeSettings.advertised)
@@ -133,8 +135,8 @@ struct NodeProcess {
         // Ports that the system chooses are reported after the node has started.
         let known = further.prefix(2).prefix { $0.port != 0 }.map(nodeSettings.advertised)
         var joining = ClusterJoin(addresses: addresses + known)
-        joining.nodeName = settings[ServerKeys.name]
-        joining.roles = NodeRoles(settings[ServerKeys.roles])
+        joining.nodeName = settings[ServerConfigKeys.name]
+        joining.roles = NodeRoles(settings[ServerConfigKeys.roles])
         joining.versions = nodeSettings.versions
         let record = try await joining.join(seeds, with: token, as: folder, on: loop)
         logger.info("joined", ["node": .text("\(record.node)")])
@@ -159,7 +161,7 @@ struct NodeProcess {
     }
 
     private func makeLoops() throws -> [EventLoop] {
-        let asked = settings[ServerKeys.loops]
+        let asked = settings[ServerConfigKeys.loops]
         let count = asked > 0 ? asked : EventLoop.coreCount
         return try (0..<count).map { try EventLoop(name: "loop-\($0)") }
     }
@@ -174,8 +176,8 @@ extension EventLoop {
     }
 }
 
-extension ServerKeys.LogLevel {
-    var level: Level {
+extension ServerConfigKeys.LogLevel {
+    var level: LogSeverity {
         switch self {
         case .debug: .debug
         case .info: .info

@@ -41,12 +41,12 @@ extension Transaction {
         return AccountAnswer(
             account: item,
             groups: try groups(of: item.account).map {
-                GroupNumber(group: $0, drive: PrincipalDrives.drive(ofGroup: $0))
+                GroupNumber(group: $0, drive: SharedWithMeDrives.drive(ofGroup: $0))
             },
             domain: knownDomain, byteCountMax: item.row.byteCountMax ?? defaultQuota,
             lockedUntil: try login(of: item.account).lockedUntil,
-            drive: PrincipalDrives.drive(ofAccount: item.account),
-            domainDrive: knownDomain.map(PrincipalDrives.drive(ofDomain:)),
+            drive: SharedWithMeDrives.drive(ofAccount: item.account),
+            domainDrive: knownDomain.map(SharedWithMeDrives.drive(ofDomain:)),
             token: try query.token.map { (hash) throws(Failure) in try accountToken(hash).item },
             needsSecondFactor: isFactorWanted && !item.row.hasSecondFactor ? true : nil)
     }

@@ -18,7 +18,7 @@ extension Transaction {
     }
 
     func put(_ row: DriveAuditRow) throws(Failure) {
-        let trail = row.kind == .linkUsed ? Trail.downloads : .others
+        let trail = row.kind == .linkUsed ? AuditTrail.downloads : .others
         let sequence = drive[trail].next
         drive[trail].next += 1
         try put(row, at: keys.audit(sequence, in: trail.table))
@@ -31,7 +31,7 @@ extension Transaction {
     }
 
     private func isAuditRowExpired(
-        _ sequence: UInt64, in trail: Trail
+        _ sequence: UInt64, in trail: AuditTrail
     ) throws(Failure) -> Bool {
         if drive[trail].next - sequence > limits.auditCountMax { return true }
         let key = keys.audit(sequence, in: trail.table)
@@ -45,7 +45,7 @@ extension Transaction {
         guard isOwner else { throw refusal(.noDrive) }
         let countMax = min(max(1, Int(query.countMax)), limits.pageCountMax)
         var answer = DriveAuditAnswer(hasMore: false)
-        let trail = query.isAboutDownloads == true ? Trail.downloads : .others
+        let trail = query.isAboutDownloads == true ? AuditTrail.downloads : .others
         let first = drive[trail].first
         var next = min(query.before ?? .max, drive[trail].next)
         while next > first, answer.items.count < countMax {
@@ -61,7 +61,7 @@ extension Transaction {
     }
 }
 
-private enum Trail {
+private enum AuditTrail {
     case downloads, others
 
     var table: DriveKeys.Table { self == .downloads ? .download : .audit }
@@ -69,7 +69,7 @@ private enum Trail {
 
 extension DriveRow {
     /// The sequences of a trail's oldest stored row and of its next row.
-    fileprivate subscript(trail: Trail) -> (first: UInt64, next: UInt64) {
+    fileprivate subscript(trail: AuditTrail) -> (first: UInt64, next: UInt64) {
         get {
             trail == .downloads
                 ? (first: downloadFirst ?? 1, next: downloadNext ?? 1)

@@ -44,24 +44,24 @@ final class Transaction: TypedRows {
     private var lookupCount = 0
 
     /// States of a drive that most commands refuse.
-    struct UnusualStates: OptionSet {
+    struct RestrictedDriveStates: OptionSet {
         let rawValue: Int
         /// The drive isn't created yet.
-        static let unmade = UnusualStates(rawValue: 1)
-        static let deleted = UnusualStates(rawValue: 2)
+        static let unmade = RestrictedDriveStates(rawValue: 1)
+        static let deleted = RestrictedDriveStates(rawValue: 2)
         /// This shard doesn't serve the drive's slot. Only auditors allow that.
-        static let notServed = UnusualStates(rawValue: 4)
+        static let notServed = RestrictedDriveStates(rawValue: 4)
     }
 
     /// Refused if the drive doesn't exist or its slot is in another shard.
     init(
         drive id: UInt64, actor: Actor, time: UInt64, _ limits: Limits, on state: any StoreReader,
-        _ ancestors: AncestorCache?, even others: UnusualStates = []
+        _ ancestors: AncestorCache?, even others: RestrictedDriveStates = []
     ) throws(Failure) {
         self.ancestors = ancestors
         slot =
             others.contains(.notServed)
-            ? .served : try servedSlot(Slots.slot(of: id), in: state, ancestors)
+            ? .served : try servedSlot(HashSlots.slot(of: id), in: state, ancestors)
         keys = DriveKeys(drive: id)
         self.actor = actor
         self.time = min(time, Limits.timeMax)
@@ -88,7 +88,7 @@ final class Transaction: TypedRows {
         on state: any StoreReader, _ ancestors: AncestorCache?
     ) throws(Failure) {
         self.ancestors = ancestors
-        slot = try servedSlot(Slots.slot(of: id), in: state, ancestors)
+        slot = try servedSlot(HashSlots.slot(of: id), in: state, ancestors)
         keys = DriveKeys(drive: id)
         actor = Actor(user: drive.owner)
         self.time = min(time, Limits.timeMax)
@@ -152,7 +152,7 @@ final class Transaction: TypedRows {
             self.ancestors = ancestors
         }
 
-        func add(to state: inout some OrderedState) throws(StoreError) {
+        func add(to state: inout some StateMachineRows) throws(StoreError) {
             do throws(StoreError) {
                 switch rows {
                 case .drive(let drive, let workspace):
@@ -170,7 +170,7 @@ final class Transaction: TypedRows {
     /// Writes a note for each changed row, for the running move (`SlotTransaction`).
     private func noteChanges() throws(Failure) {
         guard !changedKeys.isEmpty else { return }
-        let number = Slots.slot(of: keys.id)
+        let number = HashSlots.slot(of: keys.id)
         for key in Set(changedKeys).sorted(by: { $0.lexicographicallyPrecedes($1) }) {
             workspace.rows.put(DriveKeys.note(number, slot.noteNext), key)
             slot.noteNext += 1

@@ -332,9 +332,9 @@ package struct DriveKeys: Sendable {
     }
 
     private static func start(of slot: UInt32, in space: UInt8) -> [UInt8] {
-        guard slot < Slots.count else { return [space + 1] }
+        guard slot < HashSlots.count else { return [space + 1] }
         var key = [space]
-        key.append(fixed: Slots.firstDrive(of: slot))
+        key.append(fixed: HashSlots.firstDrive(of: slot))
         return key
     }
 

@@ -5,7 +5,8 @@ internal import Schema
 extension Drive {
     func export(_ query: ExportQuery, from state: some StoreReader) throws(Failure) -> ExportAnswer
     {
-        guard query.slot < Slots.count, let slot = try slotRow(query.slot, in: state, nil) else {
+        guard query.slot < HashSlots.count, let slot = try slotRow(query.slot, in: state, nil)
+        else {
             throw refusal(.slotElsewhere, value: UInt64(query.slot))
         }
         var answer = ExportAnswer(slot: slot, to: query.from, noteCountLeft: 0)

@@ -49,7 +49,7 @@ final class SlotTransaction: TypedRows {
     init(
         _ slot: UInt32, _ limits: Limits, on state: any StoreReader, _ ancestors: AncestorCache?
     ) throws(Failure) {
-        guard slot < Slots.count else { throw refusal(.malformed) }
+        guard slot < HashSlots.count else { throw refusal(.malformed) }
         self.slot = slot
         self.limits = limits
         self.ancestors = ancestors

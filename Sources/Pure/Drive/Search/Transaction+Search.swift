@@ -23,7 +23,7 @@ extension Transaction {
 
     private func indexedWords(of item: ItemRow?) -> [String] {
         guard let item, item.parent != WellKnownItem.doomed else { return [] }
-        return SearchWords.words(of: item.name)
+        return SearchTokenizer.words(of: item.name)
     }
 
     /// Updates an item's type row (invariant 5).
@@ -106,7 +106,7 @@ extension Transaction {
 
     /// Returns results in the order of the index rows.
     private func found(_ query: SearchQuery) throws(Failure) -> SearchAnswer {
-        let words = SearchWords.words(of: query.text ?? "")
+        let words = SearchTokenizer.words(of: query.text ?? "")
         if !words.isEmpty {
             return try found(query, words)
         }
@@ -147,13 +147,13 @@ extension Transaction {
         }
         let start = words[place]
         func places(_ number: UInt64, _ item: ItemRow) -> [[UInt8]] {
-            SearchWords.words(of: item.name).filter { begins($0, with: start) }
+            SearchTokenizer.words(of: item.name).filter { begins($0, with: start) }
                 .map { Self.indexed($0.utf8.dropFirst(start.utf8.count), number) }
         }
         var answer = try page(
             keys.table(.word) + start.utf8, query, at: places,
             info: { (rest, number, item) throws(Failure) in
-                let own = SearchWords.words(of: item.name)
+                let own = SearchTokenizer.words(of: item.name)
                 // To avoid duplicate results, an item counts only under its first word that has
                 // this prefix.
                 guard places(number, item).first.map({ rest.elementsEqual($0) }) == true,

@@ -46,11 +46,12 @@ extension Transaction {
 
     // MARK: Paths
 
-    private typealias Found = (parent: UInt64, name: String, entry: EntryRow)
+    private typealias FoundEntry = (parent: UInt64, name: String, entry: EntryRow)
 
     /// Finds the requested item, and returns the entry if the lookup passed it. The refusal is
     /// always the same, so that it doesn't reveal how much of a path exists.
-    private func place(of query: StatQuery) throws(Failure) -> (number: UInt64, found: Found?) {
+    private func place(of query: StatQuery) throws(Failure) -> (number: UInt64, found: FoundEntry?)
+    {
         let start = query.item ?? WellKnownItem.root
         let path = query.path ?? ""
         let slash = UInt8(ascii: "/")
@@ -67,7 +68,7 @@ extension Transaction {
             }
             (rest, number) = (rest[rest.utf8.index(after: end)...], folder)
         }
-        var found: Found?
+        var found: FoundEntry?
         for name in rest.utf8.split(separator: slash) {
             // Normalising a run of combining marks takes quadratic time.
             guard name.count <= Limits.rawNameByteCountMax else {

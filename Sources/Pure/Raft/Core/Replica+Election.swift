@@ -114,7 +114,7 @@ extension Replica {
         noteRole(&effects)
         fastElectionRounds? += 1
         startRound()
-        ballots.append(Ballot(voter: id, isGranted: true))
+        ballots.append(ReceivedVote(voter: id, isGranted: true))
         if configuration.outcome(ballot) == .won {
             startVote(isTransfer: false, &effects)
         } else {
@@ -215,7 +215,7 @@ extension Replica {
             return
         }
         guard ballot(of: message.from) == nil else { return }
-        ballots.append(Ballot(voter: message.from, isGranted: answer.isGranted))
+        ballots.append(ReceivedVote(voter: message.from, isGranted: answer.isGranted))
         switch configuration.outcome(ballot) {
         case .pending: break
         case .lost: becomeFollower(term, leader: nil, &effects)
@@ -249,7 +249,7 @@ extension Replica {
         termLeader = id
         ballots.removeAll(keepingCapacity: true)
         peers.removeAll(keepingCapacity: true)
-        leadership = Leadership()
+        leadership = LeaderState()
         leadership.termStart = log.last + 1
         leadership.noteUncommitted(
             through: log.last, byteCount: log.window.byteCount(from: commit + 1))
@@ -271,7 +271,7 @@ extension Replica {
         loseProposals(&effects)
         refuseReads(&effects)
         peers.removeAll(keepingCapacity: true)
-        leadership = Leadership()
+        leadership = LeaderState()
         electionElapsedTicks = 0
         verified = commit
         isQuiescent = false

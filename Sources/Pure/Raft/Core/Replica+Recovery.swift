@@ -11,7 +11,7 @@
 /// their votes and appends belong to an older term, and they vote again only after a leader has
 /// sent them the new membership. A former member that has committed something else reports
 /// `rebuildNeeded`.
-struct RecoveryAppointment: Hashable, Sendable {
+struct RecoveryLeaderAppointment: Hashable, Sendable {
     let term: Term
     let membership: Membership
     let report: RecoveryReport
@@ -44,10 +44,10 @@ extension Replica {
         vote = id
         discardIncoming(&effects)
         isRebuildNeeded = false
-        loss = LogLoss()
+        loss = LostLogEntries()
         let membership = Membership(
             configuration: configuration, members: voters, epoch: plan.epoch)
-        appointment = RecoveryAppointment(term: term, membership: membership, report: report)
+        appointment = RecoveryLeaderAppointment(term: term, membership: membership, report: report)
     }
 
     /// Starts to lead once the appointment's term is durable. If a crash lost the term, a second

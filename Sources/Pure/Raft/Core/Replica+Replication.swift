@@ -163,7 +163,7 @@ extension Replica {
         let oldest = leaseClock - settings.electionTicks
         leadership.rounds.removeAll { $0.sentAtTick < oldest }
         leadership.rounds.append(
-            Leadership.Round(number: leadership.round, sentAtTick: leaseClock))
+            LeaderState.Round(number: leadership.round, sentAtTick: leaseClock))
     }
 
     // MARK: Acknowledgements

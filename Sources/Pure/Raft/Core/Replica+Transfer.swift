@@ -15,7 +15,7 @@ extension Replica {
         guard leadership.transfer?.target != target else { return }
         if isQuiescent { wake(&effects) }
         endTransfer(succeeded: false, &effects)
-        leadership.transfer = Leadership.Transfer(target: target)
+        leadership.transfer = LeaderState.Transfer(target: target)
     }
 
     /// Asks the target to campaign as soon as it has the whole log.

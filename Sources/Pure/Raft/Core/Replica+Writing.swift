@@ -43,7 +43,7 @@ extension Replica {
         held.append(HeldMessage(after: hardStateWrite, message: message))
     }
 
-    mutating func persisted(_ number: WriteNumber, _ effects: inout Effects) {
+    mutating func persisted(_ number: WriteSequenceNumber, _ effects: inout Effects) {
         guard number <= writeLast else {
             return fail("write \(number) is said to be durable, and \(writeLast) is the latest")
         }
@@ -54,7 +54,7 @@ extension Replica {
         promised(number, &effects)
     }
 
-    mutating func promised(_ number: WriteNumber, _ effects: inout Effects) {
+    mutating func promised(_ number: WriteSequenceNumber, _ effects: inout Effects) {
         guard number <= writeLast else {
             return fail("write \(number) is said to be promised, and \(writeLast) is the latest")
         }

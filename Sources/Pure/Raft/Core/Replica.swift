@@ -110,7 +110,7 @@ package struct Replica: Hashable, Sendable {
     package let id: NodeID
     package let incarnation: Incarnation
     package let settings: Settings
-    package internal(set) var share: GroupBudget
+    package internal(set) var share: GroupResourceBudget
 
     // MARK: Durable once written
 
@@ -120,7 +120,7 @@ package struct Replica: Hashable, Sendable {
     /// The log now begins after the applied state, and the next write must record that base.
     var owesBase = false
     /// The write that made, or will make, `term` and `vote` durable.
-    var hardStateWrite = WriteNumber(0)
+    var hardStateWrite = WriteSequenceNumber(0)
     var log: Log
 
     // MARK: Progress of this member
@@ -146,15 +146,15 @@ package struct Replica: Hashable, Sendable {
         let byteCount: Int
     }
 
-    var writeLast = WriteNumber(0)
-    var writePersisted = WriteNumber(0)
+    var writeLast = WriteSequenceNumber(0)
+    var writePersisted = WriteSequenceNumber(0)
     /// The last write whose term and vote are durable. Never behind `writePersisted`.
-    package internal(set) var writePromised = WriteNumber(0)
+    package internal(set) var writePromised = WriteSequenceNumber(0)
     /// Answers that wait until their term and vote are durable.
     var held: [HeldMessage] = []
 
     struct HeldMessage: Hashable, Sendable {
-        let after: WriteNumber
+        let after: WriteSequenceNumber
         let message: Message
     }
 
@@ -181,14 +181,14 @@ package struct Replica: Hashable, Sendable {
     /// Numbers the latest election attempt. Starts at random, so that answers from before a restart
     /// don't match.
     var round: UInt64
-    var ballots: [Ballot] = []
+    var ballots: [ReceivedVote] = []
     /// How often this member has searched for a leader while it may not campaign itself.
     var searchCount = 0
     let knownPeers: [NodeID]
     /// The operator's appointment to lead a new epoch, kept until its term is durable.
-    var appointment: RecoveryAppointment?
+    var appointment: RecoveryLeaderAppointment?
 
-    struct Ballot: Hashable, Sendable {
+    struct ReceivedVote: Hashable, Sendable {
         let voter: NodeID
         let isGranted: Bool
     }
@@ -209,7 +209,7 @@ package struct Replica: Hashable, Sendable {
         var round: UInt64 = 0
     }
 
-    var loss: LogLoss
+    var loss: LostLogEntries
     var isRebuildNeeded = false
     /// The member was a witness and has no state for that time.
     var lacksState = false
@@ -235,18 +235,18 @@ package struct Replica: Hashable, Sendable {
     // MARK: Leading
 
     var peers: [Progress] = []
-    var leadership = Leadership()
+    var leadership = LeaderState()
     /// The transfer target that this member asked to campaign, kept until a leader is known.
     var handedTo: NodeID?
 
-    package internal(set) var violation: Violation?
+    package internal(set) var violation: InvariantViolation?
     /// The term and commit index at the end of the previous step, for invariant 1 (they never
     /// decrease).
     var termBefore: Term
     var commitBefore: LogIndex
 
-    package init(_ restart: InitialState) throws(Violation) {
-        if let flaw = restart.settings.flaw { throw Violation(flaw) }
+    package init(_ restart: InitialState) throws(InvariantViolation) {
+        if let flaw = restart.settings.flaw { throw InvariantViolation(flaw) }
         id = restart.id
         incarnation = restart.incarnation
         settings = restart.settings
@@ -254,9 +254,11 @@ package struct Replica: Hashable, Sendable {
         term = restart.hardState.term
         vote = restart.hardState.vote
         log = Log(restart)
-        if let flaw = log.terms.flaw { throw Violation("the store's log is broken: \(flaw)") }
+        if let flaw = log.terms.flaw {
+            throw InvariantViolation("the store's log is broken: \(flaw)")
+        }
         guard restart.base.index <= restart.applied.index else {
-            throw Violation(
+            throw InvariantViolation(
                 "the log begins after \(restart.base.index), but the state holds only "
                     + "\(restart.applied.index): restore the state or wipe both")
         }
@@ -341,7 +343,7 @@ package struct Replica: Hashable, Sendable {
         }
         // Clear a repaired loss permanently. A later term restarts verification, which must not
         // look like damage.
-        if !hasMissingEntries { loss = LogLoss() }
+        if !hasMissingEntries { loss = LostLogEntries() }
         writeHardState(&effects)
         if role != .leader { acknowledge(&effects) }
         serveReads(&effects)
@@ -518,7 +520,7 @@ extension Replica {
     /// Only the first violation is kept, because later ones may be its consequences.
     mutating func fail(_ text: String) {
         if violation == nil {
-            violation = Violation("member \(id) term \(term) \(role): \(text)")
+            violation = InvariantViolation("member \(id) term \(term) \(role): \(text)")
         }
     }
 }

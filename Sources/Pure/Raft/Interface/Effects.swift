@@ -18,7 +18,7 @@ package struct Effects: Hashable, Sendable {
     /// Events for logs, metrics and tests. They need no action.
     package var notices: [Notice] = []
     /// An invariant is broken. The step had no other effects, and later steps have none at all.
-    package var violation: Violation?
+    package var violation: InvariantViolation?
 
     package init() {}
 
@@ -54,7 +54,7 @@ extension Array {
 /// Its parts apply in this order: remove the log before `base`, remove `truncateFrom` and all later
 /// entries, append `entries`, replace the hard state.
 package struct Write: Hashable, Sendable {
-    package let number: WriteNumber
+    package let number: WriteSequenceNumber
     /// The log now begins after this position. The base must be durable as a whole, membership
     /// included; the space of older entries may be freed at any time later.
     package var base: LogBase?
@@ -63,7 +63,7 @@ package struct Write: Hashable, Sendable {
     package var hardState: HardState?
 
     package init(
-        number: WriteNumber, base: LogBase? = nil, truncateFrom: LogIndex? = nil,
+        number: WriteSequenceNumber, base: LogBase? = nil, truncateFrom: LogIndex? = nil,
         entries: Entries = [], hardState: HardState? = nil
     ) {
         self.number = number
@@ -225,7 +225,7 @@ package struct RecoveryReport: Hashable, Sendable {
 }
 
 /// A broken invariant, caused by a bug or by a store that returns wrong data.
-package struct Violation: Error, Hashable, Sendable, CustomStringConvertible {
+package struct InvariantViolation: Error, Hashable, Sendable, CustomStringConvertible {
     package let description: String
 
     package init(_ description: String) { self.description = description }

@@ -22,7 +22,7 @@ package struct InitialState: Sendable {
     package var applied: LogBase
     /// A partly received snapshot, and how many of its bytes are stored.
     package var stored: (id: SnapshotID, byteCount: UInt64)?
-    package var loss = LogLoss()
+    package var loss = LostLogEntries()
     /// Nodes that may belong to the group. A store that doesn't know the members asks them for a
     /// leader.
     package var knownPeers: [NodeID] = []
@@ -45,7 +45,7 @@ package struct InitialState: Sendable {
 /// The loss ends when a leader has sent these entries again, or an entry of a later term. Until
 /// then the member does not campaign. It also neither grants nor refuses votes, unless the
 /// candidate's log covers the loss.
-package struct LogLoss: Hashable, Sendable {
+package struct LostLogEntries: Hashable, Sendable {
     /// The highest lost index; zero if nothing is lost.
     package private(set) var through = LogIndex.zero
     /// The highest lost term. Zero if it is unknown, or if other promises may be lost too.

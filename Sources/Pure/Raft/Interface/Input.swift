@@ -20,10 +20,10 @@ package enum Input: Hashable, Sendable {
     // MARK: Completions
 
     /// This write and all before it are durable.
-    case persisted(WriteNumber)
+    case persisted(WriteSequenceNumber)
     /// The term and vote of this write and all earlier writes are durable. The rest is not, because
     /// the disk has no space for it. So a member with a full disk can still vote and follow.
-    case promised(WriteNumber)
+    case promised(WriteSequenceNumber)
     /// Everything handed out through this index is applied.
     case applied(LogIndex)
     /// The state machine is durable through this index, so the log before it may be compacted.
@@ -51,7 +51,7 @@ package enum Input: Hashable, Sendable {
     /// next report or the next completed write.
     case disk(DiskHealth)
     /// Sets the group's memory and disk limits. Without this input the settings apply.
-    case share(GroupBudget)
+    case share(GroupResourceBudget)
     /// Wakes a quiescent group, because its leader's node may have failed.
     case wake
     /// Campaign without waiting for the timeout. For tests and for operators.
@@ -80,16 +80,16 @@ package struct ReadID: Hashable, Sendable, ExpressibleByIntegerLiteral, CustomSt
 /// Numbers the writes since the core started. An index can be written, truncated and written again,
 /// but a number is used once. So the completion of an old write is never mistaken for that of a
 /// newer one.
-package struct WriteNumber: Hashable, Comparable, Sendable, ExpressibleByIntegerLiteral,
+package struct WriteSequenceNumber: Hashable, Comparable, Sendable, ExpressibleByIntegerLiteral,
     CustomStringConvertible
 {
     package let rawValue: UInt64
     package init(_ rawValue: UInt64) { self.rawValue = rawValue }
     package init(integerLiteral value: UInt64) { self.init(value) }
-    package static func < (left: WriteNumber, right: WriteNumber) -> Bool {
+    package static func < (left: WriteSequenceNumber, right: WriteSequenceNumber) -> Bool {
         left.rawValue < right.rawValue
     }
-    package var next: WriteNumber { WriteNumber(rawValue + 1) }
+    package var next: WriteSequenceNumber { WriteSequenceNumber(rawValue + 1) }
     package var description: String { "w\(rawValue)" }
 }
 

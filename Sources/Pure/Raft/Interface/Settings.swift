@@ -87,8 +87,8 @@ package struct Settings: Hashable, Sendable {
     package init() {}
 
     /// The limits of a group that is alone on its node.
-    package var share: GroupBudget {
-        GroupBudget(
+    package var share: GroupResourceBudget {
+        GroupResourceBudget(
             keptByteCount: keptByteCount, cachedByteCountMax: cachedByteCountMax,
             uncommittedByteCountMax: uncommittedByteCountMax,
             applyingByteCountMax: applyingByteCountMax)
@@ -145,7 +145,7 @@ package struct Settings: Hashable, Sendable {
 
 /// The memory and disk that a group may use now, given the other groups on its node. It is never
 /// more than the settings allow, and never less than one message needs.
-package struct GroupBudget: Hashable, Sendable {
+package struct GroupResourceBudget: Hashable, Sendable {
     package var keptByteCount: Int
     package var cachedByteCountMax: Int
     package var uncommittedByteCountMax: Int
@@ -162,9 +162,9 @@ package struct GroupBudget: Hashable, Sendable {
     }
 
     /// This share, clamped to the settings.
-    package func bounded(by settings: Settings) -> GroupBudget {
+    package func bounded(by settings: Settings) -> GroupResourceBudget {
         let message = settings.messageByteCountMax
-        return GroupBudget(
+        return GroupResourceBudget(
             keptByteCount: min(keptByteCount, settings.keptByteCount),
             cachedByteCountMax: min(cachedByteCountMax, settings.cachedByteCountMax),
             uncommittedByteCountMax: min(

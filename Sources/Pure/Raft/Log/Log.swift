@@ -15,10 +15,10 @@ struct Log: Hashable, Sendable {
     /// Everything up to here survives a crash, in this member's log or in its state.
     private(set) var durable: LogIndex
     private var outstanding: [PendingWrite] = []
-    private var sizes: SizeMarks
+    private var sizes: LogSizeEstimator
 
     private struct PendingWrite: Hashable, Sendable {
-        let number: WriteNumber
+        let number: WriteSequenceNumber
         /// The last index that this write makes durable.
         var last: LogIndex
         let startedAtTick: Int
@@ -36,7 +36,7 @@ struct Log: Hashable, Sendable {
                     index: restart.base.membershipIndex, membership: restart.base.membership)
             ] + restart.memberships
         durable = restart.lastIndex
-        sizes = SizeMarks(
+        sizes = LogSizeEstimator(
             first: restart.base.index, last: restart.lastIndex, byteCount: restart.logByteCount,
             spacing: max(1, restart.settings.keptByteCount / 16))
     }
@@ -137,7 +137,7 @@ struct Log: Hashable, Sendable {
         durable = base.index  // in the installed state, which a restart finds
         // Invariant 3: a pending write covers no entry of the new log.
         for position in outstanding.indices { outstanding[position].last = .zero }
-        sizes = SizeMarks(
+        sizes = LogSizeEstimator(
             first: base.index, last: base.index, byteCount: 0, spacing: sizes.spacing)
     }
 
@@ -150,12 +150,12 @@ struct Log: Hashable, Sendable {
     // MARK: Durability
 
     /// Records a write that was handed out. Once it completes, the current log is durable.
-    mutating func wrote(_ number: WriteNumber, atTick tick: Int) {
+    mutating func wrote(_ number: WriteSequenceNumber, atTick tick: Int) {
         outstanding.append(PendingWrite(number: number, last: last, startedAtTick: tick))
     }
 
     /// Returns whether more of the log is durable than before.
-    mutating func persisted(through number: WriteNumber) -> Bool {
+    mutating func persisted(through number: WriteSequenceNumber) -> Bool {
         let before = durable
         let done = outstanding.firstIndex { $0.number > number } ?? outstanding.count
         if done > 0 { durable = max(durable, outstanding[done - 1].last) }
@@ -174,7 +174,7 @@ struct Log: Hashable, Sendable {
 
 /// Estimates how many bytes of the log follow an index, for compaction. Keeps one mark for every
 /// `spacing` bytes, and is exact to within that.
-private struct SizeMarks: Hashable, Sendable {
+private struct LogSizeEstimator: Hashable, Sendable {
     private struct Mark: Hashable, Sendable {
         var index: LogIndex
         /// The size of all entries ever appended through `index`.

@@ -123,7 +123,7 @@ extension API {
 
     func makeToken(_ call: APICall) async throws -> Response {
         let fields = try await call.body()
-        let token = try PersonalToken.draw()
+        let token = try BearerToken.draw()
         let answer = try await logins.add(
             token, fields.required("name"), isReadOnly: fields.flag("is_read_only") ?? false,
             for: call.session, call.request.remote.host,

@@ -205,7 +205,7 @@ extension API {
         var items: [JSONValue] = []
         for account in page.accounts.map(\.account) {
             guard items.count < countMax else { return .page(items, cursor: "\(finished)") }
-            let drive = PrincipalDrives.drive(ofAccount: account)
+            let drive = SharedWithMeDrives.drive(ofAccount: account)
             let query = SharesQuery(before: before.take(), countMax: countMax)
             if case .shares(let shared) = try await queryAsOwner(.shares(query), in: drive) {
                 for item in shared.items {

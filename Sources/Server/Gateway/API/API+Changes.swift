@@ -39,7 +39,7 @@ extension API {
         // Jitter keeps clients that were disconnected together from reconnecting together.
         let time = Duration.seconds(Double(seconds) * Double.random(in: 0.8...1))
         let listenerCount = watch.listenerCount(of: drive)
-        await DriveEvent.next(of: drive, watch, for: time) {
+        await DriveChangeWaiter.next(of: drive, watch, for: time) {
             (try? await hasChanges(after: cursor, drive, call.person)) ?? false
         }
         // The session may have ended meanwhile, or the account may have left a group.
@@ -197,11 +197,11 @@ extension API {
 }
 
 /// Waits for the next change of a drive.
-private enum DriveEvent {
+private enum DriveChangeWaiter {
     /// Returns after a change of the drive, or after `time`. `hasHappened` is called after subscribing,
     /// so that no change is missed.
     nonisolated(nonsending) static func next(
-        of drive: UInt64, _ watch: DriveWatch, for time: Duration,
+        of drive: UInt64, _ watch: DriveChangeNotifier, for time: Duration,
         unless hasHappened: nonisolated(nonsending) () async -> Bool
     ) async {
         let (events, tell) = AsyncStream.makeStream(
@@ -226,8 +226,8 @@ private enum DriveEvent {
 /// `@unchecked Sendable`: used on the socket's loop only.
 private final class EventSocket: WebSocketHandler, @unchecked Sendable {
     private let drive: UInt64
-    private let watch: DriveWatch
-    private var listening: DriveWatch.Subscription?
+    private let watch: DriveChangeNotifier
+    private var listening: DriveChangeNotifier.Subscription?
     private weak var socket: WebSocket?
     private let checkAccess: @Sendable () async throws -> Bool
     private var sending: Task<Void, Never>?
@@ -235,7 +235,7 @@ private final class EventSocket: WebSocketHandler, @unchecked Sendable {
     private var hasPendingChange = false
 
     init(
-        _ drive: UInt64, _ watch: DriveWatch,
+        _ drive: UInt64, _ watch: DriveChangeNotifier,
         checkAccess: @escaping @Sendable () async throws -> Bool
     ) {
         self.checkAccess = checkAccess

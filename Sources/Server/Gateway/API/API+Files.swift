@@ -183,7 +183,7 @@ extension API {
         _ answer: StatAnswer, _ drive: UInt64, _ call: APICall
     ) async throws -> JSONValue {
         var members = info(answer.info, drive)
-        let owner = PrincipalDrives.account(ofDrive: drive)
+        let owner = SharedWithMeDrives.account(ofDrive: drive)
         let details = answer.details
         for (name, value) in [
             ("description", details.description.map { .string($0) } ?? .null),
@@ -254,7 +254,7 @@ extension API {
     }
 
     private func operations(
-        changing id: ItemID, _ fields: Fields, _ call: APICall
+        changing id: ItemID, _ fields: JSONObjectReader, _ call: APICall
     ) async throws -> [DriveOperation] {
         let item = ItemReference(number: id.number)
         var operations: [DriveOperation] = []

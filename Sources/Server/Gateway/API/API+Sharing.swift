@@ -195,7 +195,7 @@ extension API {
     }
 
     private func action(
-        changing id: ShareID, _ fields: Fields, _ call: APICall
+        changing id: ShareID, _ fields: JSONObjectReader, _ call: APICall
     ) async throws -> DriveOperationAction {
         let access = try await access(to: id.item, call)
         switch id.target {
@@ -226,7 +226,7 @@ extension API {
     func makeLink(_ call: APICall) async throws -> Response {
         let fields = try await call.body()
         let id = try call.item(fields.required("resource_id"))
-        let code = try LinkCode(for: id.drive)
+        let code = try PublicLinkSecret(for: id.drive)
         let request = try call.requestID(keeping: code.text)
         let answer = try await files.change(in: id.drive, call.person, request: request) {
             guard try await logins.allowsLinks else {
@@ -253,7 +253,7 @@ extension API {
 
     private func putLink(
         _ link: LinkRow, _ token: FixedBytes<32>, password stored: [UInt8]?,
-        changedBy fields: Fields
+        changedBy fields: JSONObjectReader
     ) async throws -> PutLink {
         var put = PutLink(
             item: ItemReference(number: link.item), token: token, role: link.role,
@@ -311,7 +311,7 @@ extension API {
         // link.
         reader.actor = Schema.Actor(
             user: link.row.isFirm == true
-                ? PrincipalDrives.account(ofDrive: drive) : link.row.grantedBy,
+                ? SharedWithMeDrives.account(ofDrive: drive) : link.row.grantedBy,
             groups: link.actor.groups, domain: link.actor.domain)
         let stat = try await files.stat(item, in: drive, reader)
         guard stat.role == .editor || stat.role == .owner else { throw Authenticator.noLink }
@@ -352,9 +352,9 @@ extension API {
 
     func listShared(_ call: APICall) async throws -> Response {
         var drives = [call.person.drive]
-        drives += call.person.actor.groups.map { PrincipalDrives.drive(ofGroup: $0.group) }
+        drives += call.person.actor.groups.map { SharedWithMeDrives.drive(ofGroup: $0.group) }
         if let domain = call.person.actor.domain {
-            drives.append(PrincipalDrives.drive(ofDomain: domain))
+            drives.append(SharedWithMeDrives.drive(ofDomain: domain))
         }
         var seen: Set<String> = []
         var items: [JSONValue] = []
@@ -411,7 +411,8 @@ extension Requester {
     /// quota isn't known.
     init(ownerOf drive: UInt64) {
         self.init(
-            account: PrincipalDrives.account(ofDrive: drive), name: "", drive: 0, byteCountMax: 0)
+            account: SharedWithMeDrives.account(ofDrive: drive), name: "", drive: 0, byteCountMax: 0
+        )
     }
 }
 

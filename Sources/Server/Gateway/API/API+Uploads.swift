@@ -14,7 +14,7 @@ extension API {
 
     /// Parses the fields that describe a file. They are the same in a form, a batch and a chunked
     /// upload.
-    private func order(_ fields: Fields, _ call: APICall) throws -> UploadRequest {
+    private func order(_ fields: JSONObjectReader, _ call: APICall) throws -> UploadRequest {
         var order: UploadRequest
         if let id = try fields.text("file_id").map(call.item) {
             guard try fields.text("name") == nil, try fields.text("parent_folder_id") == nil else {
@@ -59,7 +59,7 @@ extension API {
         guard try call.bodyChecksum() == nil else {
             throw Self.badForm("a form states its file's SHA-256 in the field `checksum`")
         }
-        var fields = try Fields([])
+        var fields = try JSONObjectReader([])
         guard let file = try await read(form, into: &fields) else {
             throw Self.badForm("the form has no field `file`")
         }
@@ -82,13 +82,14 @@ extension API {
 
     /// Reads fields up to the next file, and returns that file. Returns nil at the end of the form.
     private func read(
-        _ form: FormReader, into fields: inout Fields
+        _ form: FormReader, into fields: inout JSONObjectReader
     ) async throws -> FormReader.Part? {
         for _ in 0..<32 {
             guard let part = try await form.next() else { return nil }
             switch part.name {
             case "file": return part
-            case "metadata": fields.merge(try Fields(await form.readAll(byteCountMax: 64 << 10)))
+            case "metadata":
+                fields.merge(try JSONObjectReader(await form.readAll(byteCountMax: 64 << 10)))
             case let name where Self.formFields.contains(name):
                 let bytes = try await form.readAll(byteCountMax: 8 << 10)
                 fields.set(name, to: String(decoding: bytes, as: UTF8.self))
@@ -102,7 +103,7 @@ extension API {
     }
 
     private func order(
-        of file: FormReader.Part, _ fields: Fields, _ call: APICall
+        of file: FormReader.Part, _ fields: JSONObjectReader, _ call: APICall
     ) throws -> UploadRequest {
         try fields.allowOnly(Self.formFields + ["tags"])
         var fields = fields
@@ -147,7 +148,7 @@ extension API {
             ]))
     }
 
-    private func chunks(_ fields: Fields) throws -> [(id: Digest, byteCount: Int)] {
+    private func chunks(_ fields: JSONObjectReader) throws -> [(id: Digest, byteCount: Int)] {
         let byteCount = try fields.integer("size") ?? 0
         let ids = try (fields.texts("chunk_hashes") ?? []).map { try Digest(stated: $0) }
         let fullCount = max(0, ids.count - 1)
@@ -247,7 +248,7 @@ extension API {
 
     private struct BatchEntry {
         let name: String?
-        let file: Result<BatchFile, any Error>
+        let file: Result<BatchUploadFile, any Error>
     }
 
     /// Parses a batch. Throws only if it is unclear where an entry ends; any other error fails only
@@ -263,15 +264,15 @@ extension API {
                     message: "a batch has at most \(Self.batchFileCountMax) files; split it")
             }
             guard let end = body[start...].firstIndex(of: 10),
-                let fields = try? Fields(Array(body[start..<end])),
+                let fields = try? JSONObjectReader(Array(body[start..<end])),
                 let byteCount = try? fields.integer("size"), byteCount >= 0,
                 byteCount <= body.count - end - 1
             else { throw Self.badBatch(entries.count) }
             start = end + 1 + byteCount
             let data = Array(body[(end + 1)..<start])
-            let file = Result<BatchFile, any Error> {
+            let file = Result<BatchUploadFile, any Error> {
                 try fields.allowOnly(known)
-                return BatchFile(try order(fields, call), data)
+                return BatchUploadFile(try order(fields, call), data)
             }
             entries.append(BatchEntry(name: try? fields.text("name"), file: file))
         }

@@ -20,16 +20,17 @@ package struct API: Sendable {
     let logins: Authenticator
     /// Returns the addresses of the other gateways, so that clients can fail over.
     let gateways: @Sendable () async -> [String]
-    let watch: DriveWatch
+    let watch: DriveChangeNotifier
     let thumbnails: Thumbnails
     let clusterStatus: @Sendable () async throws -> JSONValue
     private let isDrained: @Sendable () -> Bool
-    private let limits: RequestLimits
+    private let limits: RequestRateLimiter
 
     var directory: UserDirectory { logins.directory }
 
     package init(
-        _ files: Files, _ logins: Authenticator, _ watch: DriveWatch, _ thumbnails: Thumbnails,
+        _ files: Files, _ logins: Authenticator, _ watch: DriveChangeNotifier,
+        _ thumbnails: Thumbnails,
         epoch: UInt64,
         gateways: @escaping @Sendable () async -> [String],
         clusterStatus: @escaping @Sendable () async throws -> JSONValue,
@@ -37,7 +38,7 @@ package struct API: Sendable {
     ) {
         self.epoch = epoch
         self.isDrained = isDrained
-        limits = RequestLimits(logins)
+        limits = RequestRateLimiter(logins)
         self.clusterStatus = clusterStatus
         self.watch = watch
         self.thumbnails = thumbnails
@@ -138,7 +139,7 @@ package struct API: Sendable {
     /// Authenticates the request and applies the rate limit. Invalid tokens and links count against
     /// the client's address.
     private func admit(_ request: Request, to route: Route) async throws -> Authenticator.Session? {
-        let address = RequestLimits.Caller.address(request.remote.host)
+        let address = RequestRateLimiter.Caller.address(request.remote.host)
         let session: Authenticator.Session?
         do { session = try await self.session(of: request, for: route) } catch let error
             as HTTPError
@@ -253,8 +254,8 @@ struct APICall {
     }
 
     /// Reads the body as a JSON object.
-    nonisolated(nonsending) func body() async throws -> Fields {
-        let fields = try Fields(await bodyBytes())
+    nonisolated(nonsending) func body() async throws -> JSONObjectReader {
+        let fields = try JSONObjectReader(await bodyBytes())
         if let knownFields { try fields.allowOnly(knownFields.map(\.name)) }
         return fields
     }
@@ -273,7 +274,7 @@ struct ItemID: Sendable {
 }
 
 /// The members of a JSON object, with errors that name them.
-struct Fields {
+struct JSONObjectReader {
     private var members: [String: JSONValue]
 
     init(_ bytes: [UInt8]) throws(HTTPError) {
@@ -297,7 +298,9 @@ struct Fields {
     }
 
     /// Adds members, replacing existing members of the same name.
-    mutating func merge(_ other: Fields) { members.merge(other.members) { _, new in new } }
+    mutating func merge(_ other: JSONObjectReader) {
+        members.merge(other.members) { _, new in new }
+    }
 
     mutating func set(_ name: String, to text: String) { members[name] = JSONValue(.string(text)) }
 

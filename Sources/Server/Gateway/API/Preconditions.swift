@@ -24,7 +24,7 @@ struct Preconditions {
     private static let tagCountMax = 16
 
     /// Reads the conditions from the headers and the query, or from the equivalent body fields.
-    init(_ call: APICall, _ fields: Fields? = nil) throws(HTTPError) {
+    init(_ call: APICall, _ fields: JSONObjectReader? = nil) throws(HTTPError) {
         let request = call.request
         // HTTP lets `If-Match` take the place of this header.
         if request.header("If-Unmodified-Since") != nil, request.header("If-Match") == nil {

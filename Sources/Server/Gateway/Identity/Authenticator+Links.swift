@@ -14,7 +14,7 @@ internal import World
 // 3. Unknown links and wrong passwords count as failed logins, which slows down guessing.
 extension Authenticator {
     struct Link {
-        let code: LinkCode
+        let code: PublicLinkSecret
         let row: LinkRow
         /// The link as the drive sees it. It includes the password if the request presented the
         /// key.
@@ -35,7 +35,8 @@ extension Authenticator {
     }
 
     /// Returns nil if the link has a password and the request doesn't present its key.
-    func link(_ code: LinkCode, _ row: LinkRow, for request: Request) async throws -> Link? {
+    func link(_ code: PublicLinkSecret, _ row: LinkRow, for request: Request) async throws -> Link?
+    {
         var link = ActorLink(token: code.token)
         if let password = row.password {
             let key = try request.target.queryItem("key") ?? request.header("Cairn-Link-Key")
@@ -52,9 +53,9 @@ extension Authenticator {
     }
 
     /// Invariant 1: the link is looked up for each request.
-    func link(_ text: String, from address: String) async throws -> (LinkCode, LinkRow) {
+    func link(_ text: String, from address: String) async throws -> (PublicLinkSecret, LinkRow) {
         try checkThrottle(of: address)
-        guard let code = LinkCode(text) else { throw Self.noLink }
+        guard let code = PublicLinkSecret(text) else { throw Self.noLink }
         let query = DriveQueryQuestion.link(LinkQuery(token: code.token))
         let answer = try await groups.query(
             drive: code.drive, by: Schema.Actor(user: 0), query, until: deadline)

@@ -78,16 +78,16 @@ package final class Authenticator: Sendable {
     }
 
     /// Returns the token from the `Authorization` header or the session cookie.
-    static func token(of request: Request) throws -> PersonalToken {
+    static func token(of request: Request) throws -> BearerToken {
         guard let header = request.header("Authorization") else {
-            return PersonalToken(text: try SessionCookie.token(of: request))
+            return BearerToken(text: try SessionCookie.token(of: request))
         }
         guard let text = token(in: header) else { throw unauthorized }
-        return PersonalToken(text: text)
+        return BearerToken(text: text)
     }
 
     /// Invariant 1: the token is looked up for each request.
-    func session(of token: PersonalToken, from address: String) async throws -> Session {
+    func session(of token: BearerToken, from address: String) async throws -> Session {
         let found = try await account(AccountQuery(token: token.hash))
         guard let found, let item = found.token, found.account.row.status == .active,
             item.row.expires.map({ $0 > now }) ?? true
@@ -143,7 +143,7 @@ package final class Authenticator: Sendable {
     // MARK: Logging in
 
     package struct Login: Sendable {
-        package let token: PersonalToken
+        package let token: BearerToken
         package let expires: UInt64?
         package let person: Requester
     }
@@ -158,7 +158,7 @@ package final class Authenticator: Sendable {
         if let newPassword { try await checkLength(of: newPassword) }
         let account = try await check(
             name, password, code: code, isReplaced: newPassword != nil, from: address)
-        let token = try PersonalToken.draw()
+        let token = try BearerToken.draw()
         var change = ChangeAccount(
             token: CreateAccountToken(
                 account: account.account, kind: .session, hash: token.hash, name: program,
@@ -293,7 +293,7 @@ package final class Authenticator: Sendable {
 
     /// Adds an API token, which doesn't expire.
     func add(
-        _ token: PersonalToken, _ name: String, isReadOnly: Bool, for session: Session,
+        _ token: BearerToken, _ name: String, isReadOnly: Bool, for session: Session,
         _ address: String, request: IdempotencyKey?
     ) async throws -> ControlAnswer {
         let create = CreateAccountToken(

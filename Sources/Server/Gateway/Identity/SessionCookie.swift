@@ -37,7 +37,7 @@ enum SessionCookie {
     }
 
     /// Returns the `Set-Cookie` header. Without a token, the header deletes the cookie.
-    static func header(_ token: PersonalToken?, for request: Request) -> HeaderField {
+    static func header(_ token: BearerToken?, for request: Request) -> HeaderField {
         let seconds = token == nil ? 0 : 7 * 86_400
         return HeaderField(
             "Set-Cookie",

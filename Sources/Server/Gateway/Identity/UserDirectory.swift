@@ -96,7 +96,7 @@ final class UserDirectory: ControlClient {
                 throw Self.unknown("no administrator has added the domain \(domain)")
             }
             return (
-                Principal(kind: .domain, domain: domain), PrincipalDrives.drive(ofDomain: domain)
+                Principal(kind: .domain, domain: domain), SharedWithMeDrives.drive(ofDomain: domain)
             )
         }
         if parts.count == 2, parts[0] == "group" {
@@ -106,7 +106,7 @@ final class UserDirectory: ControlClient {
             {
                 return (
                     Principal(kind: .group, number: group.group),
-                    PrincipalDrives.drive(ofGroup: group.group)
+                    SharedWithMeDrives.drive(ofGroup: group.group)
                 )
             }
             throw Self.unknown("there is no group \(parts[1])")

@@ -195,7 +195,7 @@ private actor ThumbnailRenderer {
         workLast += 1
         let work = "\(folder)/work-\(lane.clock.now().nanoseconds)-\(workLast)"
         try SmallFile.makeFolder(work)
-        let files = try SystemFiles(root: work)
+        let files = try OSFileSystem(root: work)
         defer { ThumbnailCache.remove(work) }
         let file = try files.open("file", OpenMode(.mustBeNew))
         try await source(ThumbnailSource(file, on: lane))

@@ -13,7 +13,7 @@ internal import World
 /// answers return in batches too.
 ///
 /// `@unchecked Sendable`: everything except `inbox` is only used on the loop.
-final class NativeConnection: ConnectionHandler, RequestClient, @unchecked Sendable {
+final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Sendable {
     private enum State {
         case greeting
         case checking
@@ -238,7 +238,7 @@ final class NativeConnection: ConnectionHandler, RequestClient, @unchecked Senda
         _ body: ClientRequestBody, to account: UInt64
     ) -> Result<ClientRequestBody, Schema.Failure> {
         func isOpen(_ group: UInt64) -> Bool {
-            group == GroupMachines.control || group == GroupMachines.map
+            group == StateMachineFactory.control || group == StateMachineFactory.map
         }
         let refusal = Schema.Failure.notDone(
             .noAccess, "this group can't be accessed directly; use a gateway")
@@ -248,7 +248,7 @@ final class NativeConnection: ConnectionHandler, RequestClient, @unchecked Senda
                 return isOpen(open.group) ? .success(body) : .failure(refusal)
             case .command(var command):
                 guard isOpen(command.group) else { return .failure(refusal) }
-                if command.group == GroupMachines.control {
+                if command.group == StateMachineFactory.control {
                     var asked = try ControlCommand(decoding: command.operation)
                     asked.actor = account
                     asked.origin = origin
@@ -257,7 +257,7 @@ final class NativeConnection: ConnectionHandler, RequestClient, @unchecked Senda
                 return .success(.command(command))
             case .read(var read):
                 guard isOpen(read.group) else { return .failure(refusal) }
-                if read.group == GroupMachines.control {
+                if read.group == StateMachineFactory.control {
                     var asked = try ControlQuery(decoding: read.query)
                     asked.actor = account
                     read.query = try asked.encoded()
@@ -337,7 +337,7 @@ final class NativeConnection: ConnectionHandler, RequestClient, @unchecked Senda
             }
             switch request.body {
             case .report(let report): answer(report, request.ticket)
-            case .read(let read) where read.group == GroupMachines.control:
+            case .read(let read) where read.group == StateMachineFactory.control:
                 do {
                     var asked = try ControlQuery(decoding: read.query)
                     asked.actor = secret.account

@@ -29,7 +29,7 @@ package final class NativeService: Sendable {
     static let unauthenticatedRequestCountMax = 64
 
     let replicas: Replicas
-    let control: ControlGroup
+    let control: LocalControlClient
     let admission: NodeAdmission
     /// The node's chunk storage. Nil in tests of connections.
     let storage: NodeStorage?
@@ -37,8 +37,8 @@ package final class NativeService: Sendable {
     let metrics: NodeMetrics
     private let software: String
     let isReady: @Sendable () -> Bool
-    let look: @Sendable () async -> NodeSnapshot
-    private let registry: Registry
+    let look: @Sendable () async -> NodeMetricsSnapshot
+    private let registry: MetricsRegistry
     private let listener = Mutex<(any Listener)?>(nil)
     /// The authenticated connections, including those checked only against this node's local data.
     private let links = Mutex<[ObjectIdentifier: (link: NativeConnection, secret: AccountSecret)]>(
@@ -47,9 +47,9 @@ package final class NativeService: Sendable {
 
     package init(
         _ record: NodeRecord, _ replicas: Replicas, _ metrics: NodeMetrics, software: String,
-        admission: NodeAdmission, storage: NodeStorage? = nil, registry: Registry,
+        admission: NodeAdmission, storage: NodeStorage? = nil, registry: MetricsRegistry,
         isReady: @escaping @Sendable () -> Bool,
-        look: @escaping @Sendable () async -> NodeSnapshot
+        look: @escaping @Sendable () async -> NodeMetricsSnapshot
     ) {
         self.record = record
         self.replicas = replicas
@@ -60,14 +60,14 @@ package final class NativeService: Sendable {
         self.isReady = isReady
         self.look = look
         self.registry = registry
-        control = ControlGroup(replicas)
+        control = LocalControlClient(replicas)
     }
 
     package func listen(
         at endpoint: Endpoint, tls: TLS, on loop: EventLoop,
         refused: @escaping @Sendable (Endpoint, NetworkError) -> Void
     ) throws(NetworkError) -> Endpoint {
-        let network = FramedNetwork(over: SystemStreams(tls: tls))
+        let network = FramedNetwork(over: TCPNetwork(tls: tls))
         var settings = ConnectionSettings()
         settings.stream.connectionCountMax = Self.linkCountMax
         settings.byteCountMessageMax = ClusterClient.byteCountMessageMax
@@ -175,7 +175,7 @@ package final class NativeService: Sendable {
     private func absence() async -> String? {
         let own = record.node
         let isThere = await replicas.look { host in
-            let group = host.status(of: GroupMachines.control)?.membership.configuration
+            let group = host.status(of: StateMachineFactory.control)?.membership.configuration
             return group.map { $0.incoming.voters.contains(own) || $0.learners.contains(own) }
         }
         if isThere ?? false, await !control.hasReleased(of: own.rawValue) { return nil }

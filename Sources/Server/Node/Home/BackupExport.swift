@@ -26,7 +26,7 @@ package struct BackupExport {
     private let archive: BackupArchive
     private let time: UInt64
     private let folder: String
-    private let files: SystemFiles
+    private let files: OSFileSystem
     private var counts = Counts()
 
     /// A folder inside the target, for the restored state and the file being written.
@@ -38,7 +38,7 @@ package struct BackupExport {
         account: String?, path: String
     ) async throws -> Counts {
         try SmallFile.makeFolder(folder, isWorldReadable: true)
-        let files = try SystemFiles(root: folder)
+        let files = try OSFileSystem(root: folder)
         let lane = try EventLoop(name: "export", mayBlock: true)
         defer { lane.stop() }
         return try await onLane(lane) {
@@ -49,7 +49,7 @@ package struct BackupExport {
             let applier = ClusterRestore.applier(
                 on: try RocksStore(in: "\(folder)/\(scratch)"), files, folder: scratch, lane)
             return try applier.assumeIsolated { applier in
-                for group in manifest.groups where group.group != GroupMachines.map {
+                for group in manifest.groups where group.group != StateMachineFactory.map {
                     try archive.restore(group, at: time, into: applier)
                 }
                 try export.export(account: account, path: path, from: applier)
@@ -58,7 +58,7 @@ package struct BackupExport {
         }
     }
 
-    private init(archive: BackupArchive, time: UInt64, folder: String, files: SystemFiles) {
+    private init(archive: BackupArchive, time: UInt64, folder: String, files: OSFileSystem) {
         self.archive = archive
         self.time = time
         self.folder = folder

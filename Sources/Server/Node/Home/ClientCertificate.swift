@@ -11,7 +11,7 @@ extension DataFolder {
     ) throws -> (chain: String, key: String)? {
         let certificates = try readCertificates()
         guard let authorityKey = certificates.authorityKey else { return nil }
-        let authority = try ClusterAuthority(
+        let authority = try ClusterCertificateAuthority(
             certificate: certificates.authority, key: authorityKey, of: readRecord().cluster)
         let (request, key) = try SigningRequest.make()
         let issued = try authority.issue(
@@ -20,10 +20,10 @@ extension DataFolder {
     }
 }
 
-extension ClusterAuthority {
+extension ClusterCertificateAuthority {
     fileprivate func issue(
         for request: SigningRequest, toHosts hosts: [String], at now: WallTime
-    ) throws -> Issued {
+    ) throws -> IssuedCertificate {
         let names = Set(hosts + ["localhost", "127.0.0.1", "::1"]).sorted().map { host in
             host.contains(":") || host.allSatisfy { $0.isNumber || $0 == "." }
                 ? SubjectName.ip(host) : .dns(host)

@@ -37,7 +37,7 @@ package struct ClusterBootstrap {
     package func found(in folder: DataFolder) async throws -> Result {
         try folder.beginInitialization()
         let cluster = ClusterID(high: try Secrets.word(), low: try Secrets.word())
-        let (authority, authorityKey) = try ClusterAuthority.make(for: cluster, at: now)
+        let (authority, authorityKey) = try ClusterCertificateAuthority.make(for: cluster, at: now)
         let (request, key) = try SigningRequest.make()
         let node = NodeID(1)
         let issued = try authority.issue(for: request, to: node, at: now)
@@ -76,12 +76,12 @@ package struct ClusterBootstrap {
             folder, record, speaking: versions, at: Endpoint(host: "127.0.0.1", port: 0), tls: tls,
             whenFailed: { _ in }, whenNoticed: { _ in })
         try await replicas.waitForLeaders(of: Replicas.firstGroups)
-        let control = ControlGroup(replicas)
+        let control = LocalControlClient(replicas)
         try await control.command(
             .initCluster(InitCluster(cluster: record.cluster.bytes16, node: identity)))
         let all = OpenSlots(first: 0, slotCount: ControlLimits.slotCount)
         _ = try await replicas.client.command(
-            group: GroupMachines.firstShard, encoded(DriveCommand(body: .openSlots(all))),
+            group: StateMachineFactory.firstShard, encoded(DriveCommand(body: .openSlots(all))),
             until: SystemClock.shared.now() + .seconds(60))
         let account = try await control.command(
             .createAccount(

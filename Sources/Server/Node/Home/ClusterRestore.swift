@@ -34,7 +34,7 @@ package struct ClusterRestore {
         package let lost: LostFiles
     }
 
-    private struct Founder {
+    private struct FoundingNode {
         let number: UInt64
         let administrator: (account: UInt64, name: String)
         let certificate: String
@@ -47,7 +47,7 @@ package struct ClusterRestore {
         try folder.requireEmpty()
         try SmallFile.makeFolder(folder.replicas)
         let cluster = ClusterID(high: try word(), low: try word())
-        let (authority, authorityKey) = try ClusterAuthority.make(for: cluster, at: now)
+        let (authority, authorityKey) = try ClusterCertificateAuthority.make(for: cluster, at: now)
         let (request, key) = try SigningRequest.make()
         let incarnation = Incarnation(try word() | 1)
         let secret = try Secrets.draw(byteCount: AccessToken.secretByteCount)
@@ -59,7 +59,7 @@ package struct ClusterRestore {
         let disk = try NodeStorage.place(in: folder)
         let (founder, lost) = try await onLane(lane) {
             let store = try RocksStore(in: "\(folder.replicas)/\(Node.stateFolder)")
-            let applier = Self.applier(on: store, try SystemFiles(root: folder.replicas), lane)
+            let applier = Self.applier(on: store, try OSFileSystem(root: folder.replicas), lane)
             return try applier.assumeIsolated { applier in
                 for group in manifest.groups {
                     try archive.restore(group, at: time, into: applier)
@@ -70,7 +70,7 @@ package struct ClusterRestore {
                 let membership = try Membership(
                     voters: [Member(NodeID(founder.number), incarnation: incarnation)])
                 for group in manifest.groups { try applier.found(group.group, membership) }
-                var chunks = try RestoredChunks(archive, to: disk)
+                var chunks = try RestoredChunkWriter(archive, to: disk)
                 try chunks.restore(manifest, in: store)
                 let drives = try RestoredDrive.all(at: time, in: applier)
                 return (founder, try LostFiles(lacking: chunks.missing, in: drives, applier))
@@ -100,7 +100,7 @@ package struct ClusterRestore {
         _ lane: any Lane
     ) -> Applier {
         Applier(
-            store: store, machine: GroupMachines(), files: files, folder: folder,
+            store: store, machine: StateMachineFactory(), files: files, folder: folder,
             digestInterval: HostSettings().digestInterval,
             byteCountMaxAtOnce: HostSettings().snapshotByteCountPerTick, lane: lane)
     }
@@ -114,9 +114,9 @@ package struct ClusterRestore {
         defer { lane.stop() }
         try await onLane(lane) {
             // Without snapshots, the applier creates no files.
-            let applier = Self.applier(on: MemoryStore(on: MemoryDevice()), files, lane)
+            let applier = Self.applier(on: MemoryStore(on: InMemoryDisk()), files, lane)
             try applier.assumeIsolated { applier in
-                for group in manifest.groups where group.group == GroupMachines.control {
+                for group in manifest.groups where group.group == StateMachineFactory.control {
                     try archive.restore(group, at: manifest.time, into: applier)
                 }
                 try requireShards(of: manifest, applier)
@@ -133,14 +133,14 @@ package struct ClusterRestore {
         while true {
             let query = ControlQuery(
                 actor: 0, question: .shards(ShardsQuery(after: after, countMax: 1000)))
-            let bytes = try applier.ask(GroupMachines.control, encoded(query))
+            let bytes = try applier.ask(StateMachineFactory.control, encoded(query))
             guard case .shards(let page) = try ControlQueryAnswer(decoding: bytes).answer
             else { throw RestoreError.refused("its shards can't be read") }
             named.formUnion(page.shards.map(\.shard))
             after = page.shards.last?.shard
             if !page.hasMore { break }
         }
-        let had = Set(manifest.groups.map(\.group)).subtracting([GroupMachines.map])
+        let had = Set(manifest.groups.map(\.group)).subtracting([StateMachineFactory.map])
         guard had == named else {
             throw RestoreError.otherShards(
                 missing: named.subtracting(had).sorted(), unknown: had.subtracting(named).sorted())
@@ -151,8 +151,8 @@ package struct ClusterRestore {
     /// administrator access.
     private func settle(
         _ applier: isolated Applier, _ cluster: ClusterID, _ identity: Schema.NodeIdentity,
-        secret: [UInt8], authority: ClusterAuthority, _ request: SigningRequest
-    ) throws -> Founder {
+        secret: [UInt8], authority: ClusterCertificateAuthority, _ request: SigningRequest
+    ) throws -> FoundingNode {
         let joined = try perform(
             .restoreCluster(RestoreCluster(cluster: cluster.bytes16, node: identity)), applier)
         guard let number = joined.number else { throw ControlError(code: .malformed) }
@@ -170,7 +170,7 @@ package struct ClusterRestore {
         let account = try administrator(applier)
         try perform(
             .administratorToken(secret, of: account.account, "cairn admin backup restore"), applier)
-        return Founder(
+        return FoundingNode(
             number: number, administrator: (account.account, account.row.name),
             certificate: issued.pem)
     }
@@ -180,7 +180,7 @@ package struct ClusterRestore {
         _ body: ControlCommandBody, _ applier: isolated Applier
     ) throws -> ControlAnswer {
         let command = ControlCommand(actor: 0, origin: "restored from a backup", body: body)
-        let bytes = try applier.perform(GroupMachines.control, encoded(command))
+        let bytes = try applier.perform(StateMachineFactory.control, encoded(command))
         let answer = try ControlAnswer(decoding: bytes)
         if let refused = answer.refused { throw RestoreError.refused("\(refused)") }
         return answer
@@ -192,7 +192,7 @@ package struct ClusterRestore {
         while true {
             let query = ControlQuery(
                 actor: 0, question: .accounts(AccountsQuery(after: after, countMax: 1000)))
-            let bytes = try applier.ask(GroupMachines.control, encoded(query))
+            let bytes = try applier.ask(StateMachineFactory.control, encoded(query))
             guard
                 case .accounts(let page) = try ControlQueryAnswer(decoding: bytes).answer
             else { throw RestoreError.refused("its accounts can't be read") }

@@ -18,7 +18,7 @@ extension DataFolder {
         let files = [LocalAdminAccess.tokenName, SetupLink.fileName]
         let own = [Self.marker, "tls", "replicas"] + files + files.map { $0 + ".new" }
         if names.contains(Self.marker), names.allSatisfy({ own.contains($0) }) {
-            let root = try SystemFiles(root: path)
+            let root = try OSFileSystem(root: path)
             for name in names where name != Self.marker { try Self.removeTree(name, in: root) }
         } else {
             try requireEmpty()
@@ -32,7 +32,7 @@ extension DataFolder {
     }
 
     /// Symbolic links are removed, not followed.
-    private static func removeTree(_ path: String, in root: SystemFiles) throws(FileError) {
+    private static func removeTree(_ path: String, in root: OSFileSystem) throws(FileError) {
         do throws(FileError) { try root.remove(path) } catch {
             guard error.kind == .folderNotEmpty else { throw error }
             for name in try root.list(path) { try removeTree(path + "/" + name, in: root) }

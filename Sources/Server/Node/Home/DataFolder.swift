@@ -185,7 +185,7 @@ package struct DataFolder: Sendable {
     /// newer promises.
     package func restoreFormerIncarnation(_ record: NodeRecord) throws -> NodeRecord? {
         guard !record.former.isEmpty, try SmallFile.names(in: path).contains("replicas"),
-            let owner = try Node.owner(of: SystemFiles(root: replicas)),
+            let owner = try Node.owner(of: OSFileSystem(root: replicas)),
             let place = record.former.firstIndex(where: {
                 $0.store == owner.store && $0.incarnation == owner.incarnation
             })
@@ -254,7 +254,7 @@ package struct DataFolder: Sendable {
             throw UnusableFolder.signsNothing(path, record.node)
         }
         return (
-            ClusterAuthority.peerName(of: record.node, in: record.cluster),
+            ClusterCertificateAuthority.peerName(of: record.node, in: record.cluster),
             AccessToken(
                 .admin, authority: try fingerprint(ofAuthority: certificates.authority),
                 secret: Secrets.ofOwner(authorityKey: key, nodeKey: certificates.key))

@@ -13,7 +13,7 @@ struct RestoredDrive {
 
     /// The drives of all accounts. A drive that was never used refuses queries with `noDrive`.
     static func all(at time: UInt64, in applier: isolated Applier) throws -> [RestoredDrive] {
-        var slots = SlotMap { _ in GroupMachines.firstShard }
+        var slots = SlotMap { _ in StateMachineFactory.firstShard }
         if case .slots(let answer) = try control(.slots(SlotsQuery()), applier) {
             slots.take(answer)
         }
@@ -24,7 +24,7 @@ struct RestoredDrive {
                 throw RestoreError.refused("its accounts can't be read")
             }
             for info in answer.accounts {
-                let shard = slots.shard(of: PrincipalDrives.drive(ofAccount: info.account))
+                let shard = slots.shard(of: SharedWithMeDrives.drive(ofAccount: info.account))
                 drives.append(
                     RestoredDrive(
                         ownerName: info.row.name, owner: info.account, shard: shard, time: time))
@@ -38,7 +38,7 @@ struct RestoredDrive {
     ) throws -> ControlQueryAnswerAnswer {
         let query = ControlQuery(actor: 0, question: question)
         return try ControlQueryAnswer(
-            decoding: applier.ask(GroupMachines.control, encoded(query))
+            decoding: applier.ask(StateMachineFactory.control, encoded(query))
         ).answer
     }
 
@@ -46,7 +46,8 @@ struct RestoredDrive {
         _ question: DriveQueryQuestion, _ applier: isolated Applier
     ) throws -> DriveQueryAnswerAnswer {
         let query = DriveQuery(
-            drive: PrincipalDrives.drive(ofAccount: owner), actor: Actor(user: owner), time: time,
+            drive: SharedWithMeDrives.drive(ofAccount: owner), actor: Actor(user: owner),
+            time: time,
             question: question)
         let bytes = try applier.ask(shard, encoded(ShardQuery(question: .drive(query))))
         switch try ShardQueryAnswer(decoding: bytes).answer {

@@ -15,7 +15,7 @@ package struct SetupLink: Sendable {
     private static let noPassword = "none"
 
     private let folder: DataFolder
-    private let control: ControlGroup
+    private let control: LocalControlClient
     private let password: String
     private let verifier: PasswordVerifier
 
@@ -27,7 +27,7 @@ package struct SetupLink: Sendable {
     package init?(_ folder: DataFolder, _ node: NodeServer) throws {
         guard try SmallFile.names(in: folder.path).contains(Self.fileName) else { return nil }
         self.folder = folder
-        control = ControlGroup(node.replicas)
+        control = LocalControlClient(node.replicas)
         let now = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
         let password = try TemporaryPassword.draw(at: now)
         self.password = password
@@ -42,7 +42,7 @@ package struct SetupLink: Sendable {
         guard let found = try await administrator(),
             pending.contains(Self.line(for: found.credentials.password))
         else {
-            try SystemFiles(root: folder.path).remove(Self.fileName)
+            try OSFileSystem(root: folder.path).remove(Self.fileName)
             return nil
         }
         let lines = [Self.line(for: found.credentials.password), Self.line(for: verifier)]

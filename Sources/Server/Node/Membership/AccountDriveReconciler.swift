@@ -17,14 +17,14 @@ actor AccountDriveReconciler {
     private static let intervalOfAll = Duration.seconds(3_600)
 
     private let replicas: Replicas
-    private let control: ControlGroup
+    private let control: LocalControlClient
     /// The last audit row that was processed. Nil if all accounts have to be checked.
     private var seen: UInt64?
     private var lastFullCheck = SystemClock.shared.now()
 
     init(_ replicas: Replicas) {
         self.replicas = replicas
-        control = ControlGroup(replicas)
+        control = LocalControlClient(replicas)
     }
 
     func run() async {
@@ -41,7 +41,7 @@ actor AccountDriveReconciler {
 
     private var isLeading: Bool {
         get async {
-            await replicas.look { $0.status(of: GroupMachines.control)?.role == .leader }
+            await replicas.look { $0.status(of: StateMachineFactory.control)?.role == .leader }
         }
     }
 
@@ -96,7 +96,7 @@ actor AccountDriveReconciler {
     }
 
     private func settle(_ account: AccountInfo, _ byteCountMax: UInt64) async throws {
-        let drive = PrincipalDrives.drive(ofAccount: account.account)
+        let drive = SharedWithMeDrives.drive(ofAccount: account.account)
         let deadline = now + .seconds(10)
         let answer = try await replicas.client.query(
             drive: drive, by: Actor(user: account.account), .driveStat(DriveStatQuery()),

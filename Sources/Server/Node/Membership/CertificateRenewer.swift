@@ -3,7 +3,7 @@ internal import Platform
 internal import Raft
 internal import World
 
-/// Keeps a node's certificate valid, with the same key. `CertificateRenewal` says when to renew it.
+/// Keeps a node's certificate valid, with the same key. `CertificateRenewalScheduler` says when to renew it.
 ///
 /// 1. A node with the CA's key signs its own certificate, even if no other node can be reached.
 ///    After a year without power, no two nodes could connect otherwise. The nodes with the CA's key
@@ -11,20 +11,20 @@ internal import World
 /// 2. A new certificate is tested before it replaces the old one. Open connections keep the old
 ///    one.
 /// 3. A node with an expired certificate starts and renews it first. It needs no valid certificate
-///    for the request (`PeerCalls`): it is signed with the node's key.
+///    for the request (`PeerRPCClient`): it is signed with the node's key.
 actor CertificateRenewer {
     private let folder: DataFolder
     private let node: NodeID
     private let admission: NodeAdmission
-    private let peerCalls: PeerCalls
+    private let peerCalls: PeerRPCClient
     private let reload: @Sendable () throws -> Void
-    private var plan: CertificateRenewal
+    private var plan: CertificateRenewalScheduler
     /// A certificate that this node signed and hasn't yet registered with the cluster.
-    private var unknown: NodeRegistry.Signed?
+    private var unknown: NodeRegistry.SignedCertificate?
 
     init(
         _ folder: DataFolder, _ record: NodeRecord, _ certificates: DataFolder.Certificates,
-        _ admission: NodeAdmission, _ peerCalls: PeerCalls,
+        _ admission: NodeAdmission, _ peerCalls: PeerRPCClient,
         reload: @escaping @Sendable () throws -> Void
     ) throws {
         self.folder = folder
@@ -32,7 +32,8 @@ actor CertificateRenewer {
         self.admission = admission
         self.peerCalls = peerCalls
         self.reload = reload
-        plan = CertificateRenewal(try CertificateAge(certificate: certificates.certificate))
+        plan = CertificateRenewalScheduler(
+            try CertificateRenewalTimes(certificate: certificates.certificate))
     }
 
     /// Call this periodically. Returns whether there is a new certificate.
@@ -44,7 +45,7 @@ actor CertificateRenewer {
         let clock = SystemClock.shared
         guard plan.begins(at: clock.now(), clock.wallTime()) else { return false }
         var certificates = try folder.readCertificates()
-        plan.age = try CertificateAge(certificate: certificates.certificate)
+        plan.age = try CertificateRenewalTimes(certificate: certificates.certificate)
         // An operator may have replaced the certificate already.
         guard plan.age.isDue(at: clock.wallTime()) else { return false }
         let request = try SigningRequest(key: certificates.key)
@@ -57,7 +58,7 @@ actor CertificateRenewer {
         _ = try TLS(certificates.credentials)  // Invariant 2: test before replacing.
         try folder.write(certificate: certificates.certificate)
         try reload()
-        plan.age = try CertificateAge(certificate: certificates.certificate)
+        plan.age = try CertificateRenewalTimes(certificate: certificates.certificate)
         unknown = issued
         return true
     }

@@ -11,7 +11,7 @@ internal import World
 /// Signs certificates for nodes that join or renew, by the rules of `NodeRegistry`. Every node with
 /// the CA's key can do it.
 package struct NodeAdmission: Sendable {
-    private let authority: ClusterAuthority?
+    private let authority: ClusterCertificateAuthority?
     private let certificates: DataFolder.Certificates
     let registry: NodeRegistry
     private let life: Duration
@@ -23,9 +23,10 @@ package struct NodeAdmission: Sendable {
         self.certificates = certificates
         self.life = life
         authority = try certificates.authorityKey.map {
-            try ClusterAuthority(certificate: certificates.authority, key: $0, of: cluster)
+            try ClusterCertificateAuthority(
+                certificate: certificates.authority, key: $0, of: cluster)
         }
-        registry = NodeRegistry(ControlGroup(replicas))
+        registry = NodeRegistry(LocalControlClient(replicas))
     }
 
     /// Thrown if this node doesn't have the CA's key. The caller should try another node.
@@ -76,13 +77,14 @@ package struct NodeAdmission: Sendable {
     }
 
     /// Signs this node's own certificate. Returns nil without the CA's key.
-    func sign(_ request: SigningRequest, for node: NodeID) throws -> NodeRegistry.Signed? {
+    func sign(_ request: SigningRequest, for node: NodeID) throws -> NodeRegistry.SignedCertificate?
+    {
         try authority.map { try sign(request, for: node, by: $0) }
     }
 
     private func sign(
-        _ request: SigningRequest, for node: NodeID, by authority: ClusterAuthority
-    ) throws -> NodeRegistry.Signed {
+        _ request: SigningRequest, for node: NodeID, by authority: ClusterCertificateAuthority
+    ) throws -> NodeRegistry.SignedCertificate {
         let issued = try authority.issue(
             for: request, to: node, at: SystemClock.shared.wallTime(), life: life)
         let record = NodeCertificate(

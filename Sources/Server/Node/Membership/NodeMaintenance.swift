@@ -40,13 +40,13 @@ package actor NodeMaintenance {
     private let folder: DataFolder
     private var record: NodeRecord
     private let replicas: Replicas
-    private let control: ControlGroup
+    private let control: LocalControlClient
     private let versions: FormatVersions
     private var addresses: [Endpoint] = []
     private let environment: Environment
-    private let peerCalls: PeerCalls
+    private let peerCalls: PeerRPCClient
     private let renewal: CertificateRenewer
-    private var quorums = QuorumWatch()
+    private var quorums = QuorumMonitor()
     private var task: Task<Void, Never>?
     /// The cluster map that the reconciler read last.
     private var map: ClusterMap?
@@ -67,10 +67,10 @@ package actor NodeMaintenance {
         self.record = record
         self.replicas = replicas
         self.versions = versions
-        control = ControlGroup(replicas)
+        control = LocalControlClient(replicas)
         self.environment = environment
         knownPeers = record.peers
-        peerCalls = try PeerCalls(
+        peerCalls = try PeerRPCClient(
             of: certificates.authority, for: record.node, on: environment.loop)
         renewal = try CertificateRenewer(
             folder, record, certificates, environment.admission, peerCalls,
@@ -129,12 +129,12 @@ package actor NodeMaintenance {
     private func checkReadiness() async {
         let before = committed
         var obstacle: String?
-        let watched: [QuorumWatch.Group]
+        let watched: [QuorumMonitor.Group]
         let links: NodeSet
         let isKnown: Bool
         let tasks = replicas.tasks
         (obstacle, committed, watched, links, isKnown) = await replicas.look { host in
-            var watched: [QuorumWatch.Group] = []
+            var watched: [QuorumMonitor.Group] = []
             let reconciler = tasks.assumeIsolated { $0.reconciler }
             let home = reconciler?.home ?? [:]
             let statuses = home.keys.compactMap { host.status(of: $0) }
@@ -143,7 +143,7 @@ package actor NodeMaintenance {
             for group in host.localGroups {
                 guard let status = host.status(of: group) else { continue }
                 watched.append(
-                    QuorumWatch.Group(
+                    QuorumMonitor.Group(
                         group, isLed: !status.isLeaderless,
                         voters: status.membership.configuration.incoming.voters))
             }
@@ -182,7 +182,7 @@ package actor NodeMaintenance {
     private func reconcile() async throws {
         try await dropFormerIncarnations()
         var settings = GroupReconciler.Settings(versions: versions.min...versions.max)
-        settings.unlisted = [GroupMachines.map]
+        settings.unlisted = [StateMachineFactory.map]
         settings.addresses = addresses.map(NodeAddress.init)
         let (reconciling, tasks) = (settings, replicas.tasks)
         let now = now
@@ -192,7 +192,7 @@ package actor NodeMaintenance {
                 return tasks.reconciler?.map
             }
             let lost = tasks.assumeIsolated { $0.reconciler?.lostNodes(at: now) ?? [] }
-            let status = host.status(of: GroupMachines.control)
+            let status = host.status(of: StateMachineFactory.control)
             return (status?.applied, map, status?.role == .leader, lost)
         }
         guard let applied, applied > .zero, let latest else { return }
@@ -219,8 +219,8 @@ package actor NodeMaintenance {
         guard !record.former.isEmpty else { return }
         let question = encoded(ShardQuery(question: .due(DueQuery())))
         // A shard that is still starting has no data to lose.
-        for item in try await RemoteControlGroup(replicas: replicas).shards()
-        where item.shard != GroupMachines.control && item.row.state != .starting
+        for item in try await RemoteControlClient(replicas: replicas).shards()
+        where item.shard != StateMachineFactory.control && item.row.state != .starting
             && item.row.members.contains(where: { $0.node == record.node.rawValue })
         {
             _ = try await replicas.queryRemote(item.shard, question)

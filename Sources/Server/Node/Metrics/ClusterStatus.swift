@@ -39,8 +39,8 @@ extension NodeServer {
         let groups = (report?.ledGroups ?? []).map { led in
             let kind =
                 switch led.group {
-                case GroupMachines.control: "control"
-                case GroupMachines.map: "map"
+                case StateMachineFactory.control: "control"
+                case StateMachineFactory.map: "map"
                 default: "shard"
                 }
             return object([("group", number(led.group)), ("kind", .string(kind))])

@@ -56,7 +56,7 @@ package struct Health: Sendable {
         problems.append(Problem(part: part, severity: severity, message: message))
     }
 
-    package init(_ look: NodeSnapshot) {
+    package init(_ look: NodeMetricsSnapshot) {
         node = look.node
         if let obstacle = look.obstacle { add("replicas", .critical, obstacle) }
         checkGroups(look)
@@ -84,7 +84,7 @@ package struct Health: Sendable {
         }
     }
 
-    private mutating func checkGroups(_ look: NodeSnapshot) {
+    private mutating func checkGroups(_ look: NodeMetricsSnapshot) {
         if !look.host.fenced.isEmpty {
             add(
                 "replicas", .high,
@@ -123,7 +123,7 @@ package struct Health: Sendable {
     /// The follower lag above which a warning is raised, in entries. This is a few seconds of work.
     private static let lagMax = 100_000
 
-    private mutating func checkDisk(_ look: NodeSnapshot) {
+    private mutating func checkDisk(_ look: NodeMetricsSnapshot) {
         switch look.host.disk {
         case .well: break
         case .full: add("disk", .critical, "this node's disk \(look.host.disk)")
@@ -177,7 +177,7 @@ package struct Health: Sendable {
                 + "free up space before writes are refused")
     }
 
-    private mutating func checkConnections(_ look: NodeSnapshot) {
+    private mutating func checkConnections(_ look: NodeMetricsSnapshot) {
         for peer in look.host.peers {
             if let mismatch = peer.mismatch { add("links", .high, mismatch) }
         }

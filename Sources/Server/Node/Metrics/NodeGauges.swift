@@ -7,12 +7,12 @@ internal import Telemetry
 internal import World
 
 /// A snapshot of a node's measurements.
-package struct NodeSnapshot: Sendable {
+package struct NodeMetricsSnapshot: Sendable {
     package var node: UInt64
     /// The reason why the node isn't ready, or nil if it is.
     package var obstacle: String?
     package var host = HostStatistics()
-    package var tasks = ClusterTasks.Statistics()
+    package var tasks = ClusterBackgroundTasks.Statistics()
     /// The store's statistics, under RocksDB's names.
     package var store: [String: Double] = [:]
     package var process: ProcessStatistics?
@@ -32,13 +32,13 @@ package struct NodeSnapshot: Sendable {
 
 /// A node's gauges, as of the last snapshot.
 final class NodeGauges: Sendable {
-    private let set: [@Sendable (NodeSnapshot) -> Void]
+    private let set: [@Sendable (NodeMetricsSnapshot) -> Void]
 
-    func show(_ look: NodeSnapshot) {
+    func show(_ look: NodeMetricsSnapshot) {
         for set in set { set(look) }
     }
 
-    init(_ registry: Registry) {
+    init(_ registry: MetricsRegistry) {
         var list = GaugeList(registry: registry)
         list.addNode()
         list.addJournal()
@@ -51,18 +51,18 @@ final class NodeGauges: Sendable {
 }
 
 private struct GaugeList {
-    let registry: Registry
-    var set: [@Sendable (NodeSnapshot) -> Void] = []
+    let registry: MetricsRegistry
+    var set: [@Sendable (NodeMetricsSnapshot) -> Void] = []
 
     private mutating func gauge(
-        _ name: String, _ help: String, _ value: @escaping @Sendable (NodeSnapshot) -> Int?
+        _ name: String, _ help: String, _ value: @escaping @Sendable (NodeMetricsSnapshot) -> Int?
     ) {
         let gauge = registry.gauge(name, help)
         set.append { look in if let value = value(look) { gauge.set(value) } }
     }
 
     private mutating func counter(
-        _ name: String, _ help: String, _ value: @escaping @Sendable (NodeSnapshot) -> Int?
+        _ name: String, _ help: String, _ value: @escaping @Sendable (NodeMetricsSnapshot) -> Int?
     ) {
         let counter = registry.counter(name, help)
         set.append { look in if let value = value(look) { counter.advance(to: UInt64(value)) } }
@@ -70,7 +70,7 @@ private struct GaugeList {
 
     private mutating func gauges(
         _ name: String, _ help: String, by label: String,
-        _ values: @escaping @Sendable (NodeSnapshot) -> [(String, Int)]
+        _ values: @escaping @Sendable (NodeMetricsSnapshot) -> [(String, Int)]
     ) {
         let family = registry.gauge(name, help, labels: [label])
         set.append { look in

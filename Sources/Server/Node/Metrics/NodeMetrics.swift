@@ -20,19 +20,19 @@ package final class NodeMetrics: ReplicaMetricsSink {
     private let apply, flush, commandTime, readTime: Histogram
     private let appliedCount, queryCount, commandCount, readCount: Counter
     private let stages: [Histogram]
-    private let roles: Family<Counter>
-    private let giveUps: Family<Counter>
-    private let transfers: Family<Counter>
-    private let alarms: Family<Counter>
-    private let nativeRequests: Family<Counter>
+    private let roles: MetricFamily<Counter>
+    private let giveUps: MetricFamily<Counter>
+    private let transfers: MetricFamily<Counter>
+    private let alarms: MetricFamily<Counter>
+    private let nativeRequests: MetricFamily<Counter>
     /// Cached children of `nativeRequests` for the most frequent requests.
     private let nativeCommands: Counter
     private let nativeReads: Counter
-    private let nativeAnswers: Family<Counter>
+    private let nativeAnswers: MetricFamily<Counter>
     private let nativeDone: Counter
 
     package init(
-        _ registry: Registry, slow: SlowCommandLog, spans: (any SpanSink)? = nil
+        _ registry: MetricsRegistry, slow: SlowCommandLog, spans: (any SpanSink)? = nil
     ) {
         self.slow = slow
         self.spans = spans
@@ -65,7 +65,7 @@ package final class NodeMetrics: ReplicaMetricsSink {
             "cairn_command_stage_seconds",
             "Time that a batch of commands took to reach each stage from the previous one.",
             .latency, labels: ["stage"])
-        self.stages = CommandTimes.stageNames.map { stages.child($0) }
+        self.stages = CommandStageTimes.stageNames.map { stages.child($0) }
         roles = registry.counter(
             "cairn_raft_role_changes_total", "Replicas that took a role in a new term.",
             labels: ["role"])
@@ -116,7 +116,7 @@ package final class NodeMetrics: ReplicaMetricsSink {
         flush.observe(time)
     }
 
-    package func answered(_ times: CommandTimes) {
+    package func answered(_ times: CommandStageTimes) {
         commandCount.add(UInt64(times.count))
         commandTime.observe(times.total)
         for (stage, time) in zip(stages, times.stages) { stage.observe(time) }
@@ -186,11 +186,11 @@ package final class NodeMetrics: ReplicaMetricsSink {
 
 /// Receives finished commands and applied entries, to export them as spans.
 package protocol SpanSink: AnyObject, Sendable {
-    func take(_ times: CommandTimes)
+    func take(_ times: CommandStageTimes)
     func applied(_ group: UInt64, _ entries: [AppliedEntry], in time: Duration)
 }
 
-extension CommandTimes {
+extension CommandStageTimes {
     package static let stageNames = ["proposed", "durable", "committed", "applied", "answered"]
 
     /// The time from each stage's predecessor to that stage. Zero for a stage that came out of

@@ -19,14 +19,14 @@ package final class SlowCommandLog: Sendable {
     /// The limit for log lines per second. When everything is slow, a few lines are enough.
     private static let lineCountMax = 5
 
-    package init(_ logger: Logger, threshold: Duration, _ registry: Registry) {
+    package init(_ logger: Logger, threshold: Duration, _ registry: MetricsRegistry) {
         self.logger = logger
         self.threshold = threshold
         count = registry.counter(
             "cairn_commands_slow_total", "Batches of commands that took longer than --slow-after.")
     }
 
-    func look(at times: CommandTimes) {
+    func look(at times: CommandStageTimes) {
         guard times.total >= threshold, let answered = times.answered else { return }
         count.add()
         let leftOut = state.withLock { state -> Int? in

@@ -15,16 +15,17 @@ package final class Replicas: Sendable {
     /// Sends commands and reads to groups.
     package let client: LocalClient
     /// The background tasks, which run on the host's lane.
-    package let tasks: ClusterTasks
+    package let tasks: ClusterBackgroundTasks
     package var host: ReplicaHost { client.host }
     /// Reports changes to drives.
-    package let watch: DriveWatch
+    package let watch: DriveChangeNotifier
     private let waiting: PendingCalls
-    private let store: OpenStore
+    private let store: CurrentStore
 
     private init(
-        _ client: LocalClient, _ tasks: ClusterTasks, _ waiting: PendingCalls, _ store: OpenStore,
-        _ watch: DriveWatch
+        _ client: LocalClient, _ tasks: ClusterBackgroundTasks, _ waiting: PendingCalls,
+        _ store: CurrentStore,
+        _ watch: DriveChangeNotifier
     ) {
         self.watch = watch
         self.client = client
@@ -61,17 +62,18 @@ package final class Replicas: Sendable {
         // The control group has a member on each node.
         setup.settings.raft.memberCountMax = 64
         let cluster = record.cluster
-        setup.peerName = { ClusterAuthority.peerName(of: $0, in: cluster) }
+        setup.peerName = { ClusterCertificateAuthority.peerName(of: $0, in: cluster) }
         let world = try World.system(folder: folder.replicas, tls: tls)
         let place = folder.replicas
-        let (store, waiting, watch) = (OpenStore(), PendingCalls(), DriveWatch())
+        let (store, waiting, watch) = (CurrentStore(), PendingCalls(), DriveChangeNotifier())
         var settings = RocksStore.Settings()
         // Half of the cache holds rows that the drives' state machines read often. They take a
         // tenth of the memory of the store's blocks that contain them. The blocks get the other
         // half.
         let rowByteCount = cacheByteCount / 2
         settings.byteCountCached = cacheByteCount - rowByteCount
-        let started = Mutex<CheckedContinuation<(LocalClient, ClusterTasks), any Error>?>(nil)
+        let started = Mutex<CheckedContinuation<(LocalClient, ClusterBackgroundTasks), any Error>?>(
+            nil)
         let running = Mutex<LocalClient?>(nil)
         let take = { @Sendable in started.withLock { $0.take() } }
         let (client, tasks) = try await withCheckedThrowingContinuation { continuation in
@@ -82,15 +84,16 @@ package final class Replicas: Sendable {
                     openStore: { [settings] () throws(StoreError) in
                         try store.open("\(place)/\(Node.stateFolder)", settings)
                     },
-                    machine: InjectedTrap.around(
-                        GroupMachines(keptByteCountMax: rowByteCount, watch: watch)),
+                    machine: CrashingStateMachine.around(
+                        StateMachineFactory(keptByteCountMax: rowByteCount, watch: watch)),
                     world: world,
                     whenStarted: { host in
                         // Start with a new cluster's slot map. Later changes are read from the
                         // control group.
-                        let slots = SlotMap { _ in GroupMachines.firstShard }
+                        let slots = SlotMap { _ in StateMachineFactory.firstShard }
                         host.assumeIsolated { host in
-                            let tasks = ClusterTasks.begin(on: host, slots: slots, watch: watch)
+                            let tasks = ClusterBackgroundTasks.begin(
+                                on: host, slots: slots, watch: watch)
                             let client = LocalClient(
                                 on: host, slots: slots, seed: world.random.next())
                             running.withLock { $0 = client }
@@ -115,7 +118,7 @@ package final class Replicas: Sendable {
 
     /// The groups that a new cluster has on its first node.
     package static let firstGroups = [
-        GroupMachines.control, GroupMachines.firstShard, GroupMachines.map,
+        StateMachineFactory.control, StateMachineFactory.firstShard, StateMachineFactory.map,
     ]
 
     private static func founding(
@@ -185,7 +188,7 @@ extension Answer {
 }
 
 /// The store that was opened last.
-private final class OpenStore: Sendable {
+private final class CurrentStore: Sendable {
     private let store = Mutex<RocksStore?>(nil)
 
     func open(
@@ -202,7 +205,7 @@ private final class OpenStore: Sendable {
 }
 
 /// The callers that wait for an answer from the host, by ticket.
-private final class PendingCalls: RequestClient {
+private final class PendingCalls: ResponseReceiver {
     private struct State {
         var next: UInt64 = 0
         var waiters: [UInt64: CheckedContinuation<Answer, Never>] = [:]
@@ -214,7 +217,7 @@ private final class PendingCalls: RequestClient {
 
     func ask(
         _ host: ReplicaHost,
-        _ body: @escaping @Sendable (isolated ReplicaHost, UInt64, any RequestClient) -> Void
+        _ body: @escaping @Sendable (isolated ReplicaHost, UInt64, any ResponseReceiver) -> Void
     ) async -> Answer {
         await withCheckedContinuation { continuation in
             let (ticket, last) = state.withLock { state in

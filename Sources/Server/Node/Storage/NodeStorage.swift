@@ -20,7 +20,7 @@ package final class NodeStorage: Sendable {
     package let endpoint: Endpoint
     let disk: StorageNode
     private let maintenance: StorageMaintenance
-    private let control: ControlGroup
+    private let control: LocalControlClient
     private let groups: StorageMaintenance.Groups
     private let node: UInt64
     /// The public keys of the cluster's nodes. No other peer may request chunks.
@@ -32,7 +32,7 @@ package final class NodeStorage: Sendable {
         let path = folder.path + "/chunks"
         try SmallFile.makeFolder(path)
         try SmallFile.makeFolder(path + "/volumes")
-        return StorageNode.Disk(try SystemFiles(root: path + "/volumes")) {
+        return StorageNode.Disk(try OSFileSystem(root: path + "/volumes")) {
             () throws(StoreError) in
             var settings = RocksStore.Settings()
             settings.byteCountCached = 64 << 20
@@ -57,7 +57,7 @@ package final class NodeStorage: Sendable {
         at endpoint: Endpoint, refused: @escaping @Sendable (Endpoint, NetworkError) -> Void
     ) async throws -> NodeStorage {
         let lane = try EventLoop(name: "storage")
-        let network = FramedNetwork(over: SystemStreams(tls: tls))
+        let network = FramedNetwork(over: TCPNetwork(tls: tls))
         let (node, cluster, members) = (record.node.rawValue, record.cluster, Members())
         let disk = try await StorageNode.start(
             node, place(in: folder), on: lane,
@@ -67,7 +67,7 @@ package final class NodeStorage: Sendable {
         let listening = try await disk.listen(
             at: endpoint, over: network, isMember: members.has, refused: refused)
         @Sendable func peerName(_ node: UInt64) -> PeerName? {
-            ClusterAuthority.peerName(of: NodeID(node), in: cluster)
+            ClusterCertificateAuthority.peerName(of: NodeID(node), in: cluster)
         }
         let client = StorageClient(
             node, local: disk, on: lane, over: network, byteCountMax: byteCountMax,
@@ -75,9 +75,10 @@ package final class NodeStorage: Sendable {
         // Maintenance has its own thread and connections, so that users' chunks never queue behind
         // repairs.
         let maintenanceClient = StorageClient(
-            node, local: disk, on: try EventLoop(name: "upkeep", isBackground: true), over: network,
+            node, local: disk, on: try EventLoop(name: "maintenance", isBackground: true),
+            over: network,
             byteCountMax: byteCountMaxForMaintenance, isForMaintenance: true, peerName: peerName)
-        let control = ControlGroup(replicas)
+        let control = LocalControlClient(replicas)
         let (shards, clock) = (replicas.client, SystemClock.shared)
         @Sendable func areReferenced(_ chunks: [Digest], isOfFiles: Bool) async -> [Bool]? {
             let ids = chunks.map(\.array)
@@ -161,7 +162,7 @@ package final class NodeStorage: Sendable {
 
     private init(
         _ client: StorageClient, _ endpoint: Endpoint, _ disk: StorageNode,
-        _ maintenance: StorageMaintenance, _ control: ControlGroup,
+        _ maintenance: StorageMaintenance, _ control: LocalControlClient,
         _ groups: StorageMaintenance.Groups,
         _ node: UInt64, _ members: Members, _ cluster: ClusterID
     ) {
@@ -200,7 +201,7 @@ package final class NodeStorage: Sendable {
             keys = Dictionary(
                 uniqueKeysWithValues: present.map { item in
                     (
-                        ClusterAuthority.peerName(of: NodeID(item.node), in: cluster),
+                        ClusterCertificateAuthority.peerName(of: NodeID(item.node), in: cluster),
                         item.row.key.array
                     )
                 })

@@ -38,7 +38,8 @@ package final class SpanExporter: SpanSink {
     private let logger: Logger
 
     package init(
-        _ settings: Settings, node: UInt64, clock: any Clock, registry: Registry, logger: Logger,
+        _ settings: Settings, node: UInt64, clock: any Clock, registry: MetricsRegistry,
+        logger: Logger,
         on loop: EventLoop
     ) {
         self.settings = settings
@@ -74,7 +75,7 @@ package final class SpanExporter: SpanSink {
 
     // MARK: Recording
 
-    package func take(_ times: CommandTimes) {
+    package func take(_ times: CommandStageTimes) {
         for (index, trace) in times.traced {
             enqueue(spans(of: times, at: index, request: trace))
         }
@@ -85,7 +86,7 @@ package final class SpanExporter: SpanSink {
     }
 
     private func spans(
-        of times: CommandTimes, at index: LogIndex, request: CommandTrace?
+        of times: CommandStageTimes, at index: LogIndex, request: CommandTrace?
     ) -> [Span] {
         guard let answered = times.answered else { return [] }
         let entry = Span.Entry(
@@ -102,7 +103,7 @@ package final class SpanExporter: SpanSink {
             let after = before + time
             spans.append(
                 Span(
-                    CommandTimes.stageNames[place], of: entry,
+                    CommandStageTimes.stageNames[place], of: entry,
                     id: entry.span(UInt64(place + 1), on: node), parent: entry.root,
                     start: before + offset, end: after + offset, count: times.count))
             before = after
@@ -163,7 +164,7 @@ package final class SpanExporter: SpanSink {
         }
         guard !spans.isEmpty else { return nil }
         let body = Span.json(spans, node: node)
-        let reason = await CollectorCall.post(body, to: settings.collector, on: loop)
+        let reason = await TraceExportRequest.post(body, to: settings.collector, on: loop)
         (reason == nil ? sent : dropped).add(UInt64(spans.count))
         return Outcome(reason: reason)
     }

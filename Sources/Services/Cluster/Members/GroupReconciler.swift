@@ -208,8 +208,8 @@ package struct GroupReconciler: Sendable {
         var steps: [Step] = []
         if let map {
             decide(map, view, into: &steps)
-        } else if view.replicas[GroupMachines.control] == nil {
-            steps.append(.create(GroupMachines.control, isFirst: false))
+        } else if view.replicas[StateMachineFactory.control] == nil {
+            steps.append(.create(StateMachineFactory.control, isFirst: false))
         }
         for step in steps where !underWay.contains(step) {  // Invariant 5: no duplicate steps.
             underWay.append(step)
@@ -220,11 +220,11 @@ package struct GroupReconciler: Sendable {
     private mutating func decide(_ map: ClusterMap, _ view: View, into steps: inout [Step]) {
         guard let row = map.node(own), row.state != .removed else { return home = [:] }
         let cluster = clusterView(map, view)
-        let assignment = VoterAssignment(cluster, controlGroup: GroupMachines.control)
+        let assignment = VoterAssignment(cluster, controlGroup: StateMachineFactory.control)
         self.assignment = assignment
-        home = [GroupMachines.control: assignment.control.contains(own)]
+        home = [StateMachineFactory.control: assignment.control.contains(own)]
         for group in settings.unlisted where assignment.control.contains(own) { home[group] = true }
-        for (shard, row) in map.shards where shard != GroupMachines.control {
+        for (shard, row) in map.shards where shard != StateMachineFactory.control {
             if assignment.voters(of: shard).contains(own) || isFirst(of: row) { home[shard] = true }
         }
         report(row, into: &steps)
@@ -233,7 +233,7 @@ package struct GroupReconciler: Sendable {
             steps.append(.create(group, isFirst: isFirst))
         }
         removeUnneeded(map, view, into: &steps)
-        let planned = MembershipPlanner.steps(cluster, controlGroup: GroupMachines.control)
+        let planned = MembershipPlanner.steps(cluster, controlGroup: StateMachineFactory.control)
         forget(map, planned)
         for step in planned {
             if case .declareDrained(let node) = step, isLeaving(node, cluster, at: view.now) {
@@ -337,7 +337,7 @@ package struct GroupReconciler: Sendable {
         for group in view.replicas.keys.sorted() {
             guard let replica = view.replicas[group] else { continue }
             let isSpokenFor =
-                home[group] != nil || group == GroupMachines.control
+                home[group] != nil || group == StateMachineFactory.control
                 || (members[group]?.contains(own) ?? false)
                 || isListed(group, map) && replica.hasLeader
             guard !isSpokenFor else {

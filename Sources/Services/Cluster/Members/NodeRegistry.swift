@@ -10,9 +10,9 @@ internal import World
 /// 3. The answer "removed" stops a node, so only nodes that this cluster has removed get it.
 package struct NodeRegistry: Sendable {
     /// A certificate as its node gets it, and as the cluster records it.
-    package typealias Signed = (text: String, record: NodeCertificate)
+    package typealias SignedCertificate = (text: String, record: NodeCertificate)
 
-    package struct Admitted: Sendable {
+    package struct AdmittedNode: Sendable {
         package let node: ClusterNodeInfo
         package let certificate: String
         /// The other nodes that aren't removed.
@@ -38,8 +38,9 @@ package struct NodeRegistry: Sendable {
     /// Registers a joining node. The control group checks the join token. `origin` is for the audit
     /// log.
     package func admit(
-        _ join: RegisterNode, from origin: String, sign: (_ node: UInt64) throws -> Signed
-    ) async throws -> Admitted {
+        _ join: RegisterNode, from origin: String,
+        sign: (_ node: UInt64) throws -> SignedCertificate
+    ) async throws -> AdmittedNode {
         for other in try await control.nodes()
         where other.row.state != .removed && other.row.key != join.node.key {
             if let taken = other.row.addresses.first(where: join.node.addresses.contains) {
@@ -53,14 +54,15 @@ package struct NodeRegistry: Sendable {
         let signed = try sign(number)
         try await record(signed.record, of: own, origin: origin)
         let peers = nodes.filter { $0.row.state != .removed && $0.node != number }
-        return Admitted(node: own, certificate: signed.text, peers: peers)
+        return AdmittedNode(node: own, certificate: signed.text, peers: peers)
     }
 
     /// Renews a certificate for the node's registered key (invariant 2). The request is signed with
     /// `key`, so anyone may deliver it. The old certificate may have expired, and then couldn't
     /// open a connection between nodes.
     package func renew(
-        _ number: UInt64, key: FixedBytes<32>, from origin: String, sign: () throws -> Signed
+        _ number: UInt64, key: FixedBytes<32>, from origin: String,
+        sign: () throws -> SignedCertificate
     ) async throws -> String {
         let own = try await node(number, among: control.nodes())
         guard own.row.key == key else { throw ControlError(code: .forbidden) }

@@ -50,7 +50,7 @@ extension LocalClient {
         let command = ControlCommand(actor: account, origin: origin, request: request, body: body)
         return try message(
             await self.command(
-                group: GroupMachines.control, bytes(of: command), until: deadline, id: id,
+                group: StateMachineFactory.control, bytes(of: command), until: deadline, id: id,
                 trace: trace))
     }
 
@@ -59,7 +59,7 @@ extension LocalClient {
     ) async throws(Failure) -> ControlQueryAnswerAnswer {
         let query = ControlQuery(actor: account, question: question)
         let bytes = try await self.query(
-            group: GroupMachines.control, bytes(of: query), until: deadline)
+            group: StateMachineFactory.control, bytes(of: query), until: deadline)
         return try message(bytes, ControlQueryAnswer.self).answer
     }
 

@@ -11,7 +11,7 @@ package import World
 /// effect" from "unknown outcome". A cancelled task gets its failure at once.
 ///
 /// `@unchecked Sendable`: all variables belong to the host's lane.
-package final class LocalClient: RequestClient, @unchecked Sendable {
+package final class LocalClient: ResponseReceiver, @unchecked Sendable {
     package let host: ReplicaHost
     private let lane: any Lane
     private let callerLast = Atomic<UInt64>(0)
@@ -133,7 +133,8 @@ package final class LocalClient: RequestClient, @unchecked Sendable {
 
     /// Every working node has a replica of the control group. Shards may be on other nodes only.
     private func send(_ request: ClientRequest, on host: isolated ReplicaHost) {
-        guard let group = request.body.group, GroupMachines.hasDrives(group), !host.serves(group)
+        guard let group = request.body.group, StateMachineFactory.hasDrives(group),
+            !host.serves(group)
         else { return host.ask(request.body, ticket: request.ticket, client: self) }
         host.forward(request.body, to: group) { [weak self, ticket = request.ticket] in
             self?.step(.answered(ticket: ticket, $0))

@@ -9,7 +9,7 @@ internal import World
 struct BulkConnection {
     enum BulkPayload {
         case piece(GroupMessage)
-        case errand(RelayRequest)
+        case relay(RelayRequest)
         case reply(RelayResponse)
         case request(ClientRequest)
         case answer(ClientAnswer)

@@ -68,8 +68,8 @@ private enum FrameKind: UInt8 {
     case answer = 0x41
     case round = 0x52
     case date = 0x44
-    case errand = 0x45
-    case errandReply = 0x54
+    case relay = 0x45
+    case relayReply = 0x54
     case request = 0x51
     case requestAnswer = 0x50
     case news = 0x4E
@@ -258,10 +258,10 @@ extension ReplicaHost {
                     nanosecondsSince1970: unsafe Int64(
                         littleEndian: body.unsafeLoadUnaligned(as: Int64.self)))
                 clusterClock.hear(date, from: node, at: world.clock.now())
-            case .errand:
+            case .relay:
                 guard let (node, _) = sender(on: link) else { return }
                 carryOut(try coder.decode(RelayRequest.self, from: body), for: node)
-            case .errandReply:
+            case .relayReply:
                 guard sender(on: link) != nil else { return }
                 let reply = try coder.decode(RelayResponse.self, from: body)
                 timeSeen = max(timeSeen, reply.time ?? 0)
@@ -452,8 +452,8 @@ extension ReplicaHost {
     func send(_ cargo: BulkConnection.BulkPayload, on link: any MessageConnection) {
         switch cargo {
         case .piece(let message): sendRound([message], on: link)
-        case .errand(let call): send(.errand, call, on: link)
-        case .reply(let reply): send(.errandReply, reply, on: link)
+        case .relay(let call): send(.relay, call, on: link)
+        case .reply(let reply): send(.relayReply, reply, on: link)
         case .request(let request): send(.request, request, on: link)
         case .answer(let answer): send(.requestAnswer, answer, on: link)
         }
@@ -465,7 +465,7 @@ extension ReplicaHost {
         if let peer = peers[node], peer.isReady, let link = peer.link { send(cargo, on: link) }
     }
 
-    /// Sends a change notification. The peer's `HostHooks.heard` receives it, unless the connection
+    /// Sends a change notification. The peer's `ReplicaHostHooks.heard` receives it, unless the connection
     /// closes first.
     package func send(_ news: ChangeNotification, to node: NodeID) {
         if let peer = peers[node], peer.isReady, let link = peer.link {
@@ -508,7 +508,7 @@ extension ReplicaHost {
             let heldByteCount = Int(clamping: piece.heldByteCount ?? 0)
             store(
                 group, SnapshotID(piece.index, piece.term), offset: piece.offset,
-                PulledPiece(heldByteCount: heldByteCount, bytes: piece.bytes))
+                PulledSnapshotPart(heldByteCount: heldByteCount, bytes: piece.bytes))
         case .digestReport(let report):
             take(
                 StateDigest(report.digest), at: LogIndex(report.index), of: group, from: node)
@@ -525,13 +525,13 @@ extension ReplicaHost {
             }
             // The core passes a pull on without its options, so the host keeps them during the
             // step.
-            if case .snapshotPull(let pull) = wire.body { pullTerms = PullOptions(pull) }
+            if case .snapshotPull(let pull) = wire.body { pullTerms = SnapshotPullOptions(pull) }
             step(group, .receive(message))
-            pullTerms = PullOptions()
+            pullTerms = SnapshotPullOptions()
         }
     }
 
-    func pull(_ group: UInt64, _ place: PullPosition, _ terms: PullOptions) {
+    func pull(_ group: UInt64, _ place: SnapshotPullPosition, _ terms: SnapshotPullOptions) {
         var message = place.pull.wire(group: group)
         if case .snapshotPull(var pull) = message.body {
             pull.held = terms.sums.isEmpty ? nil : terms.sums
@@ -542,7 +542,8 @@ extension ReplicaHost {
     }
 
     func sendPiece(
-        _ group: UInt64, _ id: SnapshotID, to node: NodeID, offset: UInt64, _ piece: PulledPiece
+        _ group: UInt64, _ id: SnapshotID, to node: NodeID, offset: UInt64,
+        _ piece: PulledSnapshotPart
     ) {
         let piece = SnapshotPiece(
             index: id.index.rawValue, term: id.term.rawValue, offset: offset,
@@ -570,7 +571,7 @@ extension GroupMessage {
     }
 }
 
-extension PullOptions {
+extension SnapshotPullOptions {
     fileprivate init(_ pull: SnapshotPull) {
         sums = pull.held ?? []
         blockCountMax = pull.blockCountMax.map(Int.init(clamping:))

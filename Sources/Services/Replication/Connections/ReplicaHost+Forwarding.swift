@@ -11,7 +11,7 @@ internal import World
 /// 4. The outcome is unknown if the connection closes or the answer is late. The client then
 ///    retries, and another peer is asked.
 /// 5. If a replica is halted and no peer serves the group, the client is told of the halt.
-struct Forwarding {
+struct ForwardedRequests {
     struct Request {
         let group: UInt64
         let body: ClientRequestBody
@@ -53,7 +53,7 @@ extension ReplicaHost {
             return whenAnswered(.refused(reason.failure))
         }
         forward(
-            Forwarding.Request(
+            ForwardedRequests.Request(
                 group: group, body: body, whenAnswered: whenAnswered, peerCountLeft: peers.count,
                 halt: haltRefusal(of: group)?.failure))
     }
@@ -71,15 +71,15 @@ extension ReplicaHost {
         guard byteCount <= byteCountMax else {
             return .tooLarge(byteCount: byteCount, max: byteCountMax)
         }
-        guard forwarding.byteCount + byteCount <= Forwarding.byteCountMax else {
+        guard forwarding.byteCount + byteCount <= ForwardedRequests.byteCountMax else {
             return .overloaded(
-                waiting: forwarding.byteCount, max: Forwarding.byteCountMax,
+                waiting: forwarding.byteCount, max: ForwardedRequests.byteCountMax,
                 retryAfter: settings.tick)
         }
         return nil
     }
 
-    private func forward(_ request: Forwarding.Request) {
+    private func forward(_ request: ForwardedRequests.Request) {
         guard let peer = relayPeer(for: request.group) else {
             return request.whenAnswered(
                 .refused(request.halt ?? RequestRefusal.noGroup(request.group).failure))
@@ -142,7 +142,7 @@ extension ReplicaHost {
 }
 
 /// Sends the answer to a forwarded request back.
-private final class ForwardingPeer: RequestClient {
+private final class ForwardingPeer: ResponseReceiver {
     private let node: NodeID
     private unowned let host: ReplicaHost
 

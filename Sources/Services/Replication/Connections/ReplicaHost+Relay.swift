@@ -20,13 +20,13 @@ package struct GroupRequest: Sendable {
 /// A node without a replica of the group sends the request to a peer. It sticks with the peer that
 /// answered last, and otherwise tries the peers in turn. A request without an answer by its
 /// deadline has failed.
-struct Relay {
+struct RequestRelay {
     struct Request {
         let group: UInt64
         let peer: NodeID
         let deadlineTick: Int
         let ticket: UInt64
-        let client: any RequestClient
+        let client: any ResponseReceiver
     }
 
     /// Requests sent to peers, by the ticket that was sent with them.
@@ -37,10 +37,10 @@ struct Relay {
     var peers: [UInt64: NodeID] = [:]
 }
 
-extension ReplicaHost: RequestClient {
+extension ReplicaHost: ResponseReceiver {
     /// Sends a request to this node's replica of the group, or to a peer if there is none here.
     /// Queries are linearizable. Operations must be safe to repeat.
-    package func ask(_ request: GroupRequest, ticket: UInt64, client: any RequestClient) {
+    package func ask(_ request: GroupRequest, ticket: UInt64, client: any ResponseReceiver) {
         if let slot = groups[request.group], !slot.core.isWitness {
             return carryOut(request, ticket: ticket, client: client)
         }
@@ -48,20 +48,20 @@ extension ReplicaHost: RequestClient {
             return client.answered(ticket, .unknown)
         }
         let number = nextNumber()
-        relay.sent[number] = Relay.Request(
+        relay.sent[number] = RequestRelay.Request(
             group: request.group, peer: node, deadlineTick: tick + settings.requestTicks,
             ticket: ticket, client: client)
         let call = RelayRequest(
             ticket: number, group: request.group, isQuery: request.isQuery, body: request.body,
             after: timeSeen)
-        send(.errand(call), byteCount: request.body.count, to: node)
+        send(.relay(call), byteCount: request.body.count, to: node)
     }
 
-    private func carryOut(_ request: GroupRequest, ticket: UInt64, client: any RequestClient) {
+    private func carryOut(_ request: GroupRequest, ticket: UInt64, client: any ResponseReceiver) {
         if request.isQuery {
             query(request.group, request.body, ticket: ticket, client: client)
         } else {
-            errand(request.group, request.body, ticket: ticket, client: client)
+            proposeWithoutSession(request.group, request.body, ticket: ticket, client: client)
         }
     }
 

@@ -15,7 +15,7 @@ struct DamagedReplicas {
     var retiring: [UInt64: RetiringReplica] = [:]
     /// The damage of groups that have stopped applying entries, while it is unknown whether another
     /// copy exists.
-    var givenUp: [UInt64: Damage] = [:]
+    var givenUp: [UInt64: ReplicaDamage] = [:]
     /// Damaged replicas without another copy that have been reported.
     private var onlyCopies: Set<UInt64> = []
     /// The last reported reason for each group whose rows contradict each other.

@@ -9,7 +9,7 @@ internal import Raft
 /// 1. A damaged state is wiped in one durable write. A good one is made durable.
 /// 2. The journal is adjusted to that state, as at a start.
 /// 3. A new core takes over. Before the replica votes, it must recover every entry that it has
-///    acknowledged and lost (`LogLoss`).
+///    acknowledged and lost (`LostLogEntries`).
 ///
 /// If no other member has a copy, step 1 would delete the last one, for example on a voter that
 /// waits for a snapshot. So the state is wiped only if the log is complete from the beginning,
@@ -19,7 +19,7 @@ internal import Raft
 /// work of steps 2 and 3. Reports of the old core's work arrive before those of steps 1 and 2, find
 /// no core, and are ignored.
 extension ReplicaHost {
-    func fence(_ group: UInt64, _ damage: Damage, isGivenUp: Bool = false) {
+    func fence(_ group: UInt64, _ damage: ReplicaDamage, isGivenUp: Bool = false) {
         guard !hasFailed, let core = groups[group]?.core else {
             if isGivenUp { damaged.retiring[group]?.isGivenUp = true }
             return
@@ -48,7 +48,7 @@ extension ReplicaHost {
     /// Keeps the last copy of a damaged state, which the log can't fully rebuild. Readable data is
     /// still served. If a command has hit the damage, the replica goes out of service, and its data
     /// stays untouched.
-    private func keep(_ group: UInt64, _ damage: Damage, _ isGivenUp: Bool) {
+    private func keep(_ group: UInt64, _ damage: ReplicaDamage, _ isGivenUp: Bool) {
         if isGivenUp { damaged.fence(group) }
         if damaged.noteOnlyCopy(group) || isGivenUp {
             tell(.onlyCopyDamaged(group: group, damage, isGivenUp: isGivenUp))
@@ -127,7 +127,7 @@ extension ReplicaHost {
         // The peers' replicas may be quiet and their connections are open, so nothing else would
         // wake them.
         restart.knownPeers = peers.keys.sorted()
-        do throws(Violation) { try openReplica(group, restart) } catch {
+        do throws(InvariantViolation) { try openReplica(group, restart) } catch {
             return fail(.brokenInvariant, "group \(group): \(error)")
         }
         tell(

@@ -14,7 +14,7 @@ internal import World
 /// replicas get new incarnations. These don't count until their leaders have caught them up and
 /// reinstated them. The journal continues after the remembered batch, so this happens once.
 ///
-/// Peers save these marks every minute (`JournalMarksFile`), in case all nodes go down. An old mark never
+/// Peers save these marks every minute (`PeerJournalPositionsFile`), in case all nodes go down. An old mark never
 /// causes a false alarm, because a journal only grows.
 ///
 /// A torn tail doesn't count as a rollback, because only durable batches are reported.
@@ -60,7 +60,7 @@ extension ReplicaHost {
         guard savedMarks.beginSaving(marks) else { return }
         snapshotLane.run { [files = world.files, host = self] in
             // A failed write, as on a full disk, is retried next time.
-            let isKept = (try? JournalMarksFile.write(marks, to: files)) != nil
+            let isKept = (try? PeerJournalPositionsFile.write(marks, to: files)) != nil
             host.enter { $0.savedMarks.endSaving(isKept ? marks : nil) }
         }
     }
@@ -71,9 +71,9 @@ extension ReplicaHost {
 }
 
 /// Stores the last known positions of the peers' journals.
-enum JournalMarksFile {
+enum PeerJournalPositionsFile {
     private static let nodeCountMax = 64
-    private static let file = PageFile(
+    private static let file = SinglePageFile(
         name: "peers", magic: "cairn-mk", wordCount: 4 * nodeCountMax)
 
     static func write(_ marks: [NodeID: JournalMark], to files: any FileSystem) throws(FileError) {

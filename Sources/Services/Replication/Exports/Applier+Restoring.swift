@@ -132,7 +132,7 @@ extension Applier {
         guard let found = groups[group] else {
             preconditionFailure("a group must be restored before an operation is applied")
         }
-        let command = Command(kind: .errand, time: found.time, operation: operation[...])
+        let command = Command(kind: .sessionless, time: found.time, operation: operation[...])
         let entry = Entry(
             index: found.base.index + 1, term: found.base.term, payload: .command(command.bytes))
         guard case .done(let answer)? = try apply([entry], group) else {

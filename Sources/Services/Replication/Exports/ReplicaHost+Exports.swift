@@ -4,7 +4,7 @@ package import Schema
 internal import World
 
 /// A snapshot of a group's state that is kept while a client copies it.
-struct Export {
+struct SnapshotExport {
     let group: UInt64
     /// The exported state. Nil until it is captured.
     var source: CapturedState?
@@ -64,7 +64,7 @@ extension ReplicaHost {
                         retryAfter: settings.tick * 20)))
         }
         let number = nextNumber()
-        exports[number] = Export(
+        exports[number] = SnapshotExport(
             group: group, whenOpen: whenOpen, deadlineTick: tick + Self.exportTicks)
         enqueue(.capture(group, .export(number)))
     }
@@ -92,7 +92,7 @@ extension ReplicaHost {
         snapshotLane.run {
             let result: Result<ExportedPage, RequestRefusal>
             do {
-                var pages = ExportPages(source, blockByteCount: blockByteCount)
+                var pages = ExportBlockSplitter(source, blockByteCount: blockByteCount)
                 result = .success(try pages.read(page))
             } catch {
                 result = .failure(.refused(reason: "the state can't be read: \(error)"))

@@ -83,7 +83,7 @@ extension ReplicaHost {
         hand(.remove(group, .removed))
     }
 
-    func done(_ task: GroupTask, _ outcome: GroupTask.Outcome) {
+    func done(_ task: GroupLifecycleTask, _ outcome: GroupLifecycleTask.Outcome) {
         switch (task, outcome) {
         case (_, .tryAgain): logQueue.append(task)  // retried at the next tick
         case (.forget(let numbers, let through), .done):

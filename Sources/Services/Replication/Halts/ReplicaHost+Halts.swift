@@ -4,12 +4,12 @@ internal import World
 
 /// Lets a cluster survive an entry that crashes the state machine.
 ///
-/// After repeated crashes at one entry (`CrashRecord`), the node starts with that replica
+/// After repeated crashes at one entry (`CrashLoopDetector`), the node starts with that replica
 /// **halted**. A halted replica votes and replicates as usual, but applies nothing from that entry
 /// on, and refuses requests. An operator then has the leader append a **decision** to skip the entry.
 ///
 /// 1. The decision is in the group's log, so every replica gets it, however late.
-/// 2. A replica that has the decision applies a refusal in place of the entry (`EntryGate`). The host
+/// 2. A replica that has the decision applies a refusal in place of the entry (`CommittedEntryGate`). The host
 ///    looks for decisions in all entries that it appends, and in the log that a new core starts with.
 /// 3. A replica may reach the entry before it has the decision. If it crashes there, it is halted
 ///    until the decision arrives. If it survives, it is rebuilt when it applies the decision
@@ -19,23 +19,23 @@ extension ReplicaHost {
     package func haltedEntry(of group: UInt64) -> LogIndex? { gates[group]?.haltedAt }
 
     /// Creates the gates of halted groups. Called at startup, before any core is stepped.
-    func setUpGates(_ halts: [UInt64: LogIndex], _ decisions: [UInt64: [SkipDecision]]) {
+    func setUpGates(_ halts: [UInt64: LogIndex], _ decisions: [UInt64: [SkipEntryDecision]]) {
         for (group, decisions) in decisions { note(decisions, of: group) }
         for (group, index) in halts.sorted(by: { $0.key < $1.key }) {
-            gates[group, default: EntryGate()].haltedAt = index
+            gates[group, default: CommittedEntryGate()].haltedAt = index
             tell(.halted(group: group, at: index))
         }
     }
 
-    func note(_ decisions: [SkipDecision], of group: UInt64) {
-        if !decisions.isEmpty { gates[group, default: EntryGate()].decisions += decisions }
+    func note(_ decisions: [SkipEntryDecision], of group: UInt64) {
+        if !decisions.isEmpty { gates[group, default: CommittedEntryGate()].decisions += decisions }
     }
 
     /// Queues the committed entries of a step for the applier, as far as the group's gate allows.
     func queueApplies(_ effects: Effects, of group: UInt64, _ slot: Group) {
         for write in effects.writes {
             for entry in write.entries {
-                if let decision = SkipDecision(entry) { note([decision], of: group) }
+                if let decision = SkipEntryDecision(entry) { note([decision], of: group) }
             }
         }
         guard var gate = gates.removeValue(forKey: group) else {

@@ -81,7 +81,7 @@ extension Command {
     /// The refusal that is applied in place of an encoded command. Nil if the command never reaches
     /// the state machine.
     static func skipping(_ bytes: [UInt8]) -> [UInt8]? {
-        guard var command = Command(bytes), command.kind == .request || command.kind == .errand
+        guard var command = Command(bytes), command.kind == .request || command.kind == .sessionless
         else { return nil }
         command.time = command.timeMin
         command.kind = .skipped

@@ -92,6 +92,6 @@ package enum RequestRefusal: Error, Equatable, Sendable, CustomStringConvertible
 }
 
 /// Receives the answers to requests. Called on the host's lane, once for each ticket.
-package protocol RequestClient: AnyObject, Sendable {
+package protocol ResponseReceiver: AnyObject, Sendable {
     func answered(_ ticket: UInt64, _ answer: Answer)
 }

@@ -90,12 +90,13 @@ package struct HostSettings: Sendable {
     ///
     /// Group counts are rounded up to powers of two, so limits rarely change and are never too
     /// large.
-    func share(groupCount: Int, awakeCount: Int, journalByteCount: Int) -> Raft.GroupBudget {
+    func share(groupCount: Int, awakeCount: Int, journalByteCount: Int) -> Raft.GroupResourceBudget
+    {
         func roundedUp(_ count: Int) -> Int {
             count <= 1 ? 1 : 1 << (Int.bitWidth - (count - 1).leadingZeroBitCount)
         }
         let awake = roundedUp(awakeCount)
-        return Raft.GroupBudget(
+        return Raft.GroupResourceBudget(
             keptByteCount: journalByteCount / 4 / roundedUp(groupCount),
             cachedByteCountMax: entryByteCountMax / 2 / awake,
             uncommittedByteCountMax: entryByteCountMax / 4 / awake,

@@ -118,7 +118,7 @@ package enum Node {
                 try identity.write(to: world.files)
                 if !setup.isNew { whenNoticed(.identityRestored) }
             }
-            let marks = try JournalMarksFile.read(from: world.files)
+            let marks = try PeerJournalPositionsFile.read(from: world.files)
             let isJournalDamaged = notices.contains(where: \.isAlarming)
             run(on: stateLane) {
                 let opened = try stateFolder.open(isNew: setup.isNew)
@@ -157,7 +157,8 @@ package enum Node {
                                     whenStarted(host)
                                 } catch {
                                     host.fail(
-                                        error is Violation ? .brokenInvariant : .device, "\(error)")
+                                        error is InvariantViolation ? .brokenInvariant : .device,
+                                        "\(error)")
                                 }
                             }
                         }

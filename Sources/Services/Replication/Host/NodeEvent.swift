@@ -6,7 +6,7 @@ package import World
 /// operator should look into notices for which `isAlarming` is true.
 package enum NodeEvent: Sendable, CustomStringConvertible {
     /// A finding from opening the journal.
-    case found(Finding)
+    case found(RecoveryFinding)
     /// The data folder's identity file was damaged or missing, and has been rewritten.
     case identityRestored
     /// The journal has lost its list of groups, or parts of their logs. The replicas restart as
@@ -30,10 +30,10 @@ package enum NodeEvent: Sendable, CustomStringConvertible {
     /// Scrubbing the journal found damaged entries of a group.
     case logRotted(group: UInt64, from: LogIndex)
     /// A replica on this node is out of service, and is being rebuilt from good data.
-    case fenced(group: UInt64, Damage)
+    case fenced(group: UInt64, ReplicaDamage)
     /// A replica is damaged and can't be rebuilt, because no other node has a copy. If a command
     /// has hit the damage, the replica is abandoned and out of service.
-    case onlyCopyDamaged(group: UInt64, Damage, isGivenUp: Bool)
+    case onlyCopyDamaged(group: UInt64, ReplicaDamage, isGivenUp: Bool)
     /// A command or a query found rows that contradict each other, and had no effect.
     case inconsistent(group: UInt64, reason: String)
     /// The replica is back in service with all entries up to `applied`. If `missingThrough` isn't
@@ -55,7 +55,7 @@ package enum NodeEvent: Sendable, CustomStringConvertible {
     case linkRefused(Endpoint, NetworkError)
     /// A node of the cluster runs a release with no format version in common with this one.
     case versionsDiffer(NodeID, reason: String)
-    /// Describes an action of the layer above the replicas (`HostHooks`).
+    /// Describes an action of the layer above the replicas (`ReplicaHostHooks`).
     case done(String)
 
     package var description: String {
@@ -133,7 +133,7 @@ package enum NodeEvent: Sendable, CustomStringConvertible {
 }
 
 /// The kind of damage that a replica on this node has.
-package enum Damage: Equatable, Sendable, CustomStringConvertible {
+package enum ReplicaDamage: Equatable, Sendable, CustomStringConvertible {
     /// The state after this index differs from that of most other replicas.
     case stateDiffers(at: LogIndex)
     /// The store can't read the state, or returns invalid data.

@@ -4,7 +4,7 @@ internal import World
 extension ReplicaHost {
     /// Handles a client's request to a group, whether it comes over a connection or from this
     /// process.
-    package func ask(_ body: ClientRequestBody, ticket: UInt64, client: any RequestClient) {
+    package func ask(_ body: ClientRequestBody, ticket: UInt64, client: any ResponseReceiver) {
         switch body {
         case .open(let open): openSession(open.group, ticket: ticket, client: client)
         case .command(let command):
@@ -13,7 +13,7 @@ extension ReplicaHost {
                 operation: command.operation, trace: command.trace, ticket: ticket, client: client)
         case .read(let read):
             let awaited = read.wait.map { wait in
-                WaitCondition(
+                LongPollCondition(
                     key: wait.key, known: wait.known,
                     patience: .milliseconds(Int64(min(wait.milliseconds, 60_000))))
             }

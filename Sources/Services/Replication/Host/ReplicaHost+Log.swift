@@ -11,8 +11,8 @@ extension ReplicaHost {
         var reads: [(group: UInt64, read: LogRead, found: LogWriter.ReadResult)]
         /// The reopened groups. `restart` is nil if the journal was too full to reopen a group.
         var restarts: [(group: UInt64, found: OpenedState, restart: InitialState?)] = []
-        var decisions: [UInt64: [SkipDecision]] = [:]
-        var tasks: [(GroupTask, GroupTask.Outcome)] = []
+        var decisions: [UInt64: [SkipEntryDecision]] = [:]
+        var tasks: [(GroupLifecycleTask, GroupLifecycleTask.Outcome)] = []
         var exports: [(LogExport, LogWriter.ReadResult)] = []
         /// The first damaged entry of each group.
         var rotten: [(group: UInt64, index: LogIndex)] = []
@@ -24,7 +24,7 @@ extension ReplicaHost {
     }
 
     /// Queues a task to run after the writes that groups have made so far.
-    func hand(_ task: GroupTask) {
+    func hand(_ task: GroupLifecycleTask) {
         logQueue.append(task)
         scheduleRound()
     }
@@ -97,7 +97,7 @@ extension ReplicaHost {
         journalPosition.advance(to: done.sequence)
         if done.isDisowned == true { journalPosition.lossWasRecorded() }
         measure(done)
-        var numbers: [UInt64: WriteNumber] = [:]
+        var numbers: [UInt64: WriteSequenceNumber] = [:]
         var left = done.left.places[...]
         var undone: [GroupWrite] = []
         for (place, write) in done.writes.enumerated() {

@@ -4,7 +4,7 @@ internal import World
 /// The pending requests of one group on this node.
 struct Requests {
     struct Waiter {
-        let client: any RequestClient
+        let client: any ResponseReceiver
         let ticket: UInt64
         let deadlineTick: Int
     }
@@ -26,7 +26,7 @@ struct Requests {
 struct PendingRead {
     let group: UInt64
     let query: [UInt8]
-    var awaited: WaitCondition?
+    var awaited: LongPollCondition?
     let waiter: Requests.Waiter
 }
 
@@ -35,14 +35,14 @@ extension ReplicaHost {
 
     /// Opens a session, and answers with `opened`. A retry opens a second session, and the unused
     /// one expires.
-    package func openSession(_ group: UInt64, ticket: UInt64, client: any RequestClient) {
+    package func openSession(_ group: UInt64, ticket: UInt64, client: any ResponseReceiver) {
         submit(Command(kind: .openSession), group, ticket: ticket, client: client)
     }
 
-    /// Keeps an idle session from expiring. One call per `Sessions.renewInterval` is enough. A
+    /// Keeps an idle session from expiring. Four calls per `Sessions.timeout` are enough. A
     /// request also renews its session.
     package func renewSession(
-        _ group: UInt64, session: UInt64, ticket: UInt64, client: any RequestClient
+        _ group: UInt64, session: UInt64, ticket: UInt64, client: any ResponseReceiver
     ) {
         submit(
             Command(kind: .renewSession, session: session), group, ticket: ticket, client: client)
@@ -51,7 +51,7 @@ extension ReplicaHost {
     /// Applies an operation to the state machine once, even if it is retried with the same number.
     package func request(
         _ group: UInt64, session: UInt64, number: UInt64, operation: [UInt8],
-        trace: CommandTrace? = nil, ticket: UInt64, client: any RequestClient
+        trace: CommandTrace? = nil, ticket: UInt64, client: any ResponseReceiver
     ) {
         submit(
             Command(
@@ -63,17 +63,17 @@ extension ReplicaHost {
     /// Applies an idempotent operation, without a session. The group's time advances to at least
     /// the latest time known here, whichever node leads. So an effect never has an earlier time
     /// than its cause in another group.
-    func errand(
-        _ group: UInt64, _ operation: [UInt8], ticket: UInt64, client: any RequestClient
+    func proposeWithoutSession(
+        _ group: UInt64, _ operation: [UInt8], ticket: UInt64, client: any ResponseReceiver
     ) {
         submit(
-            Command(kind: .errand, number: timeSeen, operation: operation[...]), group,
+            Command(kind: .sessionless, number: timeSeen, operation: operation[...]), group,
             ticket: ticket, client: client)
     }
 
     /// Advances a group's time to at least `time`, so that no later entry has an earlier time.
     package func mark(
-        _ group: UInt64, after time: UInt64, ticket: UInt64, client: any RequestClient
+        _ group: UInt64, after time: UInt64, ticket: UInt64, client: any ResponseReceiver
     ) {
         let bound = UInt64(max(0, date?.nanosecondsSince1970 ?? 0)) &+ 60_000_000_000
         guard time <= max(bound, timeSeen) else {
@@ -88,7 +88,7 @@ extension ReplicaHost {
     }
 
     private func submit(
-        _ command: Command, _ group: UInt64, ticket: UInt64, client: any RequestClient
+        _ command: Command, _ group: UInt64, ticket: UInt64, client: any ResponseReceiver
     ) {
         let slot: Group
         do { slot = try admitting(group) } catch { return client.answered(ticket, .refused(error)) }
@@ -121,8 +121,9 @@ extension ReplicaHost {
     /// A linearizable read from this node's replica, which needn't be the leader. With `awaited`,
     /// the read waits until the answer differs from the one that the caller knows.
     package func query(
-        _ group: UInt64, _ query: [UInt8], awaiting awaited: WaitCondition? = nil, ticket: UInt64,
-        client: any RequestClient
+        _ group: UInt64, _ query: [UInt8], awaiting awaited: LongPollCondition? = nil,
+        ticket: UInt64,
+        client: any ResponseReceiver
     ) {
         let slot: Group
         do { slot = try admitting(group) } catch { return client.answered(ticket, .refused(error)) }
@@ -137,7 +138,7 @@ extension ReplicaHost {
     /// Queries only the local replica, whose answer may be stale. Used for recovery, when there is
     /// no quorum.
     package func queryLocal(
-        _ group: UInt64, _ query: [UInt8], ticket: UInt64, client: any RequestClient
+        _ group: UInt64, _ query: [UInt8], ticket: UInt64, client: any ResponseReceiver
     ) {
         do { try admitting(group, evenIfHalted: true).requests.waitingCount += 1 } catch {
             return client.answered(ticket, .refused(error))
@@ -148,7 +149,7 @@ extension ReplicaHost {
         enqueue(.query(group, read, query))
     }
 
-    private func waiter(_ ticket: UInt64, _ client: any RequestClient) -> Requests.Waiter {
+    private func waiter(_ ticket: UInt64, _ client: any ResponseReceiver) -> Requests.Waiter {
         Requests.Waiter(
             client: client, ticket: ticket, deadlineTick: tick + settings.requestTicks)
     }

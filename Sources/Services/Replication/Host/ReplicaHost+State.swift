@@ -82,7 +82,7 @@ extension ReplicaHost {
         groups[group] != nil || damaged.isFenced(group) || changing[group] != nil
     }
 
-    private func take(_ report: StateReport) {
+    private func take(_ report: StateJobResult) {
         observer?.took(report)
         switch report {
         case .applied(let group, let index, let time, let entries):
@@ -110,7 +110,8 @@ extension ReplicaHost {
         case .notCaptured(let group, .snapshot):
             step(group, .snapshotBuilt(.zero, byteCount: nil))
         case .notCaptured(_, .check): stateChecks.cancel()
-        case .notCaptured(let group, .comparison(let place)): pull(group, place, PullOptions())
+        case .notCaptured(let group, .comparison(let place)):
+            pull(group, place, SnapshotPullOptions())
         case .installing(let group):
             if groups[group] != nil { snapshotQueue.continueInstalling(group) }
         case .installed(let group, let id):

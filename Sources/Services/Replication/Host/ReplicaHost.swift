@@ -40,7 +40,7 @@ package actor ReplicaHost {
     /// The size of all groups' entries in memory.
     private(set) var entryByteCount = 0
     /// The limits that each group was last given.
-    var share: Raft.GroupBudget
+    var share: Raft.GroupResourceBudget
     /// Replicas that start from scratch once their old data is deleted.
     var rebuilding: Set<UInt64> = []
     var stopping: PendingShutdown?
@@ -85,7 +85,7 @@ package actor ReplicaHost {
     var stateQueue = StateQueue()
     var stateFlush = StateFlush()
     /// The gates of groups that are halted or about to skip an entry. Usually there are none.
-    var gates: [UInt64: EntryGate] = [:]
+    var gates: [UInt64: CommittedEntryGate] = [:]
 
     // MARK: Snapshots
 
@@ -94,18 +94,18 @@ package actor ReplicaHost {
     var snapshotQueue = SnapshotQueue()
     var stateChecks = StateChecks()
     /// The options of the snapshot pull that the core is handling now.
-    var pullTerms = PullOptions()
+    var pullTerms = SnapshotPullOptions()
 
     // MARK: Other groups
 
-    var relay = Relay()
-    var forwarding = Forwarding()
+    var relay = RequestRelay()
+    var forwarding = ForwardedRequests()
     /// The latest group time that this node has seen, in its own states or in a relayed request.
     package internal(set) var timeSeen: UInt64 = 0
 
     // MARK: Exports
 
-    var exports: [UInt64: Export] = [:]
+    var exports: [UInt64: SnapshotExport] = [:]
 
     // MARK: Callers and peers
 
@@ -130,7 +130,7 @@ package actor ReplicaHost {
     var coder = Coder()
     var frame: [UInt8] = []
 
-    package var hooks: (any HostHooks)?
+    package var hooks: (any ReplicaHostHooks)?
     package var observer: (any ReplicaObserver)?
     package var meter: (any ReplicaMetricsSink)?
 
@@ -148,13 +148,13 @@ package actor ReplicaHost {
         var clock = GroupClock()
         var stopwatch = StageTimer()
         /// The entries that the journal has lost. Cleared once they are recovered.
-        var loss: LogLoss
+        var loss: LostLogEntries
         /// The time through which the core has been given ticks. Leases depend on it.
         var tickedThrough: Instant
         /// This group's part of the host's `entryByteCount`.
         var entryByteCount = 0
 
-        init(_ restart: InitialState, at now: Instant) throws(Violation) {
+        init(_ restart: InitialState, at now: Instant) throws(InvariantViolation) {
             core = try Replica(restart)
             loss = restart.loss
             tickedThrough = now
@@ -224,13 +224,13 @@ package actor ReplicaHost {
         arm(ticks: 1)
     }
 
-    func openReplica(_ group: UInt64, _ restart: InitialState) throws(Violation) {
+    func openReplica(_ group: UInt64, _ restart: InitialState) throws(InvariantViolation) {
         try add(group, restart)
         groupsChanged()
         step(group, .share(share))
     }
 
-    private func add(_ group: UInt64, _ restart: InitialState) throws(Violation) {
+    private func add(_ group: UInt64, _ restart: InitialState) throws(InvariantViolation) {
         groups[group] = try Group(restart, at: world.clock.now())
     }
 
@@ -311,10 +311,10 @@ package actor ReplicaHost {
         }
         guard let slot = groups[group] else { return }
         if slot.loss.through > 0, !slot.core.abstains {
-            groups[group]?.loss = LogLoss()
+            groups[group]?.loss = LostLogEntries()
             tell(.healed(group: group))
         }
-        let loss = groups[group]?.loss ?? LogLoss()
+        let loss = groups[group]?.loss ?? LostLogEntries()
         for write in effects.writes {
             logQueue.append(
                 GroupWrite(
@@ -323,7 +323,9 @@ package actor ReplicaHost {
         }
         for message in effects.messages {
             if case .pullSnapshot(let id, let offset) = message.body {
-                enqueue(.compare(group, PullPosition(id: id, offset: offset, pull: message), nil))
+                enqueue(
+                    .compare(
+                        group, SnapshotPullPosition(id: id, offset: offset, pull: message), nil))
             } else {
                 queue(message.wire(group: group), to: message.to)
             }

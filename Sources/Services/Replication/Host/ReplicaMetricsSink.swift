@@ -12,7 +12,7 @@ package protocol ReplicaMetricsSink: AnyObject, Sendable {
     /// Called when the applied state has become durable in the store.
     func flushed(in time: Duration)
     /// Called when a batch of commands that were proposed together has been answered.
-    func answered(_ times: CommandTimes)
+    func answered(_ times: CommandStageTimes)
     /// Called when a batch of reads that arrived together is answered.
     func answeredReads(_ count: Int, in time: Duration)
 }
@@ -35,7 +35,7 @@ package struct StateBatchSample: Sendable {
 
 /// The times at which a batch of one group's commands reached each stage, on the node that received
 /// them. On a follower, commands may be committed before they are durable locally.
-package struct CommandTimes: Sendable {
+package struct CommandStageTimes: Sendable {
     package let group: UInt64
     package let count: Int
     /// The index and term of the last command.
@@ -61,7 +61,7 @@ package struct CommandTimes: Sendable {
     package var total: Duration { (answered ?? received) - received }
 }
 
-extension CommandTimes {
+extension CommandStageTimes {
     /// Records only the first time that a stage is reached.
     fileprivate mutating func note(_ stage: StageTimer.Stage, at now: Instant) {
         switch stage {
@@ -76,9 +76,9 @@ extension CommandTimes {
 struct StageTimer {
     /// The arrival time of the first command that isn't proposed yet.
     var received: Instant?
-    private var proposed: [ProposalID: CommandTimes] = [:]
+    private var proposed: [ProposalID: CommandStageTimes] = [:]
     /// Batches that are in the log, in index order.
-    private var appended: [CommandTimes] = []
+    private var appended: [CommandStageTimes] = []
 
     /// The limit for tracked batches, above the number that is ever in flight. It bounds the memory
     /// for batches whose answers were lost.
@@ -86,7 +86,7 @@ struct StageTimer {
 
     mutating func propose(_ id: ProposalID, count: Int, of group: UInt64, at now: Instant) {
         guard proposed.count < Self.countMax else { return }
-        proposed[id] = CommandTimes(
+        proposed[id] = CommandStageTimes(
             group: group, count: count, received: received ?? now, proposed: now)
     }
 
@@ -115,8 +115,8 @@ struct StageTimer {
     var isIdle: Bool { appended.isEmpty }
 
     /// Removes and returns the batches that end at or before `index`.
-    mutating func take(through index: LogIndex, at now: Instant) -> [CommandTimes] {
-        var taken: [CommandTimes] = []
+    mutating func take(through index: LogIndex, at now: Instant) -> [CommandStageTimes] {
+        var taken: [CommandStageTimes] = []
         appended.removeAll { times in
             guard times.index <= index else { return false }
             var times = times

@@ -6,7 +6,7 @@ struct LogQueue {
         var writes: [GroupWrite] = []
         var reads: [(group: UInt64, read: LogRead)] = []
         var reopenings: [(group: UInt64, found: OpenedState)] = []
-        var tasks: [GroupTask] = []
+        var tasks: [GroupLifecycleTask] = []
         var exports: [LogExport] = []
     }
 
@@ -37,7 +37,7 @@ struct LogQueue {
 
     mutating func append(_ write: GroupWrite) { next.writes.append(write) }
 
-    mutating func append(_ task: GroupTask) { next.tasks.append(task) }
+    mutating func append(_ task: GroupLifecycleTask) { next.tasks.append(task) }
 
     mutating func append(_ export: LogExport) { next.exports.append(export) }
 

@@ -5,7 +5,7 @@ internal import World
 
 /// A change to the set of groups on a node, which the journal records. A single batch creates a
 /// replica with its first membership, or removes it.
-enum GroupTask: Sendable {
+enum GroupLifecycleTask: Sendable {
     case create(UInt64, LogBase, Incarnation)
     case remove(UInt64, GroupAbsence)
     /// Records that a dropped core had acknowledged its log through this entry. If the journal
@@ -87,7 +87,7 @@ extension LogWriter {
             if let nameless = members.first(where: { $0.incarnation == nil }) {
                 throw GroupError.namelessStore(nameless.id)
             }
-            let task = GroupTask.create(
+            let task = GroupLifecycleTask.create(
                 group, .founding(founding ?? .empty),
                 again ? Incarnation(origin.random.next() | 1) : setup.identity.incarnation)
             guard case .done = try carryOut(task) else {
@@ -114,7 +114,7 @@ extension LogWriter {
     }
 
     /// Executes a task. A thrown error terminates the process.
-    func carryOut(_ task: GroupTask) throws -> GroupTask.Outcome {
+    func carryOut(_ task: GroupLifecycleTask) throws -> GroupLifecycleTask.Outcome {
         switch task {
         case .create(let group, let base, let incarnation):
             do {

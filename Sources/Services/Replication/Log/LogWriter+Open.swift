@@ -281,14 +281,14 @@ extension LogWriter {
 }
 
 extension GroupHardState {
-    init(commit: LogIndex, _ base: LogBase, _ loss: LogLoss) {
+    init(commit: LogIndex, _ base: LogBase, _ loss: LostLogEntries) {
         self.init(commit: commit.rawValue, start: LogStart(base), damagedThrough: 0)
         self.loss = loss
     }
 
-    var loss: LogLoss {
+    var loss: LostLogEntries {
         get {
-            LogLoss(
+            LostLogEntries(
                 through: LogIndex(damagedThrough), term: Term(damagedTerm ?? Term.zero.rawValue),
                 isOfFormerStore: isDamageOfFormerStore ?? false)
         }

@@ -7,7 +7,7 @@ internal import World
 package struct GroupWrite: Sendable {
     let group: UInt64
     let incarnation: Incarnation
-    let loss: LogLoss
+    let loss: LostLogEntries
     let write: Write
 }
 
@@ -64,7 +64,7 @@ package actor LogWriter {
         /// The positions of the writes that have to be repeated.
         var places: [Int] = []
         /// For each group, the write whose term and vote are durable.
-        var promised: [(group: UInt64, number: WriteNumber)] = []
+        var promised: [(group: UInt64, number: WriteSequenceNumber)] = []
     }
 
     /// Writes a batch durably. Returns an empty remainder unless the journal is full. Then each
@@ -124,11 +124,11 @@ package actor LogWriter {
     /// Makes terms and votes of the remaining writes durable without their entries. The commit
     /// index and other data depend on the entries, and stay as they were.
     private func promise(_ writes: [GroupWrite])
-        throws(JournalError) -> [(group: UInt64, number: WriteNumber)]
+        throws(JournalError) -> [(group: UInt64, number: WriteSequenceNumber)]
     {
         var latest: [UInt64: GroupWrite] = [:]
         for write in writes { latest[write.group] = write }
-        var promised: [(group: UInt64, number: WriteNumber)] = []
+        var promised: [(group: UInt64, number: WriteSequenceNumber)] = []
         for (group, write) in latest.sorted(by: { $0.key < $1.key }) {
             guard let state = write.write.hardState,
                 let known = journal.state(of: group)?.hardState

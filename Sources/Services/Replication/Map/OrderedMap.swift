@@ -16,7 +16,7 @@ package struct OrderedMap: StateMachine {
 
     package func apply(
         _ operation: ArraySlice<UInt8>, index: UInt64, time: UInt64,
-        to state: inout MachineState
+        to state: inout MutableStateMachineView
     ) throws(StoreError) -> [UInt8] {
         guard let transaction = decoded(MapTransaction.self, operation) else { return [] }
         if transaction.steps.allSatisfy(\.onlyWrites) {
@@ -44,7 +44,7 @@ package struct OrderedMap: StateMachine {
         return values.isEmpty ? Self.done : encoded(MapOutcome(isDone: true, values: values))
     }
 
-    private func write(_ step: MapStep, to state: inout some OrderedState) throws(StoreError) {
+    private func write(_ step: MapStep, to state: inout some StateMachineRows) throws(StoreError) {
         switch step.action {
         case .put(let put): try state.put(put.key, put.value)
         case .remove(let remove): try state.remove(remove.key)
@@ -52,7 +52,7 @@ package struct OrderedMap: StateMachine {
         }
     }
 
-    package func answer(_ query: [UInt8], from state: StoredMachineState)
+    package func answer(_ query: [UInt8], from state: ReadOnlyStateMachineView)
         throws(StoreError) -> [UInt8]
     {
         switch decoded(MapQuery.self, query)?.question {

@@ -38,13 +38,15 @@ struct LocalSnapshotBlocks: Sendable {
     }
 
     /// The options for a pull that begins at offset `start`.
-    mutating func pull(from start: Int, byteCountMax: Int, blockByteCount: Int) -> PullOptions {
+    mutating func pull(from start: Int, byteCountMax: Int, blockByteCount: Int)
+        -> SnapshotPullOptions
+    {
         blocks = []
-        guard start == offset else { return PullOptions() }
-        guard let keyLast else { return PullOptions(blockCountMax: 1) }
+        guard start == offset else { return SnapshotPullOptions() }
+        guard let keyLast else { return SnapshotPullOptions(blockCountMax: 1) }
         make(after: keyLast, byteCountMax: byteCountMax, blockByteCount: blockByteCount)
-        guard !blocks.isEmpty else { return PullOptions() }  // past the end of the local state
-        var terms = PullOptions(blockCountMax: 1 << min(missCount, 6))
+        guard !blocks.isEmpty else { return SnapshotPullOptions() }  // past the end of the local state
+        var terms = SnapshotPullOptions(blockCountMax: 1 << min(missCount, 6))
         for block in blocks {
             unsafe SHA256.digest(of: block.span.bytes).withBytes {
                 terms.sums += [UInt8](copying: $0)
@@ -115,7 +117,7 @@ struct LocalSnapshotBlocks: Sendable {
 
 /// The options of a snapshot pull request: the blocks that needn't be sent, and how many others are
 /// wanted.
-package struct PullOptions: Sendable {
+package struct SnapshotPullOptions: Sendable {
     /// The checksums of the next blocks as the receiver built them, 32 bytes each.
     var sums: [UInt8] = []
     /// The maximum number of blocks to send. Nil requests as many bytes as fit, regardless of block
@@ -123,7 +125,7 @@ package struct PullOptions: Sendable {
     var blockCountMax: Int?
 }
 
-extension PullOptions {
+extension SnapshotPullOptions {
     /// How many of the leading `bytes` the receiver has, and whether all its checksums matched.
     func held(of bytes: [UInt8]) -> (byteCount: Int, isAll: Bool) {
         var rest = bytes[...]

@@ -76,7 +76,7 @@ extension ReplicaHost {
 
     /// Stores a received piece, but only if the core is waiting for it.
     func store(
-        _ group: UInt64, _ id: SnapshotID, offset: UInt64, _ piece: PulledPiece
+        _ group: UInt64, _ id: SnapshotID, offset: UInt64, _ piece: PulledSnapshotPart
     ) {
         guard let core = groups[group]?.core, let awaited = core.awaitedPiece,
             awaited == (id, offset)
@@ -88,7 +88,7 @@ extension ReplicaHost {
 
     /// Whether the core waits for this piece. The check avoids holding a captured state for an
     /// abandoned snapshot.
-    func isAwaited(_ place: PullPosition, _ group: UInt64) -> Bool {
+    func isAwaited(_ place: SnapshotPullPosition, _ group: UInt64) -> Bool {
         guard let awaited = groups[group]?.core.awaitedPiece else { return false }
         return awaited == (place.id, place.offset)
     }

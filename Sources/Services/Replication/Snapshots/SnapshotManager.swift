@@ -20,12 +20,13 @@ package enum SnapshotJob: Sendable {
     case verify(UInt64, SnapshotDescription)
     /// Reads the whole state, and compares it with its digest.
     case check(CapturedState)
-    case send(UInt64, SnapshotID, to: NodeID, offset: UInt64, byteCountMax: Int, PullOptions)
+    case send(
+        UInt64, SnapshotID, to: NodeID, offset: UInt64, byteCountMax: Int, SnapshotPullOptions)
     /// Finds the blocks that this node already has, before a pull is sent. Includes the state after
     /// a `wantsState` report.
-    case compare(UInt64, PullPosition, CapturedState?)
+    case compare(UInt64, SnapshotPullPosition, CapturedState?)
     /// `byteCountLeft` is the number of bytes still to come, including this piece.
-    case store(UInt64, SnapshotID, offset: UInt64, PulledPiece, byteCountLeft: UInt64 = 0)
+    case store(UInt64, SnapshotID, offset: UInt64, PulledSnapshotPart, byteCountLeft: UInt64 = 0)
     case discard(UInt64, SnapshotID)
     case release(UInt64, SnapshotID)
     /// Cancels all work for a replica that is out of service.
@@ -52,19 +53,19 @@ package enum SnapshotReport: Sendable {
     case built(UInt64, LogIndex, byteCount: UInt64?)
     case verified(UInt64, SnapshotDescription)
     case checked(UInt64)
-    case compared(UInt64, PullPosition, PullOptions)
+    case compared(UInt64, SnapshotPullPosition, SnapshotPullOptions)
     /// Asks the host to repeat the `compare` job with the captured state.
-    case wantsState(UInt64, PullPosition)
-    case piece(UInt64, SnapshotID, to: NodeID, offset: UInt64, PulledPiece)
+    case wantsState(UInt64, SnapshotPullPosition)
+    case piece(UInt64, SnapshotID, to: NodeID, offset: UInt64, PulledSnapshotPart)
     case pieceMissing(UInt64, SnapshotID, to: NodeID)
     case pieceStored(UInt64, SnapshotID, byteCount: UInt64)
     case cleared(UInt64, OpenedState)
     case removed(UInt64)
-    case damaged(UInt64, Damage)
+    case damaged(UInt64, ReplicaDamage)
 }
 
 /// The position at which a snapshot pull starts, and the message that requests it.
-package struct PullPosition: Sendable {
+package struct SnapshotPullPosition: Sendable {
     let id: SnapshotID
     let offset: UInt64
     let pull: Raft.Message
@@ -72,7 +73,7 @@ package struct PullPosition: Sendable {
 
 /// A part of a snapshot: the number of bytes that the receiver already has, and the bytes after
 /// them.
-package struct PulledPiece: Sendable {
+package struct PulledSnapshotPart: Sendable {
     var heldByteCount = 0
     var bytes: [UInt8] = []
 }
@@ -210,7 +211,7 @@ package actor SnapshotManager {
     }
 
     private func compare(
-        _ group: UInt64, _ place: PullPosition, _ source: CapturedState?
+        _ group: UInt64, _ place: SnapshotPullPosition, _ source: CapturedState?
     ) throws(FileError) -> SnapshotReport {
         var blocks: LocalSnapshotBlocks
         if let known = held[group], known.id == place.id {
@@ -229,8 +230,9 @@ package actor SnapshotManager {
 
     /// Reads a piece of a built snapshot. Returns nil if the file is gone or damaged (invariant 1).
     private func piece(
-        _ group: UInt64, _ id: SnapshotID, offset: Int, byteCountMax: Int, _ terms: PullOptions
-    ) -> PulledPiece? {
+        _ group: UInt64, _ id: SnapshotID, offset: Int, byteCountMax: Int,
+        _ terms: SnapshotPullOptions
+    ) -> PulledSnapshotPart? {
         let path = folder.built(group, id)
         guard let sums = sums[path] else { return nil }
         func read(at offset: Int) -> [UInt8]? {
@@ -249,12 +251,12 @@ package actor SnapshotManager {
             // sent yet.
             bytes = isAll ? [] : read(at: offset + heldByteCount) ?? []
         }
-        return PulledPiece(heldByteCount: heldByteCount, bytes: terms.wanted(of: bytes))
+        return PulledSnapshotPart(heldByteCount: heldByteCount, bytes: terms.wanted(of: bytes))
     }
 
     /// Appends a received piece, and returns the number of bytes stored so far. Returns nil if the
     /// disk is full; the piece is then requested again.
-    private func store(_ group: UInt64, _ id: SnapshotID, offset: Int, _ piece: PulledPiece)
+    private func store(_ group: UInt64, _ id: SnapshotID, offset: Int, _ piece: PulledSnapshotPart)
         throws(FileError) -> Int?
     {
         do throws(FileError) {

@@ -16,7 +16,7 @@ enum SnapshotOutcome {
     case verified(SnapshotDescription)
     case refused(SnapshotDescription)
     case checked
-    case damaged(Damage)
+    case damaged(ReplicaDamage)
 
     static let digestDiffers = SnapshotOutcome.damaged(
         .stateUnreadable(reason: "its rows don't match the stored digest"))

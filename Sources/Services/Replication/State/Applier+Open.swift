@@ -22,11 +22,11 @@ extension Applier {
     /// journal has lost them. Reports the groups whose state is damaged. Deletes the remains of
     /// removed groups.
     func open(_ known: [UInt64: KnownGroup], isStoreLost: Bool = false) throws
-        -> (found: [UInt64: OpenedState], damages: [(group: UInt64, damage: Damage)])
+        -> (found: [UInt64: OpenedState], damages: [(group: UInt64, damage: ReplicaDamage)])
     {
         try folder.make()
         var found: [UInt64: OpenedState] = [:]
-        var damages: [(UInt64, Damage)] = []
+        var damages: [(UInt64, ReplicaDamage)] = []
         for group in (known.keys + (try storedGroups(besides: Array(known.keys)))).sorted() {
             let known = known[group]
             if known?.absence != nil {
@@ -96,7 +96,7 @@ extension Applier {
     /// Opens a group at the end of its stored state, or at its founding. An interrupted replacement
     /// by a snapshot is completed first, or abandoned if the snapshot is incomplete. A damaged
     /// state is ignored but kept until `clear`, since there may be no other copy.
-    package func open(_ number: UInt64, founding: LogBase) throws -> (LogBase, Damage?) {
+    package func open(_ number: UInt64, founding: LogBase) throws -> (LogBase, ReplicaDamage?) {
         foundings[number] = founding
         do {
             if let group = try stored(number) {

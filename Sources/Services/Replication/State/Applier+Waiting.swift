@@ -2,7 +2,7 @@ internal import KeyValue
 internal import World
 
 /// Makes a query wait until its answer differs from the one that the caller already has.
-package struct WaitCondition: Sendable {
+package struct LongPollCondition: Sendable {
     /// The key of the state machine's row whose next write may change the answer.
     package let key: [UInt8]
     package let known: [UInt8]
@@ -23,17 +23,18 @@ extension Applier {
         let ticket: ReadTicket
         let query: [UInt8]
         let key: [UInt8]
-        let known: PairHash
+        let known: KeyValueHash
 
         func hasChanged(_ answer: [UInt8]) -> Bool { known != WaitingQuery.hash(query, answer) }
 
-        static func hash(_ query: [UInt8], _ answer: [UInt8]) -> PairHash {
-            unsafe PairHash(query.span.bytes, answer.span.bytes)
+        static func hash(_ query: [UInt8], _ answer: [UInt8]) -> KeyValueHash {
+            unsafe KeyValueHash(query.span.bytes, answer.span.bytes)
         }
     }
 
     func answer(
-        _ query: [UInt8], awaiting awaited: WaitCondition?, for ticket: ReadTicket, of group: UInt64
+        _ query: [UInt8], awaiting awaited: LongPollCondition?, for ticket: ReadTicket,
+        of group: UInt64
     ) throws {
         let answer = try answer(query, of: group)
         guard let awaited, answer == awaited.known, groups[group] != nil else {

@@ -7,14 +7,14 @@ package import World
 /// A job that the host gives to the applier. Jobs run in order.
 package enum StateJob: Sendable {
     case apply(UInt64, Entries)
-    case query(UInt64, ReadTicket, [UInt8], WaitCondition? = nil)
+    case query(UInt64, ReadTicket, [UInt8], LongPollCondition? = nil)
     /// Answers a waiting query with its current result.
     case endWaiting(UInt64, ReadTicket)
     case writeOut
     /// Sets the applied changes aside, so that `flush` can write them in the background.
     case setAside
     /// Captures the group's state as it is now, for the given purpose.
-    case capture(UInt64, CapturePurpose)
+    case capture(UInt64, StateCapturePurpose)
     case install(UInt64, SnapshotDescription)
     case goOnInstalling(UInt64)
     /// The replica is out of service. Wipes or flushes its state, and reports what remains.
@@ -59,12 +59,12 @@ package enum StateJob: Sendable {
     }
 }
 
-package enum CapturePurpose: Sendable {
+package enum StateCapturePurpose: Sendable {
     case snapshot
     case check
     /// The state is captured to find the parts of a snapshot that this node already has, before
     /// pulling it.
-    case comparison(PullPosition)
+    case comparison(SnapshotPullPosition)
     /// The state is captured for a backup export.
     case export(UInt64)
 }
@@ -78,7 +78,7 @@ package struct ReadTicket: Hashable, Sendable {
 }
 
 /// The result of a `StateJob`.
-package enum StateReport: Sendable {
+package enum StateJobResult: Sendable {
     case applied(UInt64, through: LogIndex, time: UInt64, [AppliedEntry])
     case answered(ReadTicket, [UInt8])
     /// The query wasn't answered, because the state is being replaced.
@@ -88,13 +88,13 @@ package enum StateReport: Sendable {
     /// The changes are durable after `flush`. `isAll` is false if an earlier part is still set
     /// aside, so that later changes aren't included.
     case setAside([(group: UInt64, through: LogIndex)], isAll: Bool)
-    case captured(CapturedState, CapturePurpose)
-    case notCaptured(UInt64, CapturePurpose)
+    case captured(CapturedState, StateCapturePurpose)
+    case notCaptured(UInt64, StateCapturePurpose)
     case installing(UInt64)
     case installed(UInt64, SnapshotID)
     case digest(UInt64, index: LogIndex, StateDigest)
     /// The state is damaged. If it is abandoned, the group's jobs are skipped until it is retired.
-    case damaged(UInt64, Damage, isGivenUp: Bool)
+    case damaged(UInt64, ReplicaDamage, isGivenUp: Bool)
     /// A command or query had no effect, because rows of the state contradict each other. The cause
     /// is either a bug, which affects all replicas alike, or silent damage, which the digests
     /// reveal.
@@ -137,10 +137,10 @@ package actor Applier {
     /// Groups whose damage is reported, and that aren't retired yet.
     var damaged: Set<UInt64> = []
     /// The crash counts for replayed entries. Nil while a backup is restored.
-    var crashes: CrashRecord?
+    var crashes: CrashLoopDetector?
     /// Groups compare their digests after each entry whose index is a multiple of this interval.
     private let digestInterval: UInt64
-    /// The limit for the `PairHashCache` of all groups. The default holds about 250,000 hashes.
+    /// The limit for the `KeyValueHashCache` of all groups. The default holds about 250,000 hashes.
     private let byteCountKnownMax: Int
 
     /// Changes of all groups that are being written, or wait to be. They are never modified.
@@ -175,7 +175,7 @@ package actor Applier {
     struct Group {
         var base: LogBase
         var time: UInt64 = 0
-        var machine: MachineState
+        var machine: MutableStateMachineView
         /// Whether the group has applied entries that aren't in the store yet.
         var isAhead = false
     }
@@ -213,7 +213,7 @@ package actor Applier {
     /// The result of a batch of jobs. If the store is full, jobs that need space have no effect and
     /// are returned in `left`. The caller resubmits them in the same order.
     package struct Outcome: Sendable {
-        package var reports: [StateReport] = []
+        package var reports: [StateJobResult] = []
         package var left: [StateJob] = []
         package var isFull = false
         /// The latest time of all groups. No report has a later time.
@@ -246,7 +246,7 @@ package actor Applier {
                 // Damage in the store affects only the group that hits it, unless even retiring the
                 // group fails.
                 guard let group = job.group, !job.isRetiring else { throw error }
-                let damage = Damage.stateUnreadable(reason: error.reason)
+                let damage = ReplicaDamage.stateUnreadable(reason: error.reason)
                 guard case .query(_, let ticket, _, _) = job else {
                     giveUp(group, damage)
                     continue
@@ -312,7 +312,7 @@ package actor Applier {
         }
     }
 
-    private func giveUp(_ group: UInt64, _ damage: Damage) {
+    private func giveUp(_ group: UInt64, _ damage: ReplicaDamage) {
         dropWaiting(of: group)
         damaged.insert(group)
         byteCountPending -= groups[group]?.machine.state.pending.byteCount ?? 0
@@ -454,7 +454,7 @@ package actor Applier {
         case .skip: return .done([])
         case .skipped:
             return try SkippedEntries.apply(command, at: index, time: time, &group.machine.state)
-        case .errand:
+        case .sessionless:
             if try SkippedEntries.isQuarantined(command.operation, time: time, &group.machine.state)
             {
                 return .skipped
@@ -500,7 +500,7 @@ package actor Applier {
         let reader: any StoreReader = groups[group]?.machine.state.pending ?? store
         return try machine.answer(
             query,
-            from: StoredMachineState(
+            from: ReadOnlyStateMachineView(
                 keys: GroupKeys(group: group), store: reader,
                 memory: groups[group]?.machine.memory))
     }
@@ -602,12 +602,13 @@ extension Applier.Group {
     }
 
     init(_ keys: GroupKeys, founding: LogBase, on store: any Store) {
-        self.init(base: founding, machine: MachineState(state: GroupState(keys, on: store)))
+        self.init(
+            base: founding, machine: MutableStateMachineView(state: GroupState(keys, on: store)))
     }
 
     init?(_ keys: GroupKeys, _ applied: AppliedState, on store: any Store) {
         guard let base = LogBase(applied.start) else { return nil }
         let state = GroupState(keys, on: store, digest: StateDigest(applied.digest))
-        self.init(base: base, time: applied.time, machine: MachineState(state: state))
+        self.init(base: base, time: applied.time, machine: MutableStateMachineView(state: state))
     }
 }

@@ -1,8 +1,8 @@
 internal import KeyValue
 
 /// A pair's hash or its absence, known without reading the store.
-enum CachedPairHash: Sendable {
-    case pair(PairHash)
+enum CachedKeyValueHash: Sendable {
+    case pair(KeyValueHash)
     /// The pair doesn't exist.
     case nothing
 }
@@ -14,11 +14,11 @@ enum CachedPairHash: Sendable {
 /// write to the store.
 struct Changes: ChangedValues, Sendable {
     private struct Change {
-        var known: CachedPairHash
+        var known: CachedKeyValueHash
         var valueStart: Int
         /// A new value of at most this size overwrites the old one in place.
         var valueByteCount: Int
-        /// The writer keeps the pair's hash itself, so `PairHashCache` needn't.
+        /// The writer keeps the pair's hash itself, so `KeyValueHashCache` needn't.
         var isKnownElsewhere: Bool
     }
 
@@ -35,7 +35,7 @@ struct Changes: ChangedValues, Sendable {
     }
 
     mutating func put(
-        _ key: RawSpan, _ value: RawSpan, hash: PairHash, isKnownElsewhere: Bool
+        _ key: RawSpan, _ value: RawSpan, hash: KeyValueHash, isKnownElsewhere: Bool
     ) {
         let number = keys.add(key)
         var change = Change(
@@ -66,7 +66,9 @@ struct Changes: ChangedValues, Sendable {
 
     // MARK: Reading
 
-    func known(_ key: RawSpan) -> CachedPairHash? { keys.number(of: key).map { changes[$0].known } }
+    func known(_ key: RawSpan) -> CachedKeyValueHash? {
+        keys.number(of: key).map { changes[$0].known }
+    }
 
     /// Calls `body` with a change's value. Returns nil if the pair was removed.
     func withValue<Result>(_ number: Int, _ body: (RawSpan) -> Result) -> Result? {
@@ -105,7 +107,7 @@ struct Changes: ChangedValues, Sendable {
     }
 
     /// Removes the changes, and saves their hashes in `hashes`. Keeps the memory.
-    mutating func removeAll(keeping hashes: inout PairHashCache) {
+    mutating func removeAll(keeping hashes: inout KeyValueHashCache) {
         for (number, change) in changes.enumerated() {
             keys.withKey(number) {
                 hashes.keep(change.known, of: $0, isKnownElsewhere: change.isKnownElsewhere)

@@ -6,7 +6,7 @@ package struct GroupState {
     let keys: GroupKeys
     let pending: WriteBuffer
     private(set) var digest: StateDigest
-    private var hashes = PairHashCache()
+    private var hashes = KeyValueHashCache()
     var sessions = SessionTable()
     /// The cache of `SkippedEntries`. Nil until the rows are read.
     var skipped: [SkippedEntries.Row]?
@@ -74,8 +74,8 @@ package struct GroupState {
     /// the new pair.
     @discardableResult
     mutating func put(
-        _ space: GroupKeys.Space, _ key: [UInt8], _ value: [UInt8], replacing old: PairHash?
-    ) -> PairHash {
+        _ space: GroupKeys.Space, _ key: [UInt8], _ value: [UInt8], replacing old: KeyValueHash?
+    ) -> KeyValueHash {
         keys.write(space, key, into: &full)
         if let old { digest.subtract(old) }
         return put(full, value, isKnownElsewhere: true)
@@ -83,7 +83,7 @@ package struct GroupState {
 
     @discardableResult
     private mutating func put(_ full: [UInt8], _ value: [UInt8], isKnownElsewhere: Bool)
-        -> PairHash
+        -> KeyValueHash
     {
         noteWrite(full)
         let hash = Self.hash(full, value)
@@ -112,21 +112,21 @@ package struct GroupState {
     }
 
     /// The pair's current contribution to the digest.
-    private func known(_ full: [UInt8]) throws(StoreError) -> CachedPairHash {
+    private func known(_ full: [UInt8]) throws(StoreError) -> CachedKeyValueHash {
         let key = unsafe full.span.bytes
         if let known = pending.known(key) ?? hashes[key] { return known }
         return try pending.read(key) { value in
-            .pair(PairHash(key.extracting(GroupKeys.groupByteCount...), value))
+            .pair(KeyValueHash(key.extracting(GroupKeys.groupByteCount...), value))
         } ?? .nothing
     }
 
-    func hash(_ space: GroupKeys.Space, _ key: [UInt8], _ value: [UInt8]) -> PairHash {
+    func hash(_ space: GroupKeys.Space, _ key: [UInt8], _ value: [UInt8]) -> KeyValueHash {
         Self.hash(keys.key(space, key), value)
     }
 
     /// Leaves the group number out of the hash, because replicas needn't agree on it.
-    private static func hash(_ full: [UInt8], _ value: [UInt8]) -> PairHash {
-        unsafe PairHash(
+    private static func hash(_ full: [UInt8], _ value: [UInt8]) -> KeyValueHash {
+        unsafe KeyValueHash(
             full.span.bytes.extracting(GroupKeys.groupByteCount...), value.span.bytes)
     }
 

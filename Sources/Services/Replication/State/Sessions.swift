@@ -262,7 +262,7 @@ package struct SessionTable: Sendable {
         /// The total size of the answers.
         private(set) var byteCount = 0
         /// The stored answers, indexed by slot. Slots past the end or with number 0 have no row.
-        private var answers: [(number: UInt64, byteCount: Int, hash: PairHash)] = []
+        private var answers: [(number: UInt64, byteCount: Int, hash: KeyValueHash)] = []
 
         init(lastSeen: UInt64, forgottenThrough: UInt64 = 0) {
             self.lastSeen = lastSeen
@@ -277,11 +277,12 @@ package struct SessionTable: Sendable {
             place < answers.count ? answers[place].number : 0
         }
 
-        func hash(at place: Int) -> PairHash? {
+        func hash(at place: Int) -> KeyValueHash? {
             number(at: place) > 0 ? answers[place].hash : nil
         }
 
-        mutating func keep(_ number: UInt64, _ hash: PairHash, _ byteCount: Int, at place: Int) {
+        mutating func keep(_ number: UInt64, _ hash: KeyValueHash, _ byteCount: Int, at place: Int)
+        {
             highest = max(highest, number)
             while answers.count <= place { answers.append((0, 0, hash)) }
             self.byteCount += byteCount - answers[place].byteCount
@@ -316,7 +317,7 @@ package struct SessionTable: Sendable {
     }
 
     mutating func keep(
-        _ number: UInt64, _ hash: PairHash, _ byteCount: Int, at place: Int, of session: UInt64
+        _ number: UInt64, _ hash: KeyValueHash, _ byteCount: Int, at place: Int, of session: UInt64
     ) {
         sessions[session]?.keep(number, hash, byteCount, at: place)
     }

@@ -12,11 +12,11 @@ package struct StateDigest: Hashable, Sendable {
     package init() {}
 
     package mutating func add(_ key: [UInt8], _ value: [UInt8]) {
-        unsafe add(PairHash(key.span.bytes, value.span.bytes))
+        unsafe add(KeyValueHash(key.span.bytes, value.span.bytes))
     }
 
     package mutating func subtract(_ key: [UInt8], _ value: [UInt8]) {
-        unsafe subtract(PairHash(key.span.bytes, value.span.bytes))
+        unsafe subtract(KeyValueHash(key.span.bytes, value.span.bytes))
     }
 
     /// Adds the digest of another part of the same state.
@@ -27,14 +27,14 @@ package struct StateDigest: Hashable, Sendable {
         sums.3 &+= part.sums.3
     }
 
-    mutating func add(_ hash: PairHash) {
+    mutating func add(_ hash: KeyValueHash) {
         sums.0 &+= hash.words.0
         sums.1 &+= hash.words.1
         sums.2 &+= hash.words.2
         sums.3 &+= hash.words.3
     }
 
-    mutating func subtract(_ hash: PairHash) {
+    mutating func subtract(_ hash: KeyValueHash) {
         sums.0 &-= hash.words.0
         sums.1 &-= hash.words.1
         sums.2 &-= hash.words.2
@@ -64,7 +64,7 @@ package struct StateDigest: Hashable, Sendable {
 }
 
 /// One pair's contribution to the digest of a state.
-struct PairHash: Equatable, Sendable {
+struct KeyValueHash: Equatable, Sendable {
     fileprivate let words: (UInt64, UInt64, UInt64, UInt64)
 
     init(_ key: RawSpan, _ value: RawSpan) {
@@ -84,5 +84,5 @@ struct PairHash: Equatable, Sendable {
         words = (word(0), word(1), word(2), word(3))
     }
 
-    static func == (left: PairHash, right: PairHash) -> Bool { left.words == right.words }
+    static func == (left: KeyValueHash, right: KeyValueHash) -> Bool { left.words == right.words }
 }

@@ -7,14 +7,15 @@ package protocol StateMachine: Sendable {
     /// thrown error means that the store has failed.
     func apply(
         _ operation: ArraySlice<UInt8>, index: UInt64, time: UInt64,
-        to state: inout MachineState
+        to state: inout MutableStateMachineView
     ) throws(StoreError) -> [UInt8]
 
-    func answer(_ query: [UInt8], from state: StoredMachineState) throws(StoreError) -> [UInt8]
+    func answer(_ query: [UInt8], from state: ReadOnlyStateMachineView) throws(StoreError)
+        -> [UInt8]
 }
 
 /// A machine's part of its group's state, while commands are applied.
-package struct MachineState: OrderedState {
+package struct MutableStateMachineView: StateMachineRows {
     var state: GroupState
     /// The state machine's cache of its rows. It is dropped when the group is reopened or its state
     /// is replaced.
@@ -27,8 +28,8 @@ package struct MachineState: OrderedState {
     }
 
     /// A read-only view of the same rows, as a base for further changes.
-    var rows: StoredMachineState {
-        StoredMachineState(keys: state.keys, store: state.pending)
+    var rows: ReadOnlyStateMachineView {
+        ReadOnlyStateMachineView(keys: state.keys, store: state.pending)
     }
 
     package func read<Result>(
@@ -57,10 +58,10 @@ package struct MachineState: OrderedState {
 }
 
 /// A machine's stored state, for queries.
-package struct StoredMachineState: StoreReader {
+package struct ReadOnlyStateMachineView: StoreReader {
     let keys: GroupKeys
     let store: any StoreReader
-    /// The `MachineState.memory` of the group's live state.
+    /// The `MutableStateMachineView.memory` of the group's live state.
     package let memory: AnyObject?
 
     package var group: UInt64 { keys.group }

@@ -21,7 +21,7 @@ final class WriteBuffer: StoreReader {
 
     var byteCount: Int { changes.byteCount }
 
-    func put(_ key: RawSpan, _ value: RawSpan, hash: PairHash, isKnownElsewhere: Bool) {
+    func put(_ key: RawSpan, _ value: RawSpan, hash: KeyValueHash, isKnownElsewhere: Bool) {
         changes.put(key, value, hash: hash, isKnownElsewhere: isKnownElsewhere)
     }
 
@@ -32,7 +32,7 @@ final class WriteBuffer: StoreReader {
     // MARK: Reading
 
     /// The buffered change of a key. Nil if the key wasn't changed.
-    func known(_ key: RawSpan) -> CachedPairHash? {
+    func known(_ key: RawSpan) -> CachedKeyValueHash? {
         changes.known(key) ?? aside?.known(key)
     }
 
@@ -62,7 +62,7 @@ final class WriteBuffer: StoreReader {
     }
 
     /// Drops the changes once they are written, and saves their hashes in `hashes`.
-    func forgetChanges(keeping hashes: inout PairHashCache) {
+    func forgetChanges(keeping hashes: inout KeyValueHashCache) {
         changes.removeAll(keeping: &hashes)
     }
 
@@ -77,7 +77,7 @@ final class WriteBuffer: StoreReader {
     }
 
     /// Drops the changes that were set aside once they are written, and reuses their memory.
-    func forgetAside(keeping hashes: inout PairHashCache) {
+    func forgetAside(keeping hashes: inout KeyValueHashCache) {
         guard var written = aside.take() else { return }
         written.removeAll(keeping: &hashes)
         spare = written

@@ -28,7 +28,7 @@ package struct Command: Equatable, Sendable {
         case renewSession = 3
         /// An operation without a session. It is safe to repeat, or the state machine itself
         /// detects repeats.
-        case errand = 4
+        case sessionless = 4
         /// Only advances the group's time. The answer has the entry's index and that time.
         case mark = 5
         /// An operator's decision to skip the earlier entry whose index is in `number`.
@@ -69,7 +69,7 @@ package struct Command: Equatable, Sendable {
     /// The lower bound for the group's time after this command.
     package var timeMin: UInt64 {
         switch kind {
-        case .errand, .mark: max(time, number)
+        case .sessionless, .mark: max(time, number)
         case .openSession, .request, .renewSession, .skip, .skipped: time
         }
     }

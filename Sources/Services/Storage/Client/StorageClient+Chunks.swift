@@ -54,7 +54,7 @@ extension StorageClient {
     private func store(
         _ chunk: ChunkBuffer, by view: PlacementView, until deadline: Instant
     ) async throws(StorageError) {
-        let attempt = StoreAttempt(view.owners(of: chunk.id.partition))
+        let attempt = ChunkWriteAttempt(view.owners(of: chunk.id.partition))
         let failure = await withCheckedContinuation { continuation in
             attempt.whenDecided = { continuation.resume(returning: $0) }
             for node in attempt.pending.sorted() {
@@ -67,7 +67,7 @@ extension StorageClient {
     }
 
     private func store(
-        _ chunk: ChunkBuffer, at node: UInt64, _ epoch: UInt64, _ attempt: StoreAttempt,
+        _ chunk: ChunkBuffer, at node: UInt64, _ epoch: UInt64, _ attempt: ChunkWriteAttempt,
         until deadline: Instant
     ) async {
         var failure: StorageError?
@@ -92,14 +92,14 @@ extension StorageClient {
         }
         let piece = StoreChunk(
             chunk: chunk.id.fixed, byteCount: UInt32(chunk.byteCount), offset: 0,
-            checksum: chunk.checksum, epoch: epoch, forUpkeep: isForMaintenance)
+            checksum: chunk.checksum, epoch: epoch, forMaintenance: isForMaintenance)
         _ = try await ask(node, .store(piece), sending: chunk, until: deadline)
     }
 
     /// Records owed replicas (rule 2). If this fails, the comparison of partitions finds the
     /// missing replica.
     private func owe(
-        _ chunk: Digest, _ attempt: StoreAttempt, until deadline: Instant
+        _ chunk: Digest, _ attempt: ChunkWriteAttempt, until deadline: Instant
     ) async {
         guard !attempt.stored.isEmpty else { return }
         for node in attempt.failures.keys.sorted() {
@@ -134,8 +134,8 @@ extension StorageClient {
         for node in nodes.shuffled(by: id) where !order.contains(node) { order.append(node) }
         let read = ReadChunk(
             chunk: id.fixed, offset: UInt32(range.lowerBound), byteCount: UInt32(range.count),
-            forUpkeep: isForMaintenance, isLastCopy: isLastCopy ? true : nil)
-        let attempt = ReadAttempt(order)
+            forMaintenance: isForMaintenance, isLastCopy: isLastCopy ? true : nil)
+        let attempt = ChunkReadAttempt(order)
         let result = await withCheckedContinuation { continuation in
             attempt.whenDecided = { continuation.resume(returning: $0) }
             readNext(read, attempt, deadline)
@@ -176,17 +176,18 @@ extension StorageClient {
     /// The hedging delay: after this long, the request is also sent to another owner.
     static let hedgeDelay = Duration.milliseconds(300)
 
-    private func readNext(_ read: ReadChunk, _ attempt: ReadAttempt, _ deadline: Instant) {
+    private func readNext(_ read: ReadChunk, _ attempt: ChunkReadAttempt, _ deadline: Instant) {
         guard let node = attempt.next() else { return }
         Task(executorPreference: lane) { await self.read(read, at: node, attempt, deadline) }
         // Busy nodes send chunks for maintenance slowly on purpose.
-        ring(at: now + Self.hedgeDelay * (read.purpose == .upkeep && isBusy ? 8 : 1)) { [self] in
+        ring(at: now + Self.hedgeDelay * (read.purpose == .maintenance && isBusy ? 8 : 1)) {
+            [self] in
             if attempt.isLast(node) { readNext(read, attempt, deadline) }
         }
     }
 
     private func read(
-        _ read: ReadChunk, at node: UInt64, _ attempt: ReadAttempt, _ deadline: Instant
+        _ read: ReadChunk, at node: UInt64, _ attempt: ChunkReadAttempt, _ deadline: Instant
     ) async {
         do throws(StorageError) {
             attempt.succeeded(try await self.read(read, at: node, deadline))
@@ -282,7 +283,7 @@ extension StorageClient {
 /// Tracks the writes of one chunk to its owners.
 ///
 /// `@unchecked Sendable`: used in the client's isolation only.
-private final class StoreAttempt: @unchecked Sendable {
+private final class ChunkWriteAttempt: @unchecked Sendable {
     private let tables: [[UInt64]]
     private(set) var pending: Set<UInt64>
     private(set) var stored: Set<UInt64> = []
@@ -329,7 +330,7 @@ private final class StoreAttempt: @unchecked Sendable {
 /// Tracks a read that tries one replica after another.
 ///
 /// `@unchecked Sendable`: used in the client's isolation only.
-private final class ReadAttempt: @unchecked Sendable {
+private final class ChunkReadAttempt: @unchecked Sendable {
     private let nodes: [UInt64]
     private var askedCount = 0
     private var failures: [StorageError] = []

@@ -28,7 +28,7 @@ package actor StorageClient {
     private var timer: (any LaneTimer)?
     private var isTimerArmed = false
     /// Delayed calls, for example to ask another node for a chunk.
-    private var alarms: [Alarm] = []
+    private var alarms: [ScheduledCallback] = []
 
     /// The interval between deadline checks.
     private static let tick = Duration.milliseconds(50)
@@ -67,7 +67,7 @@ package actor StorageClient {
         let bytes: AlignedBuffer?
     }
 
-    private struct Alarm {
+    private struct ScheduledCallback {
         let due: Instant
         let ring: () -> Void
     }
@@ -279,7 +279,7 @@ package actor StorageClient {
 
     /// Runs `ring` at that time, or a little later.
     func ring(at due: Instant, _ ring: @escaping () -> Void) {
-        alarms.append(Alarm(due: due, ring: ring))
+        alarms.append(ScheduledCallback(due: due, ring: ring))
         armTimer()
     }
 

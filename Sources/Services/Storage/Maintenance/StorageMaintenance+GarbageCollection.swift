@@ -188,7 +188,7 @@ extension StorageMaintenance {
                 for (id, isReferenced) in zip(part, areReferenced) {
                     if isReferenced {
                         // Reading stores the chunk again. That may fail, as on a full disk.
-                        guard (try? await node.read(id, for: .upkeep)) != nil,
+                        guard (try? await node.read(id, for: .maintenance)) != nil,
                             (try? await node.state(of: id))?.byteCount != nil
                         else { continue }
                     }

@@ -92,7 +92,7 @@ extension StorageMaintenance {
             let isOwner = view.owners(of: chunk.partition).joined().contains(other)
             do throws(StorageError) {
                 if isOwner {
-                    let copy = try await node.read(chunk, revives: false, for: .upkeep)
+                    let copy = try await node.read(chunk, revives: false, for: .maintenance)
                     let deadline = await client.now + Self.answerTime
                     try await client.store(copy, at: other, view.epoch, until: deadline)
                     await pace(copy.byteCount, isThrottled: client.isBusy)
@@ -147,7 +147,7 @@ extension StorageMaintenance {
                 let known = try await client.byteCounts(of: [id], at: owner, view.epoch, deadline)
                 if known != [nil] { continue }
                 try await client.store(
-                    node.read(id, revives: false, for: .upkeep), at: owner, view.epoch,
+                    node.read(id, revives: false, for: .maintenance), at: owner, view.epoch,
                     until: deadline)
                 statistics.repairedCount += 1
             } catch {

@@ -54,7 +54,7 @@ extension StorageMaintenance {
     private func verify(_ id: Digest) async {
         statistics.verifiedCount += 1
         do throws(StorageError) {
-            _ = try await node.read(id, revives: false, for: .upkeep)
+            _ = try await node.read(id, revives: false, for: .maintenance)
         } catch {
             guard error.kind == .refused(.damaged), let view = await client.view else { return }
             statistics.damagedCount += 1

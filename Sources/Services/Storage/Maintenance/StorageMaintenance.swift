@@ -84,7 +84,7 @@ package actor StorageMaintenance {
     /// The maintenance statistics. `report` adds the disk's own numbers.
     var statistics = StorageReport()
     /// Damaged replicas on this node that could not be replaced yet, and why.
-    var unrepaired: [Digest: Outcome] = [:]
+    var unrepaired: [Digest: FetchOutcome] = [:]
     /// Chunks that the last comparison found at other owners, where no replica could be read.
     var unreadable: Set<Digest> = []
     /// Chunks of files that no node has, by the last search.
@@ -151,10 +151,11 @@ package actor StorageMaintenance {
             Task(executorPreference: client.lane) { await self.runDeletion() },
             Task(executorPreference: client.lane) { await self.runPurge() },
             Task(executorPreference: client.lane) { await self.runLossDetection() },
-            repeating(every: settings.comparisonIntervalShort) { upkeep, _ in
-                await upkeep.recheckLostChunks()
+            repeating(every: settings.comparisonIntervalShort) { maintenance, _ in
+                await maintenance.recheckLostChunks()
             },
-            repeating(every: Self.interval) { upkeep, _ in await upkeep.node.probeDisk() },
+            repeating(every: Self.interval) { maintenance, _ in await maintenance.node.probeDisk()
+            },
         ]
         var checkpointed = await client.now
         while !isStopped {
@@ -281,7 +282,7 @@ package actor StorageMaintenance {
     }
 
     /// The outcome of an attempt to fetch a chunk.
-    enum Outcome {
+    enum FetchOutcome {
         case copied
         /// All owners have answered, and none has a good replica.
         case lost
@@ -291,9 +292,9 @@ package actor StorageMaintenance {
 
     /// Fetches chunks in batches, starting with those that have the fewest replicas. Returns the
     /// chunks that it could not fetch.
-    func fetch(_ chunks: [MissingChunk], _ view: PlacementView) async -> [Digest: Outcome] {
+    func fetch(_ chunks: [MissingChunk], _ view: PlacementView) async -> [Digest: FetchOutcome] {
         var rest = chunks.sorted { ($0.copyCount, $0.id) < ($1.copyCount, $1.id) }[...]
-        var left: [Digest: Outcome] = [:]
+        var left: [Digest: FetchOutcome] = [:]
         while await isCurrent(view), let first = rest.popFirst() {
             // Repair of a chunk's last replica takes priority over user latency.
             let isThrottled = await client.isBusy && first.copyCount > 1
@@ -342,7 +343,7 @@ package actor StorageMaintenance {
     func fetch(
         _ id: Digest, _ byteCount: Int, _ view: PlacementView, replacing: Bool = false,
         isThrottled: Bool = false, isLastCopy: Bool = false
-    ) async -> Outcome {
+    ) async -> FetchOutcome {
         do throws(StorageError) {
             let deadline = await client.now + Self.answerTime
             let copy = try await client.copy(

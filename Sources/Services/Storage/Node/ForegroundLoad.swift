@@ -36,14 +36,14 @@ package final class ForegroundLoad: Sendable {
 
     var isBusy: Bool { clock.now() < state.withLock { $0.busyUntil } }
 
-    func throttles(_ purpose: ReadPurpose) -> Bool { purpose == .upkeep && isBusy }
+    func throttles(_ purpose: ReadPurpose) -> Bool { purpose == .maintenance && isBusy }
 }
 
 /// The reason for reading a chunk. It decides whether the read yields to user requests.
 enum ReadPurpose {
     case request
     /// Repair, scrub or rebalancing: throttled while the node is busy.
-    case upkeep
+    case maintenance
     /// Repair of a chunk with one replica left: never throttled.
     case lastCopy
 }

@@ -200,7 +200,7 @@ extension StorageNode {
         _ piece: StoreChunk, _ bytes: RawSpan, _ ticket: UInt64, _ caller: InboundStorageConnection
     ) {
         if piece.offset == 0 {
-            if piece.forUpkeep != true { demand.countRequest() }
+            if piece.forMaintenance != true { demand.countRequest() }
             guard 1...ChunkBuffer.byteCountMax ~= Int(piece.byteCount) else {
                 return send(.failed(StorageError.malformed.failure), ticket, caller)
             }
@@ -224,7 +224,7 @@ extension StorageNode {
             return send(.failed(StorageError.malformed.failure), ticket, caller)
         }
         answer(ticket, caller) { (node) throws(StorageError) in
-            let isThrottled = piece.forUpkeep == true && node.demand.isBusy
+            let isThrottled = piece.forMaintenance == true && node.demand.isBusy
             try await node.store(chunk, piece.epoch, isThrottled: isThrottled)
             return .done(ChunkDone())
         }
@@ -276,7 +276,9 @@ extension StorageNode {
 
 extension ReadChunk {
     var range: Range<Int> { Int(offset)..<Int(offset) + Int(byteCount) }
-    var purpose: ReadPurpose { isLastCopy == true ? .lastCopy : forUpkeep ? .upkeep : .request }
+    var purpose: ReadPurpose {
+        isLastCopy == true ? .lastCopy : forMaintenance ? .maintenance : .request
+    }
 }
 
 extension ChunkState {

@@ -43,7 +43,7 @@ package actor StorageNode {
     let lane: any Lane
     let pool: BufferPool
     package nonisolated let demand: ForegroundLoad
-    private let disk: ChunkDisk
+    private let disk: AsyncChunkWriter
     package nonisolated let inventory: ChunkInventory
     private let readers: [AsyncChunkReader]
     private var readerNext = 0
@@ -52,7 +52,7 @@ package actor StorageNode {
     /// When this node's lease expires, after which other nodes may consider it lost. Nil means no
     /// expiry.
     private var servesUntil: Instant?
-    private var waiting: [Waiting] = []
+    private var waiting: [PendingChunkWrite] = []
     private var isWriting = false
     /// The bytes written since the last checkpoint, which recovery must scan after a crash.
     private(set) var byteCountUnsaved = 0
@@ -67,7 +67,7 @@ package actor StorageNode {
     var frame = StorageFrame()
     private(set) var problems: @Sendable () async -> NodeProblems = { NodeProblems() }
 
-    private struct Waiting {
+    private struct PendingChunkWrite {
         let chunk: ChunkBuffer
         let whenStored: CheckedContinuation<StorageError?, Never>
     }
@@ -77,7 +77,7 @@ package actor StorageNode {
     }
 
     private init(
-        _ node: UInt64, _ lane: any Lane, _ disk: ChunkDisk, _ inventory: ChunkInventory,
+        _ node: UInt64, _ lane: any Lane, _ disk: AsyncChunkWriter, _ inventory: ChunkInventory,
         _ readers: [AsyncChunkReader], maintenanceReader: AsyncChunkReader, _ settings: Settings
     ) {
         self.node = node
@@ -92,10 +92,10 @@ package actor StorageNode {
 
     /// Opens the disk, recovers it after a crash, and returns the running node.
     package static func start(
-        _ node: UInt64, _ disk: Disk, on lane: any Lane, makeLane: World.LaneMaker,
+        _ node: UInt64, _ disk: Disk, on lane: any Lane, makeLane: World.LaneFactory,
         _ settings: Settings = Settings()
     ) async throws -> StorageNode {
-        let writer = ChunkDisk(on: try makeLane("chunks", true))
+        let writer = AsyncChunkWriter(on: try makeLane("chunks", true))
         let lanes = try (0..<settings.readerCount).map { try makeLane("chunk-reader-\($0)", true) }
         let maintenanceLane = try makeLane("chunk-repair", true)
         let (readers, inventory) = try await writer.open(
@@ -162,7 +162,7 @@ package actor StorageNode {
             byteCountUnsaved += chunk.byteCount
         } else {
             let error = await withCheckedContinuation { continuation in
-                waiting.append(Waiting(chunk: chunk, whenStored: continuation))
+                waiting.append(PendingChunkWrite(chunk: chunk, whenStored: continuation))
                 writeNext()
             }
             if let error { throw error }

@@ -44,14 +44,14 @@ package import World
     private(set) var writer: ResponseWriter?
     private var task: Task<Void, Never>?
     private var server: Server?
-    private var reader: Reader?
+    private var reader: PendingBodyRead?
     /// Why the body can't be read any more.
     private var failure: (any Error)?
     /// A copy of the fields, made if the request is still referenced when it ends.
     private var fieldsKept: [HeaderField] = []
     private var remoteKept: Endpoint?
 
-    private struct Reader {
+    private struct PendingBodyRead {
         let buffer: AlignedBuffer
         let continuation: CheckedContinuation<Void, any Error>
     }
@@ -106,7 +106,7 @@ package import World
             return
         }
         try await withCheckedThrowingContinuation { continuation in
-            reader = Reader(buffer: buffer, continuation: continuation)
+            reader = PendingBodyRead(buffer: buffer, continuation: continuation)
             connection?.bodyIsWanted()
         }
     }

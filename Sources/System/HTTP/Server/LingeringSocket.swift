@@ -9,7 +9,7 @@ final class LingeringSocket: @unchecked Sendable {
     private let descriptor: Int32
     private unowned let server: Server
     private let until: UInt64
-    private var watch: DescriptorWatch?
+    private var watch: FileDescriptorWatcher?
     private var byteCountLeft = 16 << 20
 
     /// Takes ownership of the descriptor.
@@ -17,7 +17,8 @@ final class LingeringSocket: @unchecked Sendable {
         self.descriptor = descriptor
         self.server = server
         self.until = until
-        let watch = DescriptorWatch(descriptor: descriptor, on: server.loop) { [unowned self] _ in
+        let watch = FileDescriptorWatcher(descriptor: descriptor, on: server.loop) {
+            [unowned self] _ in
             drain()
         }
         self.watch = watch

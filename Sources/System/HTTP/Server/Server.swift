@@ -34,7 +34,7 @@ package import World
     private let listener: Int32
     private var daemon: OpaquePointer?
     private let log: UnsafeMutablePointer<daemon_log>
-    private var watch: DescriptorWatch?
+    private var watch: FileDescriptorWatcher?
     private var isRoundDue = false
     private var sweepTimer: (any LaneTimer)?
     private var connections: [Connection] = []
@@ -149,7 +149,7 @@ package import World
             close(listener)
             return .other(code: code, reason: "libmicrohttpd failed to start")
         }
-        let watch = unsafe DescriptorWatch(
+        let watch = unsafe FileDescriptorWatcher(
             descriptor: daemon_epoll_descriptor(daemon), on: loop
         ) { [unowned self] _ in runDaemon() }
         self.watch = watch

@@ -15,7 +15,7 @@ package import World
     package var eventLoop: EventLoop { loop }
     private let session: WebSocketSession
     private let transport: WebSocketTransport
-    private var watch: DescriptorWatch?
+    private var watch: FileDescriptorWatcher?
     /// The socket's handler. Nil once the socket has closed.
     private var handler: (any WebSocketHandler)?
     /// The server's time when the peer last sent a byte, and when it last accepted one.
@@ -46,7 +46,7 @@ package import World
     /// `extra` holds the bytes that arrived after the handshake.
     func start(extra: [UInt8]) {
         guard transport.descriptor >= 0 else { return ended(.abnormal, "no descriptor left") }
-        let watch = DescriptorWatch(descriptor: transport.descriptor, on: loop) {
+        let watch = FileDescriptorWatcher(descriptor: transport.descriptor, on: loop) {
             [unowned self] readiness in
             isReady(readiness)
         }
@@ -113,7 +113,7 @@ package import World
 
     // MARK: Socket I/O
 
-    private func isReady(_ readiness: DescriptorWatch.Readiness) {
+    private func isReady(_ readiness: FileDescriptorWatcher.Readiness) {
         if readiness.contains(.readable) { read() }
         flush()
     }
@@ -188,7 +188,7 @@ package import World
     }
 
     private func watchForMore() {
-        var interest: DescriptorWatch.Readiness = []
+        var interest: FileDescriptorWatcher.Readiness = []
         if !isPaused { interest.insert(.readable) }
         if !session.output.isEmpty { interest.insert(.writable) }
         watch?.watch(for: interest)

@@ -69,7 +69,7 @@ package enum SmallFile {
 
     /// Returns the sorted names in a folder. This call blocks.
     package static func names(in folder: String) throws(FileError) -> [String] {
-        try SystemFiles(root: folder).list(".")
+        try OSFileSystem(root: folder).list(".")
     }
 
     /// Creates a folder if it doesn't exist. Only its owner can enter it, unless `isWorldReadable`. This

@@ -65,7 +65,7 @@ final class SystemFile: File {
 
     func write(_ buffers: [AlignedBuffer], at offset: Int) throws(FileError) {
         checkMayBlock()
-        var cursor = GatherCursor(buffers)
+        var cursor = VectoredWriteCursor(buffers)
         var offset = offset
         while !cursor.isAtEnd {
             let (written, code) = unsafe withUnsafeTemporaryAllocation(
@@ -143,7 +143,7 @@ final class SystemFile: File {
 }
 
 /// The progress of a gathered write. A partial write may end in the middle of a buffer.
-private struct GatherCursor {
+private struct VectoredWriteCursor {
     private let buffers: [AlignedBuffer]
     private var index = 0
     /// The bytes already written from the buffer at `index`.

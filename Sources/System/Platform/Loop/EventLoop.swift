@@ -56,7 +56,7 @@ package import World
     private var thread: pthread_t?
     private var wakeEvent: OpaquePointer?
     /// Connections and listeners, which only the loop keeps alive.
-    private var retainedObjects: [ObjectIdentifier: any LoopRetained] = [:]
+    private var retainedObjects: [ObjectIdentifier: any EventLoopRetained] = [:]
     /// The jobs of the current round. The array is kept for its capacity.
     private var jobs: [Job] = []
     /// Streams that wait to send or read, and streams that are being served now.
@@ -259,11 +259,11 @@ package import World
     // MARK: Retained objects
 
     /// Retains `resident` until it is dismissed or the loop stops.
-    func adopt(_ resident: any LoopRetained) {
+    func adopt(_ resident: any EventLoopRetained) {
         retainedObjects[ObjectIdentifier(resident)] = resident
     }
 
-    func dismiss(_ resident: any LoopRetained) {
+    func dismiss(_ resident: any EventLoopRetained) {
         retainedObjects[ObjectIdentifier(resident)] = nil
     }
 
@@ -309,7 +309,7 @@ package import World
 }
 
 /// An object that a loop keeps alive for its events.
-protocol LoopRetained: AnyObject {
+protocol EventLoopRetained: AnyObject {
     /// Called when the loop stops; no event follows. The object must release its events and timers.
     func loopWillStop()
 }

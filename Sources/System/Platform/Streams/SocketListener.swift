@@ -8,7 +8,7 @@ internal import World
 ///
 /// The loop retains the listener until it is closed. `@unchecked Sendable` because everything
 /// except `close` happens on the loop.
-@safe final class SocketListener: Listener, LoopRetained, @unchecked Sendable {
+@safe final class SocketListener: Listener, EventLoopRetained, @unchecked Sendable {
     /// The largest number of connections accepted per round.
     private static let turnCountMax = 64
     /// How long to pause when descriptors have run out. Without a pause, the socket's event would

@@ -20,7 +20,7 @@ internal import World
 /// handshakes and truncated streams.
 ///
 /// `@unchecked Sendable` because the stream is used only on its loop's thread.
-@safe final class SocketStream: ByteStream, LoopRetained, @unchecked Sendable {
+@safe final class SocketStream: ByteStream, EventLoopRetained, @unchecked Sendable {
     private enum State {
         /// `connector` is establishing the connection.
         case connecting

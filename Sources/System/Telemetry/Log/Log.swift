@@ -18,9 +18,9 @@ package import World
 package final class Log: Sendable {
     package struct Options: Sendable {
         package var node: UInt64?
-        package var level = Level.info
+        package var level = LogSeverity.info
         /// The levels of individual components, which need not exist yet.
-        package var levels: [String: Level] = [:]
+        package var levels: [String: LogSeverity] = [:]
         /// The limit on queued bytes. The same amount again may be in the process of being written.
         package var queueByteCountMax = 1 << 20
         package var repeatsMax = 10
@@ -41,14 +41,14 @@ package final class Log: Sendable {
         var lineCount = 0
         /// The lines dropped since the log last reported drops.
         var droppedCount = 0
-        var repeats: RepeatSuppressor
+        var repeats: LogRateLimiter
         /// Whether the writer has been woken for `lines`.
         var isWriterAwake = false
     }
 
     private struct Components {
-        var level: Level
-        var levels: [String: Level]
+        var level: LogSeverity
+        var levels: [String: LogSeverity]
         var byName: [String: LogComponent] = [:]
     }
 
@@ -67,7 +67,8 @@ package final class Log: Sendable {
     private let own: LogComponent
 
     package init(
-        _ options: Options = Options(), clock: any Clock, metrics: Registry, to sink: any LogSink,
+        _ options: Options = Options(), clock: any Clock, metrics: MetricsRegistry,
+        to sink: any LogSink,
         delivery: Delivery
     ) {
         node = options.node
@@ -77,7 +78,7 @@ package final class Log: Sendable {
         writer = delivery == .queued ? DispatchQueue(label: "log") : nil
         queue = Mutex(
             Queue(
-                repeats: RepeatSuppressor(
+                repeats: LogRateLimiter(
                     admittedMax: options.repeatsMax, window: options.repeatsWindow)))
         components = Mutex(Components(level: options.level, levels: options.levels))
         writtenTotal = metrics.counter("cairn_log_lines_total", "Log lines queued for writing.")
@@ -104,7 +105,7 @@ package final class Log: Sendable {
     }
 
     /// Sets the level of all components without their own level. Takes effect with the next line.
-    package func setLevel(_ level: Level) {
+    package func setLevel(_ level: LogSeverity) {
         components.withLock { components in
             components.level = level
             for (name, component) in components.byName where components.levels[name] == nil {
@@ -114,7 +115,7 @@ package final class Log: Sendable {
     }
 
     /// Sets one component's level. Nil restores the default level.
-    package func setLevel(_ level: Level?, for name: String) throws(UnknownLogComponent) {
+    package func setLevel(_ level: LogSeverity?, for name: String) throws(UnknownLogComponent) {
         let known: [String]? = components.withLock { components in
             guard let component = components.byName[name] else {
                 return components.byName.keys.sorted()
@@ -161,7 +162,7 @@ package final class Log: Sendable {
         }
     }
 
-    private func finishRepeats(_ queue: inout Queue, _ next: (inout RepeatSuppressor) -> LogLine?) {
+    private func finishRepeats(_ queue: inout Queue, _ next: (inout LogRateLimiter) -> LogLine?) {
         while let summary = next(&queue.repeats) { append(summary, to: &queue) }
     }
 

@@ -14,7 +14,7 @@ struct LogLine {
     static let byteCountMax = 32 << 10
 
     var component: LogComponent
-    var level: Level
+    var level: LogSeverity
     var group: UInt64?
     var trace: TraceID?
     var message: StaticString
@@ -70,7 +70,7 @@ struct LogLine {
     }
 }
 
-extension Level {
+extension LogSeverity {
     /// The level's name in log lines and in the configuration.
     package var name: String {
         switch self {

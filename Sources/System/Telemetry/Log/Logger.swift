@@ -1,9 +1,11 @@
 internal import Synchronization
 
-package enum Level: UInt8, CaseIterable, Comparable, Sendable {
+package enum LogSeverity: UInt8, CaseIterable, Comparable, Sendable {
     case debug, info, warning, error
 
-    package static func < (left: Level, right: Level) -> Bool { left.rawValue < right.rawValue }
+    package static func < (left: LogSeverity, right: LogSeverity) -> Bool {
+        left.rawValue < right.rawValue
+    }
 }
 
 /// Identifies one request across components and nodes.
@@ -41,7 +43,7 @@ package struct Logger: Sendable {
         return copy
     }
 
-    package func isOn(_ level: Level) -> Bool { component.isOn(level) }
+    package func isOn(_ level: LogSeverity) -> Bool { component.isOn(level) }
 
     package func debug(_ message: StaticString, _ fields: @autoclosure () -> LogFields = [:]) {
         if isOn(.debug) { write(.debug, message, fields()) }
@@ -59,7 +61,7 @@ package struct Logger: Sendable {
         if isOn(.error) { write(.error, message, fields()) }
     }
 
-    private func write(_ level: Level, _ message: StaticString, _ fields: LogFields) {
+    private func write(_ level: LogSeverity, _ message: StaticString, _ fields: LogFields) {
         log.write(
             LogLine(
                 component: component, level: level, group: group, trace: trace, message: message,
@@ -72,13 +74,13 @@ final class LogComponent: Sendable {
     let name: String
     private let lowest: Atomic<UInt8>
 
-    init(name: String, level: Level) {
+    init(name: String, level: LogSeverity) {
         self.name = name
         lowest = Atomic(level.rawValue)
     }
 
-    func isOn(_ level: Level) -> Bool { level.rawValue >= lowest.load(ordering: .relaxed) }
-    func setLevel(_ level: Level) { lowest.store(level.rawValue, ordering: .relaxed) }
+    func isOn(_ level: LogSeverity) -> Bool { level.rawValue >= lowest.load(ordering: .relaxed) }
+    func setLevel(_ level: LogSeverity) { lowest.store(level.rawValue, ordering: .relaxed) }
 }
 
 /// The key-value pairs of a log line, such as `["path": "/a", "bytes": .number(count)]`. They are

@@ -59,7 +59,7 @@ package final class SecondsGauge: Metric {
     }
 
     package func write(to output: inout [UInt8], name: String, labels: [(String, String)]) {
-        let value = Buckets.Unit.seconds.text(nanoseconds.load(ordering: .relaxed))
+        let value = HistogramBuckets.Unit.seconds.text(nanoseconds.load(ordering: .relaxed))
         output.appendSample(name, labels: labels, value: value)
     }
 }
@@ -77,13 +77,13 @@ package final class SecondsCounter: Metric {
     }
 
     package func write(to output: inout [UInt8], name: String, labels: [(String, String)]) {
-        let value = Buckets.Unit.seconds.text(nanoseconds.load(ordering: .relaxed))
+        let value = HistogramBuckets.Unit.seconds.text(nanoseconds.load(ordering: .relaxed))
         output.appendSample(name, labels: labels, value: value)
     }
 }
 
 /// The upper bounds of a histogram's buckets.
-package struct Buckets: Sendable {
+package struct HistogramBuckets: Sendable {
     package enum Unit: Sendable {
         /// Durations, observed in nanoseconds and exported in seconds.
         case seconds
@@ -116,7 +116,7 @@ package struct Buckets: Sendable {
     }
 
     /// Latency buckets from 10 µs (a cached read) to 50 s (a stalled disk), in steps of 1, 2 and 5.
-    package static let latency = Buckets(
+    package static let latency = HistogramBuckets(
         .seconds,
         (4...10).flatMap { exponent in
             let decade = (0..<exponent).reduce(1 as UInt64) { product, _ in product * 10 }
@@ -124,10 +124,10 @@ package struct Buckets: Sendable {
         })
 
     /// Size buckets from 64 bytes to 4 GiB, growing by a factor of 4.
-    package static let size = Buckets(.bytes, (3...16).map { 1 << (2 * $0) })
+    package static let size = HistogramBuckets(.bytes, (3...16).map { 1 << (2 * $0) })
 
     /// Batch size buckets from 1 to 4096, growing by a factor of 2.
-    package static let batch = Buckets(.items, (0...12).map { 1 << $0 })
+    package static let batch = HistogramBuckets(.items, (0...12).map { 1 << $0 })
 }
 
 /// A lock-free histogram. An observation costs a search of at most five steps and two relaxed
@@ -135,12 +135,12 @@ package struct Buckets: Sendable {
 package final class Histogram: Metric {
     package static let typeName = "histogram"
 
-    private let buckets: Buckets
+    private let buckets: HistogramBuckets
     /// One count for each bound, then one for larger values.
     private let counts: [32 of Atomic<UInt64>] = .init { _ in Atomic(0) }
     private let sum = Atomic<UInt64>(0)
 
-    init(_ buckets: Buckets) {
+    init(_ buckets: HistogramBuckets) {
         self.buckets = buckets
     }
 
@@ -182,7 +182,7 @@ package final class Histogram: Metric {
     }
 }
 
-extension Buckets.Unit {
+extension HistogramBuckets.Unit {
     /// Formats a value in this unit. Nanoseconds become decimal seconds, without rounding.
     fileprivate func text(_ value: UInt64) -> String {
         guard case .seconds = self else { return String(value) }

@@ -42,7 +42,7 @@ struct BackupCommands {
             + "The default is the newest backup.",
         reach: .flag)
 
-    static let command = JobCommand(
+    static let command = AdminCLICommand(
         group: "backup", summary: "Back up and restore the cluster.",
         commands: [
             Command(
@@ -63,24 +63,24 @@ struct BackupCommands {
                         "Run every minute in between, for point-in-time restore."),
                 ],
                 sections: [
-                    Section(
+                    HelpSection(
                         "Backup", [backups, new, logOnly, keep, unverified, AdminCommands.dryRun]),
-                    ClusterKeys.section,
+                    ClusterConnectionFlags.section,
                 ],
                 action: .backupCreate),
             Command(
                 "list", summary: "List the backups in a folder.",
-                sections: [Section("Backup", [backups, Terminal.json])], action: .backupList),
+                sections: [HelpSection("Backup", [backups, Terminal.json])], action: .backupList),
             Command(
                 "verify", summary: "Verify a backup; exit code 1 if it is damaged.",
                 discussion: "Damaged files are renamed to NAME.damaged, so that the next backup "
                     + "stores them again.",
-                sections: [Section("Backup", [backups, backup, Terminal.json])],
+                sections: [HelpSection("Backup", [backups, backup, Terminal.json])],
                 action: .backupVerify),
             Command(
                 "remove", summary: "Remove a backup, and the data that no other backup needs.",
                 arguments: [name],
-                sections: [Section("Backup", [backups, AdminCommands.dryRun, Terminal.json])],
+                sections: [HelpSection("Backup", [backups, AdminCommands.dryRun, Terminal.json])],
                 action: .backupRemove),
             Command(
                 "restore", summary: "Restore a backup as a single-node cluster in an empty folder.",
@@ -96,8 +96,8 @@ struct BackupCommands {
                         "Restore the newest backup.")
                 ],
                 sections: [
-                    Section("Backup", [backups, at, AdminCommands.dryRun]),
-                    Section("Cluster", [InitKeys.data, InitKeys.name, Terminal.json]),
+                    HelpSection("Backup", [backups, at, AdminCommands.dryRun]),
+                    HelpSection("Cluster", [InitFlags.data, InitFlags.name, Terminal.json]),
                 ],
                 action: .backupRestore),
         ])
@@ -110,7 +110,7 @@ struct BackupCommands {
     private static let path = Key(
         "path", .string, default: "/", help: "Export only this folder or file.", reach: .flag)
 
-    static let export = JobCommand(
+    static let export = AdminCLICommand(
         "export", summary: "Export plain files from a backup.",
         discussion:
             "The cluster doesn't need to be running. Existing files are skipped, so repeating the "
@@ -125,7 +125,7 @@ struct BackupCommands {
                     + "--at 2026-11-21T20:15:00Z",
                 "Export a folder as it was at that time, even if it has been deleted since."),
         ],
-        sections: [Section("Backup", [backups, at, to, user, path, Terminal.json])],
+        sections: [HelpSection("Backup", [backups, at, to, user, path, Terminal.json])],
         action: .backupExport)
 
     private let settings: Settings
@@ -149,7 +149,7 @@ struct BackupCommands {
     }
 
     private func archive() throws -> BackupArchive {
-        BackupArchive(FolderBackupStore(try SystemFiles(root: folder)))
+        BackupArchive(FolderBackupStore(try OSFileSystem(root: folder)))
     }
 
     /// Locks the folder, for commands that write to it or need a backup to stay complete. Waits for
@@ -280,7 +280,7 @@ struct BackupCommands {
     }
 
     private func verify() async throws {
-        let files = try SystemFiles(root: folder)
+        let files = try OSFileSystem(root: folder)
         let archive = BackupArchive(FolderBackupStore(files))
         let lock = try await lock()
         defer { withExtendedLifetime(lock) {} }
@@ -291,7 +291,7 @@ struct BackupCommands {
                 try await nodeFolders.requireShards(of: archive.manifest(name), in: archive, files)
             } catch let error as RestoreError {
                 verdict.findings.append(
-                    BackupFinding(group: GroupMachines.control, reason: "\(error)"))
+                    BackupFinding(group: StateMachineFactory.control, reason: "\(error)"))
             }
         }
         let findings = verdict.findings.map { finding in
@@ -389,7 +389,7 @@ struct BackupCommands {
         let lock = try await settings.isDryRun ? nil : lock()
         defer { withExtendedLifetime(lock) {} }
         let (backup, moment) = try chosen(in: archive)
-        let path = settings[InitKeys.data]
+        let path = settings[InitFlags.data]
         if settings.isDryRun {
             try nodeFolders.requireEmpty(path)
             return settings.plan([
@@ -398,7 +398,7 @@ struct BackupCommands {
             ])
         }
         let made = try await nodeFolders.restore(
-            archive, backup.manifest, at: moment, to: path, naming: settings[InitKeys.name])
+            archive, backup.manifest, at: moment, to: path, naming: settings[InitFlags.name])
         let lostFiles = made.lost.versions.map { version in
             object([
                 ("owner", .string(version.owner)), ("path", .string(version.path)),

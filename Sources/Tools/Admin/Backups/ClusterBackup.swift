@@ -31,7 +31,7 @@ struct ClusterBackup {
         let manifest: BackupManifest
         /// The bytes that this backup added to the archive, not counting file contents.
         let byteCountNew: Int
-        let chunks: ChunkBackup.Copied
+        let chunks: ChunkBackup.ChunkCopyResult
     }
 
     func make(isLogOnly: Bool) async throws -> CreatedBackup {
@@ -74,7 +74,7 @@ struct ClusterBackup {
             var run = run
             var effects = BackupRun.Effects()
             run.begin(into: &effects)
-            var asks: [BackupRun.Ask] = []
+            var asks: [BackupRun.BackupRequest] = []
             var askCount = 0
             var written: [[UInt8]] = []
             var byteCountNew = 0
@@ -112,9 +112,9 @@ struct ClusterBackup {
 
     private func copyChunks(
         for manifest: inout BackupManifest
-    ) async throws -> ChunkBackup.Copied {
+    ) async throws -> ChunkBackup.ChunkCopyResult {
         let nodes = try await cluster.nodes().filter { $0.row.state != .removed }
-        let source = ClusterChunks(
+        let source = ClusterChunkSource(
             cluster: cluster, nodes: nodes.compactMap(\.row.addressForClients))
         var told = ContinuousClock.now
         return try await ChunkBackup(from: source, to: archive, isVerified: isVerified)
@@ -126,7 +126,7 @@ struct ClusterBackup {
     }
 
     private struct CompletedRequest: Sendable {
-        let ask: BackupRun.Ask
+        let ask: BackupRun.BackupRequest
         let answer: BackupRun.Answer
     }
 
@@ -138,7 +138,7 @@ struct ClusterBackup {
     }
 
     private func answer(
-        _ ask: BackupRun.Ask, _ members: BackupMembers<Endpoint>
+        _ ask: BackupRun.BackupRequest, _ members: BackupMembers<Endpoint>
     ) async throws -> BackupRun.Answer {
         switch ask {
         case .groups: return .groups(try await groups())
@@ -189,7 +189,7 @@ struct ClusterBackup {
     // MARK: The cluster
 
     private func groups() async throws -> [UInt64] {
-        try await (cluster.shards().map(\.shard) + [GroupMachines.map]).sorted()
+        try await (cluster.shards().map(\.shard) + [StateMachineFactory.map]).sorted()
     }
 
     /// The members that each group can be read from.

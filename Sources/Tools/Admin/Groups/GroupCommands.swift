@@ -12,24 +12,28 @@ struct GroupCommands {
         optional: "to", .string, help: "The new leader. Defaults to the best-suited voter.",
         reach: .flag)
 
-    static let command = JobCommand(
+    static let command = AdminCLICommand(
         group: "group", summary: "Manage Raft groups.",
         commands: [
             Command(
                 "list", summary: "List the groups, their leaders and members.",
-                sections: [ClusterKeys.section], action: .groupList),
+                sections: [ClusterConnectionFlags.section], action: .groupList),
             Command(
                 "describe", summary: "Show a group's state on each of its members.",
-                arguments: [group], sections: [ClusterKeys.section], action: .groupDescribe),
+                arguments: [group], sections: [ClusterConnectionFlags.section],
+                action: .groupDescribe),
             Command(
                 "transfer-leader", summary: "Transfer a group's leadership to another member.",
                 arguments: [group],
-                sections: [Section("Options", [to, AdminCommands.dryRun]), ClusterKeys.section],
+                sections: [
+                    HelpSection("Options", [to, AdminCommands.dryRun]),
+                    ClusterConnectionFlags.section,
+                ],
                 action: .groupTransfer),
             Command(
                 "balance", summary: "Spread the leaders evenly over the nodes.",
                 discussion: "Nodes also do this automatically, but more slowly.",
-                sections: [AdminCommands.how, ClusterKeys.section],
+                sections: [AdminCommands.how, ClusterConnectionFlags.section],
                 action: .groupBalance),
             SkipEntryCommand.command,
         ])

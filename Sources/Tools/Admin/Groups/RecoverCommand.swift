@@ -22,7 +22,7 @@ struct RecoverCommand {
             + "“none” if all nodes are reachable and the data was lost on damaged disks.",
         reach: .flag)
 
-    static let command = JobCommand(
+    static let command = AdminCLICommand(
         "recover-quorum",
         summary: "Recover groups that have permanently lost their quorum.",
         discussion: "Queries all nodes, and shows which groups have lost their quorum and what "
@@ -37,7 +37,8 @@ struct RecoverCommand {
                 "cairn admin recover-quorum --address 10.0.0.1:7402 --accept-loss-of 2,3",
                 "Continue without nodes 2 and 3."),
         ],
-        sections: [Section("Recovery", [accepted]), ClusterKeys.section], action: .recoverQuorum)
+        sections: [HelpSection("Recovery", [accepted]), ClusterConnectionFlags.section],
+        action: .recoverQuorum)
 
     /// The time that an idle leader needs to notice that it has no quorum.
     private static let noticeDuration: Duration = .seconds(2)
@@ -140,7 +141,7 @@ struct RecoverCommand {
             var snapshot = ClusterSurvey()
             var reasons: [String] = []
             var asked: Set<Endpoint> = []
-            var known = ClusterKeys.addresses(settings)
+            var known = ClusterConnectionFlags.addresses(settings)
             while true {
                 for endpoint in known where asked.insert(endpoint).inserted {
                     asking.addTask { [cluster] in await Self.ask(endpoint, cluster) }

@@ -21,31 +21,37 @@ struct ShardCommands {
         help: "Node IDs or names; “\(anyNode)” lets the cluster choose.",
         reach: .flag)
 
-    static let command = JobCommand(
+    static let command = AdminCLICommand(
         group: "shard", summary: "Manage metadata shards and their slots.",
         commands: [
             Command(
                 "list", summary: "List the shards, their slots, members and moves.",
-                sections: [ClusterKeys.section], action: .shardList),
+                sections: [ClusterConnectionFlags.section], action: .shardList),
             Command(
                 "add", summary: "Create an empty shard.",
                 discussion: "The shard starts on the node with the fewest replicas, grows to "
                     + "`shard.replicas` voters, and then serves requests. More shards spread the "
                     + "drives over more nodes and CPU cores.",
-                sections: [AdminCommands.how, ClusterKeys.section], action: .shardAdd),
+                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .shardAdd),
             Command(
                 "remove", summary: "Remove a shard that has no slots.",
-                arguments: [shard], sections: [AdminCommands.how, ClusterKeys.section],
+                arguments: [shard], sections: [AdminCommands.how, ClusterConnectionFlags.section],
                 action: .shardRemove),
             Command(
                 "split", summary: "Move the upper half of a shard's slots to another one.",
                 arguments: [shard],
-                sections: [Section("Options", [to, AdminCommands.dryRun]), ClusterKeys.section],
+                sections: [
+                    HelpSection("Options", [to, AdminCommands.dryRun]),
+                    ClusterConnectionFlags.section,
+                ],
                 action: .shardSplit),
             Command(
                 "move", summary: "Move slots to another shard, online.",
                 arguments: [slots],
-                sections: [Section("Options", [to, AdminCommands.dryRun]), ClusterKeys.section],
+                sections: [
+                    HelpSection("Options", [to, AdminCommands.dryRun]),
+                    ClusterConnectionFlags.section,
+                ],
                 action: .shardMove),
             Command(
                 "cancel-move",
@@ -53,7 +59,7 @@ struct ShardCommands {
                 discussion:
                     "Use this if the destination shard has lost its nodes. A slot is unavailable "
                     + "during the last step of its move.",
-                arguments: [slots], sections: [AdminCommands.how, ClusterKeys.section],
+                arguments: [slots], sections: [AdminCommands.how, ClusterConnectionFlags.section],
                 action: .shardKeep),
             Command(
                 "place", summary: "Pin a shard's replicas to specific nodes.",
@@ -67,7 +73,10 @@ struct ShardCommands {
                         "cairn admin shard place 2 --on 1,4,5", "Pin the replicas to these nodes."),
                     Example("cairn admin shard place 2 --on any", "Let the cluster choose again."),
                 ], arguments: [shard],
-                sections: [Section("Options", [on, AdminCommands.dryRun]), ClusterKeys.section],
+                sections: [
+                    HelpSection("Options", [on, AdminCommands.dryRun]),
+                    ClusterConnectionFlags.section,
+                ],
                 action: .shardPlace),
         ])
 

@@ -21,7 +21,7 @@ struct SkipEntryCommand {
         help: "The IDs of the members that are down, and have not applied the entry.",
         reach: .flag)
 
-    static let command = JobCommand(
+    static let command = AdminCLICommand(
         "skip-entry", summary: "Refuse a log entry that crashes the nodes, and resume its group.",
         discussion: "A node that crashes repeatedly at one entry starts with that group halted. "
             + "This command makes all replicas refuse the entry's request, and cannot be undone. "
@@ -32,7 +32,9 @@ struct SkipEntryCommand {
                 "cairn admin group skip-entry 1 5012 --without 3", "Skip while node 3 is down."),
         ],
         arguments: [group, entry],
-        sections: [Section("Options", [without, AdminCommands.dryRun]), ClusterKeys.section],
+        sections: [
+            HelpSection("Options", [without, AdminCommands.dryRun]), ClusterConnectionFlags.section,
+        ],
         action: .groupSkipEntry)
 
     /// Thirty seconds of attempts, which allows for elections and restarts.

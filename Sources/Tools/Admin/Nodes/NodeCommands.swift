@@ -37,20 +37,20 @@ struct NodeCommands {
         help: "The removed node's ID, from `cairn admin audit`. Its name may have been reused.")
     private static let dryRun = AdminCommands.dryRun
 
-    static let command = JobCommand(
+    static let command = AdminCLICommand(
         group: "node", summary: "Manage nodes.",
         commands: [
             Command(
-                "list", summary: "List the nodes.", sections: [ClusterKeys.section],
+                "list", summary: "List the nodes.", sections: [ClusterConnectionFlags.section],
                 action: .nodeList),
             Command(
                 "describe", summary: "Show a node's details.", arguments: [node],
-                sections: [ClusterKeys.section], action: .nodeDescribe),
+                sections: [ClusterConnectionFlags.section], action: .nodeDescribe),
             Command(
                 "add", summary: "Create a join token, and show how to start the new node.",
                 discussion: "The node joins each group as a learner, and becomes a voter once it "
                     + "has caught up. `cairn token create` does the same with more options.",
-                sections: [AdminCommands.how, ClusterKeys.section], action: .nodeAdd),
+                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .nodeAdd),
             Command(
                 "set", summary: "Change a node's name, zone or weight.",
                 discussion: "A node's roles are set when it joins, with `cairn server --roles`.",
@@ -59,7 +59,10 @@ struct NodeCommands {
                         "cairn admin node set 3 --zone attic",
                         "Put node 3 in the zone “attic”.")
                 ], arguments: [node],
-                sections: [Section("Node", [name, zone, weight, dryRun]), ClusterKeys.section],
+                sections: [
+                    HelpSection("Node", [name, zone, weight, dryRun]),
+                    ClusterConnectionFlags.section,
+                ],
                 action: .nodeSet),
             Command(
                 "remove", summary: "Remove a node from the cluster permanently.",
@@ -67,30 +70,37 @@ struct NodeCommands {
                     + "and delete its folder. The command is refused if a group would lose its "
                     + "quorum.",
                 arguments: [node],
-                sections: [Section("Options", [dead, dryRun]), ClusterKeys.section],
+                sections: [
+                    HelpSection("Options", [dead, dryRun]), ClusterConnectionFlags.section,
+                ],
                 action: .nodeRemove),
             Command(
                 "forget", summary: "Delete the record of a removed node.",
                 discussion: "The cluster keeps at most \(ControlLimits().nodeCountMax) node "
                     + "records. Removed nodes count, although `cairn admin node list` hides them.",
-                arguments: [removed], sections: [AdminCommands.how, ClusterKeys.section],
+                arguments: [removed],
+                sections: [AdminCommands.how, ClusterConnectionFlags.section],
                 action: .nodeForget),
             Command(
                 "replace", summary: "Replace a node with another.",
                 discussion: "The new node joins before the old one is drained and removed, so no "
                     + "group has fewer replicas in the meantime.",
                 arguments: [node],
-                sections: [Section("Options", [by, dead, dryRun]), ClusterKeys.section],
+                sections: [
+                    HelpSection("Options", [by, dead, dryRun]), ClusterConnectionFlags.section,
+                ],
                 action: .nodeReplace),
             Command(
                 "drain", summary: "Move all data and leadership off a node, without removing it.",
                 discussion: "Use this for long maintenance. A restart needs no drain: a node "
                     + "transfers its leadership when it stops.", arguments: [node],
-                sections: [Section("Options", [detach, dryRun]), ClusterKeys.section],
+                sections: [
+                    HelpSection("Options", [detach, dryRun]), ClusterConnectionFlags.section,
+                ],
                 action: .nodeDrain),
             Command(
                 "undrain", summary: "Return a drained node to service.", arguments: [node],
-                sections: [AdminCommands.how, ClusterKeys.section], action: .nodeUndrain),
+                sections: [AdminCommands.how, ClusterConnectionFlags.section], action: .nodeUndrain),
         ])
 
     let admin: AdminCommands

@@ -27,7 +27,7 @@ struct TokenCommands {
     private static let tokenNumber = Key(
         required: "number", .integer(1...Int.max), help: "The token's ID, from `cairn token list`.")
 
-    static let command = JobCommand(
+    static let command = AdminCLICommand(
         group: "token", summary: "Manage join tokens.",
         commands: [
             Command(
@@ -36,16 +36,17 @@ struct TokenCommands {
                     Example("cairn token create --ttl 1h", "Let one node join within an hour.")
                 ],
                 sections: [
-                    Section("Token", [uses, lifetime, roles, notes, AdminCommands.dryRun]),
-                    ClusterKeys.section,
+                    HelpSection("Token", [uses, lifetime, roles, notes, AdminCommands.dryRun]),
+                    ClusterConnectionFlags.section,
                 ],
                 action: .tokenCreate),
             Command(
                 "list", summary: "List the join tokens.",
-                sections: [ClusterKeys.section], action: .tokenList),
+                sections: [ClusterConnectionFlags.section], action: .tokenList),
             Command(
                 "revoke", summary: "Revoke a token. Nodes that have already joined stay.",
-                arguments: [tokenNumber], sections: [AdminCommands.how, ClusterKeys.section],
+                arguments: [tokenNumber],
+                sections: [AdminCommands.how, ClusterConnectionFlags.section],
                 action: .tokenRevoke),
         ])
 
@@ -127,7 +128,7 @@ struct TokenCommands {
         }
         let addresses = known.compactMap(\.row.addressForClients)
         return addresses.first { !$0.isLoopback } ?? addresses.first
-            ?? ClusterKeys.addresses(settings)[0]
+            ?? ClusterConnectionFlags.addresses(settings)[0]
     }
 
     private func list() async throws {

@@ -8,7 +8,7 @@ internal import Schema
 
 /// Commands that show the nodes' releases and the format version that they allow.
 struct UpgradeCommands {
-    static let command = JobCommand(
+    static let command = AdminCLICommand(
         group: "upgrade", summary: "Manage rolling upgrades.",
         discussion: "To upgrade a node, restart it with the new release. Once all nodes are "
             + "upgraded, the format version is raised automatically. This enables the new "
@@ -17,10 +17,10 @@ struct UpgradeCommands {
         commands: [
             Command(
                 "status", summary: "Show the format versions that each node supports.",
-                sections: [ClusterKeys.section], action: .upgradeStatus),
+                sections: [ClusterConnectionFlags.section], action: .upgradeStatus),
             Command(
                 "finish", summary: "Raise the format version, if upgrades are manual.",
-                sections: [AdminCommands.how, ClusterKeys.section],
+                sections: [AdminCommands.how, ClusterConnectionFlags.section],
                 action: .upgradeFinish),
         ])
 

@@ -11,9 +11,10 @@ struct AuditCommand {
         optional: "before", .integer(1...Int.max), help: "Show only entries before this one.",
         reach: .flag)
 
-    static let command = JobCommand(
+    static let command = AdminCLICommand(
         "audit", summary: "Show the audit log, newest first.",
-        sections: [Section("Filter", [limit, before]), ClusterKeys.section], action: .audit)
+        sections: [HelpSection("Filter", [limit, before]), ClusterConnectionFlags.section],
+        action: .audit)
 
     let admin: AdminCommands
 

@@ -8,7 +8,7 @@ extension ClusterStatus {
     /// same rules that the nodes use, except that nodes without an answer count as lost at once.
     func changes(without leaver: UInt64) async throws -> [(before: Group, after: Group)] {
         let assignment = VoterAssignment(
-            try await view(without: leaver), controlGroup: GroupMachines.control)
+            try await view(without: leaver), controlGroup: StateMachineFactory.control)
         let answering = nodes.filter { $0.report != nil }.map(\.number)
         return groups.filter { $0.voters.contains(leaver) }.map { before in
             var after = before

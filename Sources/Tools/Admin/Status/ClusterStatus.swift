@@ -66,8 +66,8 @@ struct ClusterStatus: Sendable {
 
         var name: String {
             switch number {
-            case GroupMachines.control: "0 (control)"
-            case GroupMachines.map: "\(number) (map)"
+            case StateMachineFactory.control: "0 (control)"
+            case StateMachineFactory.map: "\(number) (map)"
             default: "\(number) (shard)"
             }
         }
@@ -122,7 +122,7 @@ struct ClusterStatus: Sendable {
         let shards = try await cluster.shards()
         let groups = groups(nodes, shards)
         if caveat != nil,
-            groups.contains(where: { $0.number == GroupMachines.control && $0.isHalted })
+            groups.contains(where: { $0.number == StateMachineFactory.control && $0.isHalted })
         {
             caveat = "The control group is halted: users cannot log in, and nothing can be changed."
         }

@@ -13,7 +13,7 @@ struct DoctorCommand {
         help: "Write the full report to this file, as JSON that only its owner can read.",
         reach: .flag)
 
-    static let command = JobCommand(
+    static let command = AdminCLICommand(
         "doctor", summary: "Diagnose problems, and collect a support report.",
         discussion:
             "Lists problems and how to fix them. With --to, it also writes a report: the state of "
@@ -25,7 +25,7 @@ struct DoctorCommand {
                 "cairn admin doctor --to report.json",
                 "Write a report to attach to a support request.")
         ],
-        sections: [Section("Report", [to]), ClusterKeys.section], action: .doctor)
+        sections: [HelpSection("Report", [to]), ClusterConnectionFlags.section], action: .doctor)
 
     let admin: AdminCommands
 

@@ -13,13 +13,14 @@ struct StatusCommands {
         help: "Stop after this many updates; 0 for no limit.", reach: .flag)
 
     static let commands = [
-        JobCommand(
+        AdminCLICommand(
             "status", summary: "Show the cluster's status; exit code 1 unless it is healthy.",
-            sections: [ClusterKeys.section], action: .status),
-        JobCommand(
+            sections: [ClusterConnectionFlags.section], action: .status),
+        AdminCLICommand(
             "watch", summary: "Show the status continuously, with commit rates, until Ctrl-C.",
             discussion: "With --json, each update is one line.",
-            sections: [Section("Options", [every, count]), ClusterKeys.section], action: .watch),
+            sections: [HelpSection("Options", [every, count]), ClusterConnectionFlags.section],
+            action: .watch),
     ]
 
     let admin: AdminCommands

@@ -18,10 +18,10 @@ struct StorageCommands {
     private static let weight = Key(
         required: "weight", .integer(0...Int(ControlLimits.weightMax)),
         help: "The node's share of the chunks, relative to the other nodes' weights.")
-    private static let changing = [AdminCommands.how, ClusterKeys.section]
+    private static let changing = [AdminCommands.how, ClusterConnectionFlags.section]
 
     static let commands = [
-        JobCommand(
+        AdminCLICommand(
             group: "storage", summary: "Manage chunk storage.",
             commands: [
                 Command(
@@ -30,10 +30,10 @@ struct StorageCommands {
                         "A chunk is fully replicated only if each of its owners has confirmed its "
                         + "replica. Exit code 1 if replicas are missing or being repaired, "
                         + "or if the check hasn't finished within ten seconds.",
-                    sections: [ClusterKeys.section], action: .storageStatus),
+                    sections: [ClusterConnectionFlags.section], action: .storageStatus),
                 Command(
                     "list", summary: "Show each node's disk usage, repair and scrub statistics.",
-                    sections: [ClusterKeys.section], action: .storageList),
+                    sections: [ClusterConnectionFlags.section], action: .storageList),
                 Command(
                     "weight", summary: "Change a node's share of the chunks.",
                     arguments: [AdminCommands.node, weight], sections: changing,
@@ -62,15 +62,16 @@ struct StorageCommands {
                 Command(
                     "garbage", summary: "Show deleted chunks, and when their space is freed.",
                     discussion: "`cairn admin chunk locate HASH` shows this for a single chunk.",
-                    sections: [ClusterKeys.section], action: .storageGarbage),
+                    sections: [ClusterConnectionFlags.section], action: .storageGarbage),
             ]),
-        JobCommand(
+        AdminCLICommand(
             group: "chunk", summary: "Inspect individual chunks.",
             commands: [
                 Command(
                     "locate",
                     summary: "Show which nodes have a chunk, and whether files refer to it.",
-                    arguments: [chunk], sections: [ClusterKeys.section], action: .chunkLocate)
+                    arguments: [chunk], sections: [ClusterConnectionFlags.section],
+                    action: .chunkLocate)
             ]),
     ]
 

@@ -25,32 +25,37 @@ struct KeyValueCommands {
     private static let descending = Key(
         "descending", .boolean, default: false, help: "List in descending order.", reach: .flag)
 
-    static let command = JobCommand(
+    static let command = AdminCLICommand(
         group: "kv", summary: "Read and write the built-in key-value store.",
         discussion: "Intended for tests and scripts. Operations are linearizable, and writes are "
             + "replicated and synced before they return. A retried write is applied only once.",
         commands: [
             Command(
                 "get", summary: "Print a value; exit code 1 if there is none.", arguments: [key],
-                sections: [Section("Waiting", [watches]), ClusterKeys.section], action: .kvGet),
+                sections: [HelpSection("Waiting", [watches]), ClusterConnectionFlags.section],
+                action: .kvGet),
             Command(
                 "put", summary: "Set a value.", arguments: [key, value],
-                sections: [ClusterKeys.section], action: .kvPut),
+                sections: [ClusterConnectionFlags.section], action: .kvPut),
             Command(
                 "del", summary: "Remove a key.", arguments: [key],
-                sections: [ClusterKeys.section], action: .kvDelete),
+                sections: [ClusterConnectionFlags.section], action: .kvDelete),
             Command(
                 "cas", summary: "Set a value if the current one is as expected.",
                 arguments: [key, value],
-                sections: [Section("Expectation", [expected, absent]), ClusterKeys.section],
+                sections: [
+                    HelpSection("Expectation", [expected, absent]), ClusterConnectionFlags.section,
+                ],
                 rules: [
-                    Rule(
+                    KeyConstraint(
                         [expected, absent], sentence: "give exactly one of them",
                         holds: { ($0[expected] != nil) != $0[absent] })
                 ], action: .kvCompareAndSet),
             Command(
                 "range", summary: "List keys and their values.", arguments: [from],
-                sections: [Section("Range", [to, limit, descending]), ClusterKeys.section],
+                sections: [
+                    HelpSection("Range", [to, limit, descending]), ClusterConnectionFlags.section,
+                ],
                 action: .kvRange),
         ])
 
@@ -86,7 +91,7 @@ struct KeyValueCommands {
 
     private func change(_ actions: [MapStepAction]) async throws {
         let transaction = MapTransaction(steps: actions.map { MapStep(action: $0) })
-        let answer = try await cluster.command(GroupMachines.map, bytes(of: transaction))
+        let answer = try await cluster.command(StateMachineFactory.map, bytes(of: transaction))
         guard !answer.isEmpty, let outcome = try? MapOutcome(decoding: answer) else {
             throw Failed(description: "the key is longer than 4 KiB, or the value than 1 MiB")
         }
@@ -108,19 +113,19 @@ struct KeyValueCommands {
 
     private func pairs(_ question: MapQueryQuestion) async throws -> MapPairs {
         let answer = try await cluster.client.read(
-            GroupMachines.map, bytes(of: MapQuery(question: question)))
+            StateMachineFactory.map, bytes(of: MapQuery(question: question)))
         return try MapPairs(decoding: answer)
     }
 
     private func get() async throws {
         let query = try bytes(of: MapQuery(question: .get(MapGet(key: bytes(Self.key)))))
-        var answer = try await cluster.client.read(GroupMachines.map, query)
+        var answer = try await cluster.client.read(StateMachineFactory.map, query)
         try show(answer)
         var isWaiting = false
         while settings[Self.watches] {
             do {
                 let next = try await cluster.client.read(
-                    GroupMachines.map, query, unlike: answer, waitingFor: bytes(Self.key))
+                    StateMachineFactory.map, query, unlike: answer, waitingFor: bytes(Self.key))
                 if next != answer { try show(next) }
                 (answer, isWaiting) = (next, false)
             } catch let error as ClientError {

@@ -21,7 +21,7 @@ struct PlacementCommands {
         "weight", .map(of: .integer(0...Int(UInt32.max)), name: "NODE", count: 0...1000),
         default: [:], help: "Change the weights of these nodes.", reach: .flag)
 
-    static let command = JobCommand(
+    static let command = AdminCLICommand(
         group: "placement", summary: "Plan chunk placement.",
         commands: [
             Command(
@@ -35,8 +35,8 @@ struct PlacementCommands {
                         "Show how much data a fifth node would take over.")
                 ],
                 sections: [
-                    Section("Nodes", [nodes]), Section("Changes", [add, remove, weight]),
-                    Section("Options", [Terminal.json]),
+                    HelpSection("Nodes", [nodes]), HelpSection("Changes", [add, remove, weight]),
+                    HelpSection("Options", [Terminal.json]),
                 ], action: .placementSimulate)
         ])
 

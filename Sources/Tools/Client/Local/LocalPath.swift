@@ -75,15 +75,19 @@ struct LocalPath: Hashable, Sendable {
     }
 
     /// Opens the file for reading. Doesn't block if the file has been replaced by a pipe.
-    func openFile() throws -> Descriptor { try open(O_NONBLOCK, orCannot: "open") }
+    func openFile() throws -> OwnedFileDescriptor { try open(O_NONBLOCK, orCannot: "open") }
 
     /// Opens a pipe, and blocks until it has a writer. The path `-` means standard input.
-    func openStream() throws -> Descriptor {
-        guard root != "-" else { return try Descriptor(dup(STDIN_FILENO), orCannot: "read") }
+    func openStream() throws -> OwnedFileDescriptor {
+        guard root != "-" else {
+            return try OwnedFileDescriptor(dup(STDIN_FILENO), orCannot: "read")
+        }
         return try open(0, orCannot: "open")
     }
 
-    func openFolder() throws -> Descriptor { try open(O_DIRECTORY, orCannot: "open the folder") }
+    func openFolder() throws -> OwnedFileDescriptor {
+        try open(O_DIRECTORY, orCannot: "open the folder")
+    }
 
     /// The target of this symbolic link.
     func linkTarget() throws -> [UInt8] {
@@ -156,10 +160,10 @@ struct LocalPath: Hashable, Sendable {
 
     // MARK: Resolving
 
-    private func open(_ flags: Int32, orCannot operation: String) throws -> Descriptor {
+    private func open(_ flags: Int32, orCannot operation: String) throws -> OwnedFileDescriptor {
         let flags = flags | O_RDONLY | O_CLOEXEC | O_NOCTTY | (names.isEmpty ? 0 : O_NOFOLLOW)
         return try withParent { folder, name in
-            try Descriptor(unsafe openat(folder, name, flags), orCannot: operation)
+            try OwnedFileDescriptor(unsafe openat(folder, name, flags), orCannot: operation)
         }
     }
 

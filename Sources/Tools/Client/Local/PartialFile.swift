@@ -15,9 +15,9 @@ final class PartialFile {
 
     private(set) var byteCount = 0
     private let destination: LocalPath
-    private let folder: Descriptor
+    private let folder: OwnedFileDescriptor
     private let name: String
-    private let file: Descriptor
+    private let file: OwnedFileDescriptor
     private var hasher = SHA256()
 
     init(for destination: LocalPath) throws {
@@ -30,7 +30,7 @@ final class PartialFile {
         self.name = name
     }
 
-    private static func open(_ name: String, in folder: Int32) throws -> Descriptor {
+    private static func open(_ name: String, in folder: Int32) throws -> OwnedFileDescriptor {
         func status() -> FileStatus? {
             var status = stat()
             let code = unsafe fstatat(folder, name, &status, AT_SYMLINK_NOFOLLOW)
@@ -42,7 +42,8 @@ final class PartialFile {
             }
         }
         let flags = O_RDWR | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC
-        let file = try Descriptor(unsafe openat(folder, name, flags, 0o666), orCannot: "create")
+        let file = try OwnedFileDescriptor(
+            unsafe openat(folder, name, flags, 0o666), orCannot: "create")
         // File systems without locks return other errors. There, the checksum still detects a
         // concurrent writer.
         let isBusy = file.use { flock($0, LOCK_EX | LOCK_NB) } != 0 && errno == EWOULDBLOCK

@@ -25,7 +25,7 @@ struct SourceFile: Sendable {
     private let content: Content
 
     private enum Content: Sendable {
-        case file(Descriptor)
+        case file(OwnedFileDescriptor)
         /// The content of a symbolic link is its target.
         case link(target: [UInt8])
     }
@@ -55,7 +55,7 @@ struct SourceFile: Sendable {
 
     /// Copies a pipe to an unnamed temporary file. The upload can then state its checksum and be
     /// retried like any other.
-    init(spooling stream: Descriptor) throws {
+    init(spooling stream: OwnedFileDescriptor) throws {
         let variable = unsafe getenv("TMPDIR").map { unsafe String(cString: $0) } ?? ""
         let folder = variable.isEmpty ? "/var/tmp" : variable
         func explained<Result>(_ body: () throws -> Result) throws -> Result {
@@ -65,7 +65,9 @@ struct SourceFile: Sendable {
             }
         }
         var template = Array((folder + "/cairn-XXXXXX").utf8CString)
-        let file = try explained { try Descriptor(unsafe mkstemp(&template), orCannot: "create") }
+        let file = try explained {
+            try OwnedFileDescriptor(unsafe mkstemp(&template), orCannot: "create")
+        }
         _ = unsafe unlink(template)
         var offset = 0
         while true {

@@ -188,7 +188,7 @@ extension Transfers {
         let entries = withoutCollisions(
             entries, name: { $0.name }, source: { $0.source.text },
             destination: { folder.appending($0).text })
-        var local = LocalNames(in: folder)
+        var local = LocalNameMatcher(in: folder)
         var plan = DownloadPlan()
         var jobs: [FolderJob] = []
         for entry in entries {
@@ -244,7 +244,7 @@ extension Transfers {
 }
 
 /// Matches remote names to the entries of one local folder.
-private struct LocalNames {
+private struct LocalNameMatcher {
     private struct Claim: Hashable {
         let lowercasedName: String
         let identity: FileStatus.Identity

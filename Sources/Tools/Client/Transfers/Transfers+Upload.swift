@@ -108,13 +108,13 @@ extension Transfers {
     }
 
     /// The content that was sent for a file, and the server's answer.
-    private struct Save: Sendable {
+    private struct UploadResult: Sendable {
         let status: FileStatus
         let checksum: Digest
         let answer: Result<JSONValue, any Error>
     }
 
-    private func saveWhole(_ file: File, from source: SourceFile) async throws -> Save {
+    private func saveWhole(_ file: File, from source: SourceFile) async throws -> UploadResult {
         let folder = try await file.folder.id(self)
         return try await run { client in
             let bytes = try source.readAll()
@@ -129,14 +129,16 @@ extension Transfers {
             do {
                 let response = try client.send("PUT", path, .bytes(bytes), headers)
                 let answer = try APIClient.value(of: response)
-                return Save(status: source.status, checksum: checksum, answer: .success(answer))
+                return UploadResult(
+                    status: source.status, checksum: checksum, answer: .success(answer))
             } catch let refusal as APIClient.Refused where refusal.status == 412 {
-                return Save(status: source.status, checksum: checksum, answer: .failure(refusal))
+                return UploadResult(
+                    status: source.status, checksum: checksum, answer: .failure(refusal))
             }
         }
     }
 
-    private func saveInChunks(_ file: File, from source: SourceFile) async throws -> Save {
+    private func saveInChunks(_ file: File, from source: SourceFile) async throws -> UploadResult {
         var hasher = SHA256()
         var chunks: [(hash: String, range: Range<Int>)] = []
         // Both hashes come from one read, so the checksum always matches the chunks.
@@ -167,9 +169,10 @@ extension Transfers {
                 let end = object([("upload_id", .string(upload))])
                 return try client.ask("POST", "files/upload/complete", end)
             }
-            return Save(status: source.status, checksum: checksum, answer: .success(answer))
+            return UploadResult(status: source.status, checksum: checksum, answer: .success(answer))
         } catch let refusal as APIClient.Refused where refusal.status == 412 {
-            return Save(status: source.status, checksum: checksum, answer: .failure(refusal))
+            return UploadResult(
+                status: source.status, checksum: checksum, answer: .failure(refusal))
         }
     }
 
@@ -267,7 +270,8 @@ extension Transfers {
         }
         for (small, answer) in zip(sent, await send(batch: body, count: sent.count)) {
             await finish(
-                small.file, Save(status: small.status, checksum: small.checksum, answer: answer))
+                small.file,
+                UploadResult(status: small.status, checksum: small.checksum, answer: answer))
         }
         for (file, content) in zip(files, contents) where content == nil { await upload(file) }
     }
@@ -300,7 +304,7 @@ extension Transfers {
 
     // MARK: Outcomes
 
-    private func finish(_ file: File, _ save: Save) async {
+    private func finish(_ file: File, _ save: UploadResult) async {
         do {
             let confirmed = try save.answer.get()["checksum"]?.string
             // Responses for an upload-only link contain no checksum.

@@ -11,7 +11,7 @@ package import Synchronization
 /// 3. Unchanged files are skipped, so the same transfer resumes after an interruption.
 package final class Transfers: Sendable {
     package struct Options: Sendable {
-        package var exclusions = Exclusions()
+        package var exclusions = ExcludePatterns()
         /// Compares files by checksum even if size and time are equal.
         package var comparesContent = false
         /// Uploads files even if the cluster has the same content.

@@ -17,13 +17,13 @@ enum FileCommands {
         optional: "token", .string, help: "An API token to use instead of a login.",
         reach: .outsideFile,
         isSecret: true)
-    static let connection = Section("Connection", [url, authority, token, Terminal.json])
+    static let connection = HelpSection("Connection", [url, authority, token, Terminal.json])
 
     static let linkPassword = Key(
         optional: "link-password", .string, help: "The password of a public link.",
         reach: .outsideFile, isSecret: true)
     /// The connection options of commands that accept public links as paths.
-    static let connectionOrLink = Section(
+    static let connectionOrLink = HelpSection(
         "Connection", [url, authority, token, linkPassword, Terminal.json])
 
     static let path = Key("path", .path, default: "/", help: "A file or folder in the cluster.")
@@ -109,7 +109,7 @@ enum FileCommands {
                 Example("cairn ls anna:photos", "Lists a folder that anna shares with you."),
                 Example("cairn ls -l --trash", "Shows what was deleted, from where and when."),
             ], arguments: [listedPaths],
-            sections: [Section("Options", [isLong, isRecursive, trash]), connectionOrLink],
+            sections: [HelpSection("Options", [isLong, isRecursive, trash]), connectionOrLink],
             action: .list),
         Command(
             "put", summary: "Upload files and folders.",
@@ -124,7 +124,7 @@ enum FileCommands {
                 Example("cairn put notes.txt anna:team", "Uploads to a folder that anna shares."),
             ], arguments: [localSources, remoteDestination],
             sections: [
-                Section(
+                HelpSection(
                     "Options",
                     [dryRun, quiet, exclude, checksum, sendsAll, connections, alwaysRecursive]),
                 connectionOrLink,
@@ -142,7 +142,7 @@ enum FileCommands {
                 Example("cairn get /photos before --at 2d", "Downloads the files of two days ago."),
             ], arguments: [remoteSources, localDestination],
             sections: [
-                Section(
+                HelpSection(
                     "Options",
                     [dryRun, quiet, exclude, checksum, at, replaces, connections, alwaysRecursive]),
                 connectionOrLink,
@@ -152,7 +152,7 @@ enum FileCommands {
             sections: [connectionOrLink], action: .print),
         Command(
             "mkdir", summary: "Create folders.", arguments: [newFolders],
-            sections: [Section("Options", [parents]), connection], action: .makeFolder),
+            sections: [HelpSection("Options", [parents]), connection], action: .makeFolder),
         Command(
             "mv", summary: "Move or rename files and folders.", discussion: moveRules,
             examples: [
@@ -162,11 +162,11 @@ enum FileCommands {
         Command(
             "cp", summary: "Copy files and folders within the cluster.", discussion: moveRules,
             arguments: [remoteSources, to],
-            sections: [Section("Options", [alwaysRecursive]), connection], action: .copy),
+            sections: [HelpSection("Options", [alwaysRecursive]), connection], action: .copy),
         Command(
             "rm", summary: "Move files and folders to the trash.", arguments: [paths],
             sections: [
-                Section("Options", [isPermanent, ignoresMissing, alwaysRecursive]), connection,
+                HelpSection("Options", [isPermanent, ignoresMissing, alwaysRecursive]), connection,
             ], action: .remove),
         Command(
             "restore", summary: "Restore files and folders from the trash.",
@@ -183,7 +183,7 @@ enum FileCommands {
             sections: [connectionOrLink], action: .info),
         Command(
             "versions", summary: "List or restore the versions of a file.", arguments: [one],
-            sections: [Section("Options", [restoresVersion]), connection], action: .versions),
+            sections: [HelpSection("Options", [restoresVersion]), connection], action: .versions),
         Command(
             "du", summary: "Show the size of a folder and its subfolders.", arguments: [path],
             sections: [connectionOrLink], action: .usage),

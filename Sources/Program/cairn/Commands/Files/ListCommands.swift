@@ -31,7 +31,7 @@ struct ListCommands {
 
     func list() throws {
         guard !settings[Keys.trash] else { return try listTrash() }
-        var operands = Operands(settings)
+        var operands = PathArgumentRunner(settings)
         var json: [JSONValue] = []
         var separator = ""
         for path in paths {
@@ -121,7 +121,7 @@ struct ListCommands {
     // MARK: cat
 
     func print() throws {
-        var operands = Operands(settings)
+        var operands = PathArgumentRunner(settings)
         for path in paths {
             try operands.attempt("print \"\(path)\"") {
                 let item = try client.item(at: path)

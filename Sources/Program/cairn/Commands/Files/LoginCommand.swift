@@ -45,8 +45,8 @@ struct LoginCommand {
         ],
         arguments: [server],
         sections: [
-            Section("Account", [user, password, newPassword, code]),
-            Section("Certificate", [fingerprint]), FileCommands.connection,
+            HelpSection("Account", [user, password, newPassword, code]),
+            HelpSection("Certificate", [fingerprint]), FileCommands.connection,
         ],
         action: .login)
 

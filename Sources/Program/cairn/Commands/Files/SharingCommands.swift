@@ -47,7 +47,7 @@ struct SharingCommands {
 
     private static let searchCommand = Command<Job>(
         "search", summary: "Search for files and folders by name.", arguments: [words],
-        sections: [Section("Options", [limit]), FileCommands.connection], action: .search)
+        sections: [HelpSection("Options", [limit]), FileCommands.connection], action: .search)
 
     private static let sharingCommands: [Command<Job>] = [
         Command(
@@ -60,7 +60,8 @@ struct SharingCommands {
                 Example("cairn share /photos --revoke bob", "Removes bob's share."),
             ], arguments: [FileCommands.one],
             sections: [
-                Section("Options", [with, permission, expires, revoke]), FileCommands.connection,
+                HelpSection("Options", [with, permission, expires, revoke]),
+                FileCommands.connection,
             ],
             action: .share),
         Command(
@@ -68,14 +69,14 @@ struct SharingCommands {
             examples: [Example("cairn link /photos --expires 7d", "Prints the link's address.")],
             arguments: [FileCommands.one],
             sections: [
-                Section("Options", [permission, expires, linkPassword, downloads]),
+                HelpSection("Options", [permission, expires, linkPassword, downloads]),
                 FileCommands.connection,
             ], action: .link),
         Command(
             "shared", summary: "List what others share with you, or you with them.",
             discussion:
                 "The paths in the list work in other commands, as in `cairn get anna:photos`.",
-            sections: [Section("Options", [byMe]), FileCommands.connection], action: .shared),
+            sections: [HelpSection("Options", [byMe]), FileCommands.connection], action: .shared),
     ]
 
     private let settings: Settings

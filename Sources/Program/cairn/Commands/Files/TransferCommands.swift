@@ -20,7 +20,7 @@ struct TransferCommands {
 
     private var options: Transfers.Options {
         var options = Transfers.Options()
-        options.exclusions = Exclusions(settings[Keys.exclude] ?? [])
+        options.exclusions = ExcludePatterns(settings[Keys.exclude] ?? [])
         options.comparesContent = settings[Keys.checksum]
         return options
     }

@@ -45,7 +45,7 @@ struct TreeCommands {
     }
 
     private func makeFolders() throws {
-        var operands = Operands(settings)
+        var operands = PathArgumentRunner(settings)
         for path in settings[Keys.newFolders] {
             try operands.attempt("create \"\(path)\"") {
                 settings.say("", try client.makeFolders(at: path).json)
@@ -59,7 +59,7 @@ struct TreeCommands {
         throws
     {
         let (sources, destination) = (settings[Keys.remoteSources], settings[Keys.to])
-        var operands = Operands(settings)
+        var operands = PathArgumentRunner(settings)
         for source in sources {
             try operands.attempt("\(verb) \"\(source)\" to \"\(destination)\"") {
                 let item = try client.item(at: source)
@@ -101,7 +101,7 @@ struct TreeCommands {
     }
 
     private func remove() throws {
-        var operands = Operands(settings)
+        var operands = PathArgumentRunner(settings)
         let query = settings[Keys.isPermanent] ? "?permanent=true" : ""
         for path in settings[Keys.paths] {
             try operands.attempt("remove \"\(path)\"") {
@@ -120,7 +120,7 @@ struct TreeCommands {
 
     private func restore() throws {
         var trash = try client.trashedItems()
-        var operands = Operands(settings)
+        var operands = PathArgumentRunner(settings)
         for path in settings[Keys.trashedPaths] {
             try operands.attempt("restore \"\(path)\"") {
                 let id = try Self.find(path, in: trash).item.id

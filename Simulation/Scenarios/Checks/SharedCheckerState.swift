@@ -1,0 +1,135 @@
+internal import Cluster
+internal import KeyValue
+internal import Raft
+internal import Replication
+internal import VirtualWorld
+internal import World
+
+/// Everything that the checkers of a run share.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+final class SharedCheckerState: @unchecked Sendable {
+    var ledger = ConsensusChecker()
+    var coverage = Coverage()
+    let shards: ShardChecker
+    let control = ControlChecker()
+    /// The first flaw of the run.
+    private(set) var flaw: CheckFailure?
+    /// The nodes that currently believe they lead each group.
+    private var leading: [UInt64: Set<NodeID>] = [:]
+    /// The time since which each node has been reporting a bad disk.
+    private var unfitSince: [NodeID: Instant] = [:]
+    var isMended = false
+    /// The leadership transfers of each group since the cluster was healed.
+    private var handoverCounts: [UInt64: Int] = [:]
+    private let simulator: Simulator
+    private var clocks: [UInt64: GroupClock] = [:]
+
+    init(_ plan: Plan, _ simulator: Simulator) {
+        shards = ShardChecker(plan)
+        self.simulator = simulator
+    }
+
+    func note(_ flaw: CheckFailure?) {
+        if self.flaw == nil { self.flaw = flaw }
+    }
+
+    /// The group continues from its state at that index.
+    func setBack(_ group: UInt64, to index: LogIndex) {
+        ledger.setBack(group, to: index)
+        shards.setBack(group, to: index.rawValue)
+        clocks[group] = nil
+    }
+
+    /// The index of the group's last log entry that the checkers' reference model has applied, or
+    /// zero.
+    func indexExecuted(in group: UInt64) -> LogIndex {
+        LogIndex(group == StateMachineFactory.control ? control.index : shards.indexes[group] ?? 0)
+    }
+
+    // MARK: Time
+
+    /// How soon a healthy group has to sweep data that is due, in nanoseconds of the group's time.
+    static let sweepPatience: UInt64 = 5_000_000_000
+
+    /// A replica has applied an entry with this time.
+    func passed(_ time: UInt64, in group: UInt64) {
+        clocks[group, default: GroupClock()].note(time, at: simulator.time)
+    }
+
+    /// A lower bound of the group's current time. After its last entry, that time advances at no
+    /// less than 7/8 of real time.
+    func time(of group: UInt64) -> UInt64 {
+        clocks[group]?.reading(date: nil, at: simulator.now) ?? 0
+    }
+
+    // MARK: Leaders
+
+    func leads(_ node: NodeID, _ group: UInt64) {
+        leading[group, default: []].insert(node)
+        if leading[group]?.count ?? 0 > 1 { coverage.note(.twoLeaders) }
+    }
+
+    func leadsNoMore(_ node: NodeID, _ group: UInt64) {
+        leading[group]?.remove(node)
+    }
+
+    func disk(of node: NodeID, is state: DiskState) {
+        unfitSince[node] = state == .well ? nil : unfitSince[node] ?? simulator.time
+    }
+
+    /// The time within which all nodes learn of a bad disk, or find the connection to its node
+    /// dead.
+    private static let newsDuration: Duration = .seconds(5)
+
+    /// How often a group may change leaders after healing, while disks and members are still
+    /// returning.
+    private static let handoverCountMax = 5
+
+    func handoverFlaw(of group: UInt64, from node: NodeID, to target: NodeID) -> CheckFailure? {
+        if isMended { handoverCounts[group, default: 0] += 1 }
+        if let count = handoverCounts[group], count > Self.handoverCountMax {
+            return CheckFailure(
+                .balance, "group \(group) has changed hands \(count) times since all was mended")
+        }
+        guard let since = unfitSince[target], simulator.time - since > Self.newsDuration else {
+            return nil
+        }
+        return CheckFailure(
+            .balance,
+            "group \(group): member \(node) hands over to member \(target), whose disk has been "
+                + "bad since \(since)")
+    }
+
+    /// A node has gone down.
+    func ended(_ node: NodeID) {
+        unfitSince[node] = nil
+        for group in leading.keys.sorted() where leading[group]?.remove(node) != nil {
+            coverage.note(.leaderCrashed)
+        }
+    }
+}
+
+/// An ordered map that reports each executed command to the record.
+struct ObservedMap: StateMachine {
+    private let map = OrderedMap()
+    private let record: SharedCheckerState
+
+    init(_ record: SharedCheckerState) {
+        self.record = record
+    }
+
+    func apply(
+        _ operation: ArraySlice<UInt8>, index: UInt64, time: UInt64,
+        to state: inout MutableStateMachineView
+    ) throws(StoreError) -> [UInt8] {
+        record.note(record.ledger.executed(Array(operation), at: index))
+        return try map.apply(operation, index: index, time: time, to: &state)
+    }
+
+    func answer(_ query: [UInt8], from state: ReadOnlyStateMachineView) throws(StoreError)
+        -> [UInt8]
+    {
+        try map.answer(query, from: state)
+    }
+}

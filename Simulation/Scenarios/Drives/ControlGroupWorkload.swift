@@ -1,0 +1,159 @@
+internal import Cluster
+internal import Control
+internal import ControlModel
+internal import Raft
+internal import Replication
+internal import Requests
+internal import Schema
+internal import VirtualWorld
+internal import World
+
+/// An operator who creates a cluster in the control group, moves slots, cancels moves, and runs all
+/// other administrative commands. The record of the control group checks the answers.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+final class ControlGroupWorkload: Caller, @unchecked Sendable {
+    let name = "founder"
+    private(set) var answeredCount = 0
+    private(set) var flaw: String?
+    private(set) var longestWait: Duration = .zero
+    var isStopping = false
+
+    private let cluster: SimulatedCluster
+    private let operationCountMax: Int
+    private var random: SeededGenerator
+    private var workload: Workload
+    /// Commands to run first, in reverse order.
+    private var script: [ControlCommandBody]
+    private let requests: RequestTransport
+    private var calledAt: UInt64 = 0
+    /// The pending command.
+    private var command: ControlCommand? {
+        didSet { cluster.callersWaiting += (command == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
+    }
+
+    /// The size limit of an operation. Nodes accept slightly more.
+    private static let byteCountMax = 900
+    /// The limit on moves that are planned or in progress.
+    private static let moveCountMax = 3
+
+    private var simulator: Simulator { cluster.simulator }
+
+    init(_ plan: Plan, cluster: SimulatedCluster) {
+        self.cluster = cluster
+        operationCountMax = plan.clients.last ?? 0
+        random = cluster.simulator.draws(for: name)
+        requests = RequestTransport(for: name, in: cluster)
+        workload = Workload(seed: random.next())
+        let members = [ShardMember(node: 1, role: .voter)]
+        let shards = plan.groupNumbers.dropFirst()
+        let added = shards.flatMap { shard -> [ControlCommandBody] in
+            [
+                .addShard(AddShard(members: members)),
+                .setShardState(SetShardState(shard: shard, state: .serving)),
+            ]
+        }
+        let care: [ControlCommandBody] =
+            plan.hasStewards
+            ? [.set(Setting.replicaCount.name, UInt64(MembershipChecker.voterCountMax))] : []
+        var initial = InitialClusterState.initial
+        if plan.hasStewards {
+            // Otherwise the node would report it before the cluster has an administrator.
+            initial.node.incarnation = cluster.nodes[0].incarnation.rawValue
+            initial.node.versionMax = MembershipChecker.versions.upperBound
+        }
+        script = ([.initCluster(initial), InitialClusterState.administrator] + care + added)
+            .reversed()
+    }
+
+    var isIdle: Bool { command == nil }
+    var hasBegun: Bool { answeredCount >= min(2, operationCountMax) }
+    var pendingText: String { "\(name) waits for \(command.map { "\($0)" } ?? "nothing")" }
+
+    func begin() {
+        simulator.schedule(after: random.duration(in: .zero...(.milliseconds(80)))) { [self] in
+            next()
+        }
+    }
+
+    private func next() {
+        guard !isStopping, flaw == nil, answeredCount < operationCountMax else { return }
+        guard !cluster.isPaused else { return begin() }
+        calledAt = simulator.now.nanoseconds
+        let (body, actor) = draw()
+        let command = ControlCommand(actor: actor, origin: "test", body: body)
+        let bytes = encoded(command)
+        guard bytes.count <= Self.byteCountMax else { return begin() }
+        self.command = command
+        requests.ask(.command(bytes), to: .group(StateMachineFactory.control)) { [self] in take($0)
+        }
+    }
+
+    private func draw() -> (ControlCommandBody, actor: UInt64) {
+        if let next = script.popLast() { return (next, 0) }
+        guard let model = cluster.record.control.model else { return (.sweep(SweepControl()), 0) }
+        if let memberships = cluster.memberships, random.chance(0.4),
+            let body = memberships.draw(model)
+        {
+            return (body, 0)
+        }
+        switch Int.random(in: 0..<100, using: &random) {
+        case 0..<40 where model.moves.count < Self.moveCountMax:
+            let slot = UInt32.random(in: 0..<ShardChecker.slotCount, using: &random)
+            let others = model.shards.keys.sorted().filter {
+                $0 != StateMachineFactory.control && $0 != model.slots[Int(slot)]
+            }
+            let plan = PlanMoves(
+                slots: [SlotRange(first: slot, slotCount: 1)],
+                to: others.randomElement(using: &random) ?? 1)
+            return (.planMoves(plan), 0)
+        case 40..<52:
+            let move = model.moves.keys.sorted().randomElement(using: &random) ?? model.last.move
+            return (.abortMove(AbortMove(move: max(1, move))), 0)
+        default:
+            return (ordinary(model), workload.actor(model))
+        }
+    }
+
+    /// A random command, except those about shards and moves, which would break the cluster.
+    private func ordinary(_ model: Model) -> ControlCommandBody {
+        while true {
+            let body = workload.command(model)
+            switch body {
+            case .initCluster, .addShard, .setShardState, .setShardMembers, .removeShard,
+                .planMoves, .splitShard, .advanceMove, .abortMove:
+                continue
+            // A low limit would keep other moves waiting until the end of the run.
+            case .putSetting(let put) where put.name == "slot.max-concurrent-moves": continue
+            case .putSetting(let put) where put.name == Setting.replicaCount.name: continue
+            case .resetSetting where cluster.memberships != nil: continue
+            // `MembershipChecker` changes the nodes that exist.
+            case .registerNode, .updateNode, .reportNode, .setNodeState, .forgetNode,
+                .addCertificate, .removeCertificate, .createToken, .revokeToken, .putZone,
+                .removeZone, .raiseVersion, .beginPlacement, .confirmPartitions,
+                .finishPlacement:
+                if cluster.memberships != nil { continue }
+                return body
+            default: return body
+            }
+        }
+    }
+
+    private func take(_ answer: ClientAnswerBody) {
+        guard let command, flaw == nil else { return }
+        var text = "\(answer)"
+        if case .done(let done) = answer, let told = decoded(ControlAnswer.self, done.answer) {
+            text = told.refused.map { "\($0)" } ?? "done"
+        } else {
+            flaw = "\(name): \(command.body): \(answer)"
+        }
+        simulator.note("\(name): \(command.body): \(text)")
+        self.command = nil
+        answeredCount += 1
+        if let healedAt = cluster.healedAt {
+            let waitedFrom = max(Instant(nanoseconds: calledAt), healedAt)
+            longestWait = max(longestWait, simulator.now - waitedFrom)
+        }
+        begin()
+    }
+}

@@ -1,0 +1,327 @@
+internal import Cluster
+internal import Drive
+internal import DriveModel
+internal import Replication
+internal import Requests
+internal import Schema
+internal import VirtualWorld
+internal import World
+
+/// A gateway with many users, allowed or not, on all drives of a run. It creates, changes and reads
+/// drives, and proposes sweeps as a leader does. The record of the shards checks the answers.
+///
+/// `@unchecked Sendable`: the whole simulation runs on one thread.
+final class DriveWorkload: Caller, @unchecked Sendable {
+    private enum Action: CustomStringConvertible {
+        case command(GroupClient.Target, DriveCommand, [UInt8])
+        /// `unlike` is the known answer, if the query waits for a different one.
+        case query(DriveQuery, unlike: [UInt8]? = nil)
+        case table(SlotsQuery)
+        case references(UInt64, ReferencesQuery)
+
+        var description: String {
+            switch self {
+            case .command(_, let command, _): "\(command)"
+            case .query(let query, let known): "\(known == nil ? "" : "wait, ")\(query)"
+            case .table: "ask for the slot table"
+            case .references(let group, _): "ask group \(group) for references"
+            }
+        }
+    }
+
+    private struct ReferenceCheckRun {
+        var core: ChunkReferenceCheck
+        /// The remaining queries, in reverse order.
+        var questions: [Action] = []
+        let step: UInt64
+    }
+
+    let name: String
+    private(set) var answeredCount = 0
+    private(set) var flaw: String?
+    private(set) var longestWait: Duration = .zero
+    var isStopping = false
+
+    private let cluster: SimulatedCluster
+    private let operationCountMax: Int
+    private let number: Int
+    private let mayExpire: Bool
+    private var random: SeededGenerator
+    private var workload: Workload
+    private let requests: RequestTransport
+    /// The group that was asked last.
+    private var group: UInt64 = 0
+    private var operationCount = 0
+    private var calledAt: UInt64 = 0
+    /// The last step that callers knew to be done when the current attempt began.
+    private var knownStep: UInt64 = 0
+    private let hasMoves: Bool
+    private var survey: ReferenceCheckRun?
+    /// Earlier paths by drive. They are requested again later, when they may resolve differently.
+    private var pathsAsked: [UInt64: [String]] = [:]
+    private var action: Action? {
+        didSet { cluster.callersWaiting += (action == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
+    }
+
+    /// The probability that a missing drive stays missing for now.
+    private static let waitProbability = 0.95
+    private static let pathCountMax = 5
+    /// The probability that a query waits for a changed answer.
+    private static let patienceProbability = 0.2
+    /// The size limit of an operation. Nodes accept slightly more.
+    private static let byteCountMax = 900
+
+    private var simulator: Simulator { cluster.simulator }
+    private var shards: ShardChecker { cluster.record.shards }
+
+    init(_ number: Int, of plan: Plan, cluster: SimulatedCluster) {
+        self.number = number
+        name = "user \(number)"
+        self.cluster = cluster
+        operationCountMax = plan.clients[number - 1]
+        mayExpire = plan.mayExpireSessions
+        random = cluster.simulator.draws(for: name)
+        workload = Workload(seed: random.next())
+        hasMoves = plan.hasMoves
+        let homes = cluster.record.shards.homes
+        requests = RequestTransport(
+            for: name, in: cluster, slots: SlotMap { homes[$0] ?? 1 })
+        requests.whenSent = { [unowned self] in note(sent: $0) }
+    }
+
+    var isIdle: Bool { action == nil }
+    var hasBegun: Bool { answeredCount >= min(2, operationCountMax) }
+    var pendingText: String { "\(name) waits for \(action.map { "\($0)" } ?? "nothing")" }
+
+    func begin() {
+        simulator.schedule(after: random.duration(in: .zero...(.milliseconds(40)))) { [self] in
+            next()
+        }
+    }
+
+    func close() {}
+
+    // MARK: What it does
+
+    private func next() {
+        guard !isStopping, flaw == nil, operationCount < operationCountMax else { return }
+        guard !cluster.isPaused, let drive = drawDrive() else { return begin() }
+        calledAt = simulator.now.nanoseconds
+        if let question = survey?.questions.popLast() {
+            action = question
+        } else {
+            operationCount += 1
+            action = draw(on: drive, in: requests.shard(of: drive))
+        }
+        ask()
+    }
+
+    /// Some drives are created late, after others have shared items with their owners.
+    private func drawDrive() -> UInt64? {
+        let drive = shards.drives.randomElement(using: &random)
+        // Wait until the drive's group has slots. Otherwise deliveries to the drive would wait for
+        // ever.
+        guard let drive, shards.model(of: drive) == nil,
+            shards.isOpen(requests.shard(of: drive)), random.chance(Self.waitProbability)
+        else { return drive }
+        return shards.drives.first { shards.model(of: $0) != nil } ?? drive
+    }
+
+    private func draw(on drive: UInt64, in group: UInt64) -> Action {
+        func command(_ body: DriveCommandBody, _ drive: UInt64?) -> Action {
+            let command = DriveCommand(body: body)
+            return .command(
+                drive.map { .drive($0) } ?? .group(group), command, encoded(command))
+        }
+        if group == shards.homes[HashSlots.slot(of: drive)], !shards.isOpen(group) {
+            let slots = shards.homes.filter { $0.value == group }.keys.sorted()
+            let open = OpenSlots(first: slots[0], slotCount: UInt32(slots.count))
+            return command(.openSlots(open), nil)
+        }
+        guard let model = shards.model(of: drive) else {
+            return command(
+                .createDrive(
+                    CreateDrive(
+                        drive: drive, owner: shards.owner(of: drive), byteCountMax: 6_000)), drive)
+        }
+        switch Int.random(in: 0..<100, using: &random) {
+        // Leaders propose sweeps, and so may a deposed leader.
+        case 0..<2: return command(.sweep(SweepDrives()), nil)
+        case 2..<6 where hasMoves:
+            let late = shards.lateStep(
+                of: group, isOver: cluster.record.control.isOver(move:), &random)
+            return command(late ?? .sweep(SweepDrives()), nil)
+        case 6..<8:
+            let byteCountMax = UInt64.random(in: 3_000...8_000, using: &random)
+            return command(
+                .setQuota(SetQuota(drive: drive, byteCountMax: byteCountMax)), drive)
+        case 8..<14 where hasMoves: return beginSurvey()
+        case 8..<40: return .query(query(of: drive, model))
+        default:
+            for drive in shards.drives {
+                workload.told[shards.owner(of: drive)] = drive
+            }
+            workload.ownChunk = ShardChecker.chunk(of: drive)
+            var transaction = workload.transaction(model, on: drive)
+            // Make each request's bytes unique.
+            transaction.actor.device = UInt64(number) << 32 | UInt64(operationCount)
+            let action = command(.transaction(transaction), drive)
+            if case .command(_, _, let bytes) = action, bytes.count > Self.byteCountMax {
+                return draw(on: drive, in: group)
+            }
+            return action
+        }
+    }
+
+    private func query(of drive: UInt64, _ model: Model) -> DriveQuery {
+        let actor =
+            random.chance(0.3)
+            ? Actor(user: model.owner) : Workload.others.randomElement(using: &random)
+        let item = model.items.keys.sorted().randomElement(using: &random) ?? 1
+        var questions = Model.questions(about: item)
+        questions.append(.search(SearchQuery(text: "a", countMax: 1_000)))
+        questions.append(.driveStat(DriveStatQuery()))
+        questions.append(.shared(SharedQuery(countMax: 1_000)))
+        questions.append(.notices(NoticesQuery(after: 0, countMax: 1_000)))
+        questions.append(.search(SearchQuery(kind: .folder, countMax: 1_000)))
+        var paths = pathsAsked[drive] ?? []
+        if let path = model.path(of: item), !paths.contains(path) { paths.append(path) }
+        pathsAsked[drive] = paths.suffix(Self.pathCountMax)
+        questions += paths.map { .stat(StatQuery(path: $0)) }
+        let kept = min(UInt64(model.changes.count), model.limits.changeCountMax)
+        questions.append(
+            .changes(ChangesQuery(after: UInt64(model.changes.count) - kept / 2, countMax: 1_000)))
+        let question = questions.randomElement(using: &random) ?? .driveStat(DriveStatQuery())
+        return DriveQuery(
+            drive: drive, actor: actor ?? Actor(user: model.owner),
+            time: model.time + UInt64.random(in: 0..<1_000_000_000, using: &random),
+            question: question)
+    }
+
+    // MARK: What nobody refers to
+
+    /// Surveys references one query at a time, as the chunk collector does.
+    private func beginSurvey() -> Action {
+        survey = ReferenceCheckRun(
+            core: ChunkReferenceCheck(chunks: shards.chunks), step: shards.step)
+        goOn(.begin)
+        return survey?.questions.popLast() ?? .table(SlotsQuery())
+    }
+
+    private func goOn(_ input: ChunkReferenceCheck.Input) {
+        guard var survey = survey.take() else { return }
+        var effects = ChunkReferenceCheck.Effects()
+        survey.core.step(input, into: &effects)
+        if let query = effects.table { survey.questions = [.table(query)] }
+        for shard in effects.shards.shuffled(using: &random) {
+            survey.questions.append(.references(shard, survey.core.query))
+        }
+        switch effects.outcome {
+        case .areReferenced(let found): shards.surveyed(found, since: survey.step)
+        case .unknown: break
+        case nil: self.survey = survey
+        }
+    }
+
+    // MARK: Asking
+
+    private func ask() {
+        switch action {
+        case .query(let query, let known):
+            let wait = known.map {
+                ClientWait(key: DriveKeys(drive: query.drive).drive, known: $0, milliseconds: 300)
+            }
+            let bytes = encoded(ShardQuery(question: .drive(query)))
+            ask(.read(bytes, wait: wait), .drive(query.drive))
+        case .references(let group, let query):
+            ask(.read(encoded(ShardQuery(question: .references(query)))), .group(group))
+        case .table(let query):
+            let bytes = encoded(ControlQuery(actor: 0, question: .slots(query)))
+            ask(.read(bytes), .group(StateMachineFactory.control))
+        case .command(let target, _, let bytes): ask(.command(bytes), target)
+        case nil: break
+        }
+    }
+
+    private func ask(_ question: GroupClient.Question, _ target: GroupClient.Target) {
+        requests.ask(question, to: target) { [self] in take($0) }
+    }
+
+    private func note(sent body: ClientRequestBody) {
+        if case .command(let command) = body { group = command.group }
+        // Skip reads of the slot table, which the client may send meanwhile.
+        if case .query(let query, _) = action, case .read(let read) = body,
+            read.group != StateMachineFactory.control
+        {
+            knownStep = shards.acknowledgedStep(of: query.drive)
+        }
+    }
+
+    private func take(_ answer: ClientAnswerBody) {
+        guard let action, flaw == nil else { return }
+        self.action = nil
+        switch answer {
+        case .done(let done): see(action, done.answer)
+        case .refused(let failure) where failure.reason == .sessionExpired && mayExpire:
+            return begin()
+        // The group was removed, and its drives have moved.
+        case .refused where isGone(action): return begin()
+        default: flaw = "\(name): \(action): \(answer)"
+        }
+        answeredCount += 1
+        if case .query(let query, nil) = action, case .done(let done) = answer, flaw == nil,
+            random.chance(Self.patienceProbability)
+        {
+            self.action = .query(query, unlike: done.answer)
+            return ask()
+        }
+        if let healedAt = cluster.healedAt {
+            let waitedFrom = max(Instant(nanoseconds: calledAt), healedAt)
+            longestWait = max(longestWait, simulator.now - waitedFrom)
+        }
+        begin()
+    }
+
+    private func see(_ action: Action, _ bytes: [UInt8]) {
+        switch action {
+        case .command(.drive(let drive), let command, let operation):
+            guard case .transaction = command.body else { return }
+            shards.acknowledged(operation, on: drive, of: group, bytes)
+        case .command: break
+        case .query(let query, _):
+            guard case .drive(let answer) = decoded(ShardQueryAnswer.self, bytes)?.answer else {
+                flaw = "\(name): \(query) got \(bytes)"
+                return
+            }
+            shards.answered(query, answer.answer, since: knownStep)
+        case .table, .references: see(action, inSurvey: bytes)
+        }
+    }
+
+    private func see(_ action: Action, inSurvey bytes: [UInt8]) {
+        switch action {
+        case .table:
+            var table: SlotsAnswer?
+            if case .slots(let answer) = decoded(ControlQueryAnswer.self, bytes)?.answer {
+                table = answer
+            }
+            goOn(.table(table))
+        case .references(let shard, _):
+            var references: ReferencesAnswer?
+            if case .references(let answer) = decoded(ShardQueryAnswer.self, bytes)?.answer {
+                references = answer
+            }
+            goOn(.references(shard: shard, references))
+        case .command, .query: break
+        }
+    }
+
+    private func isGone(_ action: Action) -> Bool {
+        switch action {
+        case .command(.group(let group), _, _), .references(let group, _):
+            cluster.groups[group] == nil
+        case .command: cluster.groups[group] == nil
+        case .query, .table: false
+        }
+    }
+}

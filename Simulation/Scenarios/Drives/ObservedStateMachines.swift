@@ -1,0 +1,83 @@
+internal import Cluster
+internal import Control
+internal import Drive
+internal import KeyValue
+internal import Replication
+internal import Schema
+
+/// The state machines of a cluster. Reports each executed command to the record.
+struct ObservedStateMachines: StateMachine {
+    private let record: SharedCheckerState
+    private let drive: Drive
+    private let machines: StateMachineFactory
+
+    init(_ record: SharedCheckerState) {
+        self.record = record
+        drive = Drive(limits: record.shards.limits)
+        machines = StateMachineFactory(
+            control: Control(limits: record.control.limits), drive: drive)
+    }
+
+    func apply(
+        _ operation: ArraySlice<UInt8>, index: UInt64, time: UInt64,
+        to state: inout MutableStateMachineView
+    ) throws(StoreError) -> [UInt8] {
+        record.passed(time, in: state.group)
+        let bytes = Array(operation)
+        switch state.group {
+        case StateMachineFactory.control:
+            let answer = try machines.apply(operation, index: index, time: time, to: &state)
+            if let command = decoded(ControlCommand.self, bytes) {
+                record.control.executed(command, at: index, time: time, answer)
+            }
+            return answer
+        case StateMachineFactory.map:
+            return try machines.apply(operation, index: index, time: time, to: &state)
+        default: return try apply(bytes, index: index, time: time, toDrivesOf: &state)
+        }
+    }
+
+    private func apply(
+        _ bytes: [UInt8], index: UInt64, time: UInt64,
+        toDrivesOf state: inout MutableStateMachineView
+    ) throws(StoreError) -> [UInt8] {
+        guard let command = decoded(DriveCommand.self, bytes) else {
+            return try machines.apply(bytes[...], index: index, time: time, to: &state)
+        }
+        var swept: UInt64?
+        if case .sweep = command.body,
+            case .due(let next) = try drive.answer(
+                ShardQuery(question: .due(DueQuery())), from: state),
+            let due = next.due, due <= time
+        {
+            swept = next.drive
+        }
+        let answer = try machines.apply(bytes[...], index: index, time: time, to: &state)
+        if case .transaction = command.body {
+            // Gateways repeat a request in another group, and after they have created the drive.
+            let refused = decoded(DriveAnswer.self, answer)?.refused
+            let isDone = refused?.isAboutSlot != true && refused?.code != .noDrive
+            record.note(record.ledger.executed(bytes, at: index, isDone: isDone))
+        }
+        record.shards.executed(
+            command, bytes, swept: swept, of: state.group, at: index, time: time, answer)
+        return answer
+    }
+
+    func answer(_ query: [UInt8], from state: ReadOnlyStateMachineView) throws(StoreError)
+        -> [UInt8]
+    {
+        try machines.answer(query, from: state)
+    }
+}
+
+extension DriveError {
+    /// Whether the error says that another shard has the drive, or will have it soon. The caller
+    /// retries there.
+    fileprivate var isAboutSlot: Bool {
+        switch code {
+        case .slotFrozen, .slotMoved, .slotElsewhere: true
+        default: false
+        }
+    }
+}

@@ -1,0 +1,95 @@
+internal import KeyValue
+internal import Schema
+
+extension ConsistencyChecker {
+    /// Checks the counts of grants, and that each link has both of its rows.
+    func auditAccess() throws(Failure) {
+        var counted: UInt64 = 0
+        var linkCount = 0
+        var copyCounts: [UInt64: UInt64] = [:]
+        try forEach(.item) { (key, value, fullKey) throws(Failure) in
+            let item = try rows.decode(ItemRow.self, value, at: fullKey)
+            guard let number = key.ordered() else { return }
+            if let original = item.accessOf { copyCounts[original, default: 0] += 1 }
+            let count = try countGrants(on: number)
+            counted += UInt64(count)
+            if count != item.grantCount ?? 0 {
+                report("\(number) has \(count) grants, counted \(item.grantCount ?? 0)")
+            }
+            for token in try rows.linkTokens(of: number) {
+                linkCount += 1
+                let link: LinkRow? = try rows.row(at: rows.keys.link(token))
+                if link?.item != number { report("\(number) has no link \(token)") }
+            }
+        }
+        for (original, count) in copyCounts {
+            if try rows.counter(rows.keys.copied(original)) != count {
+                report("\(original) has \(count) conflicted copies, counted otherwise")
+            }
+            if try rows.item(original) == nil { counted += UInt64(try countGrants(on: original)) }
+        }
+        var copiedCount = 0
+        try forEach(.copied) { (_, _, _) throws(Failure) in copiedCount += 1 }
+        if copiedCount != copyCounts.count { report("copies are counted that aren't there") }
+        var grantCount: UInt64 = 0
+        try forEach(.grant) { (_, _, _) throws(Failure) in grantCount += 1 }
+        if grantCount != counted || grantCount != rows.drive.grantCount ?? 0 {
+            report("\(grantCount) grants, \(counted) of them on items")
+        }
+        try forEach(.link) { (_, _, _) throws(Failure) in linkCount -= 1 }
+        if linkCount != 0 { report("\(-linkCount) links of no item") }
+    }
+
+    private func countGrants(on number: UInt64) throws(Failure) -> UInt32 {
+        var count: UInt32 = 0
+        let prefix = rows.keys.grants(on: number)
+        try rows.scan(prefix) { (rest, value) throws(Failure) in
+            let grant = try rows.decode(GrantRow.self, value, at: prefix + rest)
+            if grant.principal.keyBytes != Array(rest) { report("a grant of another: \(rest)") }
+            count += 1
+            return true
+        }
+        return count
+    }
+
+    /// Checks that the last waiting delivery for each drive has the latest sequence.
+    func auditOutbox() throws(Failure) {
+        var count: UInt64 = 0
+        let prefix = rows.keys.deliveries
+        var expected: (target: UInt64, sequence: UInt64)?
+        try rows.scan(prefix) { (rest, value) throws(Failure) in
+            count += 1
+            _ = try rows.decode(DeliveryRow.self, value, at: prefix + rest)
+            var reader = KeyReader(rest)
+            guard let target = reader.fixed(), let sequence = reader.ordered() else {
+                report("a delivery to nobody: \(rest)")
+                return true
+            }
+            if let expected, expected.target == target, expected.sequence != sequence {
+                report("delivery \(expected.sequence) to \(target) is left out")
+            }
+            expected = (target, sequence + 1)
+            return true
+        }
+        if count != rows.drive.deliveryCount ?? 0 { report("\(count) deliveries wait") }
+        var sharedCount: UInt64 = 0
+        try forEach(.shared) { (_, _, _) throws(Failure) in sharedCount += 1 }
+        if sharedCount != rows.drive.sharedCount ?? 0 { report("\(sharedCount) shared items") }
+        if try !rows.early().isEmpty { report("is made, and does not know what was shared before") }
+    }
+
+    /// A drive that isn't created yet has only rows about items that were shared with it.
+    func auditUncreated() throws(Failure) {
+        for table in DriveKeys.Table.allCases where table != .incoming && table != .early {
+            try forEach(table) { (_, _, key) throws(Failure) in
+                report("not made, and has a row at \(key)")
+            }
+        }
+        let early = try rows.early()
+        if early.count > rows.limits.earlyCountMax
+            || !early.allSatisfy({ $0.delivery.shared != nil })
+        {
+            report("not made, and told \(early)")
+        }
+    }
+}

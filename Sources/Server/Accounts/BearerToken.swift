@@ -1,0 +1,23 @@
+internal import Coding
+internal import Crypto
+package import Schema
+
+/// The secret of a session or an API token: `cairn_` followed by 43 characters. The cluster stores
+/// only its SHA-256.
+package struct BearerToken: Sendable {
+    package static let prefix = "cairn_"
+    package let text: String
+    package let hash: FixedBytes<32>
+
+    package static func draw() throws -> BearerToken {
+        let secret = try Random.bytes(count: 32)
+        return BearerToken(text: prefix + Base64URL.encode(secret))
+    }
+
+    /// Accepts any text. An invalid token simply matches no account.
+    package init(text: String) {
+        self.text = text
+        let digest = unsafe SHA256.digest(of: Array(text.utf8).span.bytes)
+        hash = FixedBytes(bytes: digest.bytes)
+    }
+}

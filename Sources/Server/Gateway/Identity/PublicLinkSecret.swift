@@ -1,0 +1,35 @@
+internal import Coding
+internal import Crypto
+internal import Schema
+
+/// The secret at the end of a link's URL: 8 bytes that identify the drive, and 16 random bytes.
+/// Only its hash is stored.
+struct PublicLinkSecret {
+    let text: String
+    let drive: UInt64
+
+    var token: FixedBytes<32> {
+        let digest = unsafe SHA256.digest(of: Array(text.utf8).span.bytes)
+        return FixedBytes(bytes: digest.bytes)
+    }
+
+    init?(_ text: String) {
+        guard let bytes = Base64URL.decode(text), bytes.count == 24 else { return nil }
+        self.text = text
+        drive = bytes[..<8].reduce(0) { $0 << 8 | UInt64($1) }
+    }
+
+    /// Generates a new code.
+    init(for drive: UInt64) throws {
+        let start = (0..<8).map { UInt8(truncatingIfNeeded: drive >> (56 - 8 * UInt64($0))) }
+        text = Base64URL.encode(start + (try Random.bytes(count: 16)))
+        self.drive = drive
+    }
+
+    /// Returns the key that a guest presents after entering the correct password. The key is valid
+    /// until the password changes, and can't be computed without the stored password hash.
+    func key(forPassword stored: [UInt8]) -> String {
+        let bytes = Array("cairn link \(text) ".utf8) + stored
+        return unsafe SHA256.digest(of: bytes.span.bytes).description
+    }
+}

@@ -1,0 +1,71 @@
+internal import Backup
+internal import Chunks
+internal import Cluster
+internal import Crypto
+internal import KeyValue
+internal import Platform
+internal import Replication
+internal import Schema
+internal import Storage
+internal import World
+
+/// Writes the chunks of restored files to the node's own disk.
+struct RestoredChunkWriter {
+    private let store: ChunkStore
+    private let archive: BackupArchive
+    private var waiting: [ChunkBuffer] = []
+    private var waitingByteCount = 0
+    /// Chunks that the backup lacks.
+    private(set) var missing: Set<Digest> = []
+
+    /// This many bytes are made durable in one batch.
+    private static let byteCountAtOnce = 16 << 20
+
+    init(_ archive: BackupArchive, to disk: StorageNode.Disk) throws {
+        store = try ChunkStore(files: disk.files, index: disk.openIndex())
+        self.archive = archive
+    }
+
+    /// Restores all chunks that the states refer to. Records missing chunks instead of failing,
+    /// because the other files are intact.
+    mutating func restore(_ manifest: BackupManifest, in state: some StoreReader) throws {
+        var chunks: Set<Digest> = []
+        for group in manifest.groups.map(\.group) where StateMachineFactory.hasDrives(group) {
+            let range = GroupKeys(group: group).machineRows(
+                from: StateMachineFactory.referencePrefix)
+            try state.scan(range) { key, _ in
+                let start = range.lower.count
+                if let id = Digest(copying: key.extracting(start..<start + Digest.byteCount)) {
+                    chunks.insert(id)
+                }
+                return true
+            }
+        }
+        for id in chunks.sorted() {
+            do throws(BackupError) { add(try archive.blob(id.array), id) } catch {
+                guard case .damaged = error else { throw error }
+                missing.insert(id)
+            }
+            if waitingByteCount >= Self.byteCountAtOnce { try write() }
+        }
+        try write()
+        try store.checkpoint()
+    }
+
+    private mutating func add(_ bytes: [UInt8], _ id: Digest) {
+        let chunk = ChunkBuffer(
+            id, in: AlignedBuffer(capacity: ChunkBuffer.capacity(for: bytes.count)))
+        _ = unsafe chunk.append(bytes.span.bytes)
+        waiting.append(chunk)
+        waitingByteCount += bytes.count
+    }
+
+    private mutating func write() throws {
+        let time = UInt64(clamping: SystemClock.shared.wallTime().nanosecondsSince1970)
+        do throws(ChunkError) { try store.write(waiting, at: time) } catch {
+            if case .full = error { throw RestoreError.noRoom }
+            throw error
+        }
+        (waiting, waitingByteCount) = ([], 0)
+    }
+}

@@ -1,0 +1,56 @@
+internal import NativeClient
+internal import Platform
+internal import Raft
+internal import Schema
+internal import World
+
+/// Requests to other nodes at their client addresses. This node presents no certificate, and checks
+/// the certificate of the other node. So it works with an expired certificate, and with peers that
+/// have dropped this node.
+struct PeerRPCClient: Sendable {
+    private let token: AccessToken
+    private let node: NodeID
+    private let loop: EventLoop
+
+    init(of authority: String, for node: NodeID, on loop: EventLoop) throws {
+        token = AccessToken(
+            .join, authority: try fingerprint(ofAuthority: authority),
+            secret: [UInt8](repeating: 0, count: AccessToken.secretByteCount))
+        self.node = node
+        self.loop = loop
+    }
+
+    private func ask(
+        _ addresses: [Endpoint], _ body: ClientRequestBody
+    ) async throws -> ClientAnswerBody {
+        let client = try ClusterClient(addresses, token: token, timeout: .seconds(5), on: loop)
+        let result: Result<ClientAnswerBody, any Error>
+        do { result = .success(try await client.ask(body)) } catch { result = .failure(error) }
+        await client.close()
+        return try result.get()
+    }
+
+    /// Requests a certificate, in PEM, for the key that the request is signed with.
+    func renew(_ request: SigningRequest, at addresses: [Endpoint]) async throws -> String {
+        guard !addresses.isEmpty else { throw NoKnownSigner() }
+        let renew = ClientRenew(node: node.rawValue, request: try request.der)
+        guard case .renewed(let renewed) = try await ask(addresses, .renew(renew)) else {
+            throw ClientError.malformed(addresses[0])
+        }
+        return renewed.certificate
+    }
+
+    /// Whether the cluster has removed the node.
+    func isRemoved(at addresses: [Endpoint]) async throws -> Bool {
+        guard !addresses.isEmpty else { return false }
+        let standing = ClientNodeStateQuery(node: node.rawValue)
+        guard case .stood(let stood) = try await ask(addresses, .standing(standing)) else {
+            throw ClientError.malformed(addresses[0])
+        }
+        return stood.state == .removed
+    }
+
+    private struct NoKnownSigner: Error, CustomStringConvertible {
+        let description = "no other node is known that could sign a certificate"
+    }
+}

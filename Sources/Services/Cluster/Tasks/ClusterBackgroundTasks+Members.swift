@@ -1,0 +1,110 @@
+package import Raft
+internal import Replication
+internal import Schema
+internal import World
+
+extension ClusterBackgroundTasks {
+    /// Starts the reconciler, which manages the memberships of groups. Called once.
+    package func beginReconciling(_ settings: GroupReconciler.Settings) {
+        precondition(reconciler == nil, "one reconciler")
+        let identity = host.assumeIsolated { $0.identity }
+        reconciler = GroupReconciler(identity.node, identity.incarnation, settings)
+    }
+
+    package nonisolated func voters(wantedIn group: UInt64) -> NodeSet? {
+        assumeIsolated { $0.reconciler?.assignment?.voters(of: group) }
+    }
+
+    func reconcile() {
+        guard reconciler != nil else { return }
+        step(.look(host.assumeIsolated { $0.view }))
+    }
+
+    private func step(_ input: GroupReconciler.Input) {
+        var effects = GroupReconciler.Effects()
+        reconciler?.step(input, into: &effects)
+        if let question = effects.ask { ask(.tables(question)) }
+        for step in effects.steps { carryOut(step) }
+    }
+
+    private func carryOut(_ step: GroupReconciler.Step) {
+        if case .command(let body) = step { return ask(.command(body)) }
+        let whenDone: ReplicaHost.Completion = { [weak self] error in
+            self?.assumeIsolated { $0.ended(step, error) }
+        }
+        host.assumeIsolated { $0.carryOut(step, whenDone: whenDone) }
+    }
+
+    /// The reconciler reconsiders a refused step at its next check.
+    private func ended(_ step: GroupReconciler.Step, _ error: GroupError?) {
+        if error == nil { tell(step) }
+        self.step(.ended(step))
+    }
+
+    private func tell(_ step: GroupReconciler.Step) {
+        host.assumeIsolated { $0.tell(.done("reconciler: \(step)")) }
+    }
+
+    func reconcilerAnswered(_ question: ReconcilerRequest, _ bytes: [UInt8]?) {
+        switch question {
+        case .command(let body):
+            let answer = bytes.flatMap { decoded(ControlAnswer.self, $0) }
+            if let answer, answer.refused == nil { tell(.command(body)) }
+            step(.ended(.command(body)))
+        case .tables(let asked):
+            let answer = bytes.flatMap { decoded(ControlQueryAnswer.self, $0)?.answer }
+            switch (asked, answer) {
+            case (.nodes, .nodes(let answer)): step(.nodes(answer))
+            case (.shards, .shards(let answer)): step(.shards(answer))
+            case (.settings, .settings(let answer)): step(.settings(answer))
+            default: step(.nodes(nil))
+            }
+        }
+    }
+}
+
+extension ReplicaHost {
+    fileprivate var view: GroupReconciler.View {
+        let reached = connectedPeers
+        var replicas: [UInt64: GroupReconciler.View.Replica] = [:]
+        let unavailable = groupsUnavailable
+        for group in localGroups where !unavailable.contains(group) {
+            guard let status = status(of: group) else { continue }
+            let configuration = status.membership.configuration
+            replicas[group] = GroupReconciler.View.Replica(
+                hasLeader: status.leader != nil, members: configuration.members,
+                membershipIndex: status.membershipIndex,
+                led: ClusterView.Group(status, reached: reached))
+        }
+        // The reconciler leaves these alone: they are neither missing nor in service.
+        for group in unavailable {
+            replicas[group] = GroupReconciler.View.Replica(hasLeader: true, members: [])
+        }
+        return GroupReconciler.View(
+            now: now, applied: status(of: StateMachineFactory.control)?.applied ?? .zero,
+            reached: reached, replicas: replicas)
+    }
+
+    fileprivate func carryOut(_ step: GroupReconciler.Step, whenDone: @escaping Completion) {
+        switch step {
+        case .create(let group, let isFirst):
+            do {
+                let own = Member(identity.node, incarnation: identity.incarnation)
+                let founding = isFirst ? try Membership(voters: [own]) : nil
+                createGroup(group, founding: founding, whenDone: whenDone)
+            } catch {
+                preconditionFailure("one voter is a configuration: \(error)")
+            }
+        case .clear(let group): removeGroup(group, evenIfMember: true, whenDone: whenDone)
+        case .change(let group, let voters, let learners, let plannedOn):
+            changeMembership(
+                group,
+                MembershipPlan(
+                    plannedOn: plannedOn, voters: voters.map { Member($0) },
+                    learners: learners.map { Member($0) }), whenDone: whenDone)
+        case .handOver(let group, let heirs):
+            transferLeadership(group, toOneOf: heirs, whenDone: whenDone)
+        case .command: preconditionFailure("for the control group, not for this node")
+        }
+    }
+}
