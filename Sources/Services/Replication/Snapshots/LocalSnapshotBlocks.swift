@@ -45,7 +45,8 @@ struct LocalSnapshotBlocks: Sendable {
         guard start == offset else { return SnapshotPullOptions() }
         guard let keyLast else { return SnapshotPullOptions(blockCountMax: 1) }
         make(after: keyLast, byteCountMax: byteCountMax, blockByteCount: blockByteCount)
-        guard !blocks.isEmpty else { return SnapshotPullOptions() }  // past the end of the local state
+        // No blocks means that the position is past the end of the local state.
+        guard !blocks.isEmpty else { return SnapshotPullOptions() }
         var terms = SnapshotPullOptions(blockCountMax: 1 << min(missCount, 6))
         for block in blocks {
             unsafe SHA256.digest(of: block.span.bytes).withBytes {

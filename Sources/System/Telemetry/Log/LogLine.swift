@@ -141,7 +141,8 @@ extension [UInt8] {
         switch value {
         case .text(let text): append(json: text.utf8)
         case .bytes(let bytes):
-            let cut = bytes.prefix(LogLine.textByteCountMax + 1)  // an extra byte triggers truncation
+            // The extra byte triggers truncation.
+            let cut = bytes.prefix(LogLine.textByteCountMax + 1)
             append(json: String(decoding: cut, as: UTF8.self).utf8)
         case .signed(let number): append(utf8: String(number))
         case .unsigned(let number): append(decimal: number)
