@@ -86,8 +86,8 @@ package struct ControlSequence {
                 node: InitialClusterState.identity("restored", key: 99))
             try apply(.restoreCluster(restore))
         default:
-            time = min(
-                time + step.pick([0, 1, 8 * 24, 366 * 24]) * InitialClusterState.hour, 1 << 62)
+            let hourCount: UInt64 = step.pick([0, 1, 8 * 24, 366 * 24])
+            if time < 1 << 62 { time += hourCount * InitialClusterState.hour }
             try apply(.sweep(SweepControl()))
         }
     }
@@ -157,6 +157,7 @@ package struct ControlSequence {
             AccountQuery(token: InitialClusterState.bytes(Int(number % 30))),
         ])
         let after = number &- 1
+        let group = model.given.groups.last ?? 1
         return step.pick([
             .cluster(ClusterQuery()), .nodes(NodesQuery(after: after, countMax: countMax)),
             .node(NodeQuery(node: number)), .node(NodeQuery(name: text)),
@@ -169,10 +170,10 @@ package struct ControlSequence {
             .accounts(AccountsQuery(after: after, countMax: countMax)),
             .accounts(AccountsQuery(after: after, countMax: countMax, domain: "x.org")),
             .account(account), .credentials(CredentialsQuery(account: account)),
-            .accountTokens(AccountTokensQuery(account: number)),
+            .accountTokens(AccountTokensQuery(account: model.given.accounts.last ?? number)),
             .groups(GroupsQuery(after: after, countMax: countMax)),
             .group(GroupQuery(group: number)),
-            .members(MembersQuery(group: 1, after: after, countMax: countMax)),
+            .members(MembersQuery(group: group, after: after, countMax: countMax)),
             .domains(DomainsQuery(after: text, countMax: countMax)), .settings(SettingsQuery()),
             .audit(AuditQuery(before: number, countMax: countMax)), .due(ControlDueQuery()),
         ])

@@ -88,8 +88,8 @@ package struct DriveSequence {
         case 28: try ask(shardQuestion(&step), mutation)
         case 29: try apply(shardCommand(&step), mutation)
         default:
-            time += step.pick([0, 25, 31 * 24, 366 * 24]) * 3_600 * Self.second
-            time = min(time, 1 << 62)
+            let hourCount: UInt64 = step.pick([0, 25, 31 * 24, 366 * 24])
+            if time < 1 << 62 { time += hourCount * 3_600 * Self.second }
             for _ in 0..<step.pick([1, 8]) {
                 let refused = try apply(.sweep(SweepDrives()))?.refused
                 try require(refused == nil, "a sweep is refused: \(String(describing: refused))")
