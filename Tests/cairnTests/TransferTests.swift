@@ -22,7 +22,7 @@ import Testing
             invalidNamesFailAlone, collisionsAreReported, badEntriesFailAlone,
             changesWithinOneSecondAreUploaded, editsThatKeepTheTimeAreNoticed,
             changingFilesAreNotSaved,
-            concurrentSavesAreNotOverwritten, replacingNewerFilesIsReported)
+            concurrentSavesAreNotOverwritten, newerFilesAreReplacedOnlyOnRequest)
     }
 
     @Test func `get never writes a wrong file or loses a local one`() throws {
@@ -154,9 +154,12 @@ import Testing
         }
     }
 
-    private func replacingNewerFilesIsReported(_ shell: ShellFolder) throws {
-        let put = try shell.run(
+    private func newerFilesAreReplacedOnlyOnRequest(_ shell: ShellFolder) throws {
+        let stale = try shell.run(
             "echo new >v; cairn put v; echo older >v; touch -d 2020-01-01 v; cairn put v")
+        #expect(stale.code == 1 && stale.talk.contains("v: /v is newer in the cluster"), "\(stale)")
+        #expect(try shell.output("cairn cat /v") == "new\n")
+        let put = try shell.run("cairn put v --overwrite")
         #expect(put.code == 0 && put.talk.contains("v: replaced a newer file"), "\(put)")
         #expect(put.talk.contains("cairn versions '/v' --restore 1"), "\(put)")
     }

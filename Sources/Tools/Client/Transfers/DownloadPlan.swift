@@ -235,7 +235,7 @@ extension Transfers {
                 return false
             }
         }
-        guard options.replacesLocalFiles else { throw Self.notReplaced }
+        guard options.overwrites else { throw Self.notReplaced }
         return true
     }
 

@@ -76,7 +76,7 @@ extension Transfers {
                     partial.discard()
                     return report(.unchanged(file.destination.text))
                 }
-                guard options.replacesLocalFiles else { throw Self.notReplaced }
+                guard options.overwrites else { throw Self.notReplaced }
             }
             try partial.commit(
                 modified: file.remote.modified, mode: file.mode, expecting: file.existing)
@@ -97,7 +97,7 @@ extension Transfers {
             guard try file.destination.linkTarget() != target else {
                 return report(.unchanged(file.destination.text))
             }
-            guard options.replacesLocalFiles else { throw Self.notReplaced }
+            guard options.overwrites else { throw Self.notReplaced }
         }
         try file.destination.createLink(
             to: target, modified: file.remote.modified, expecting: file.existing)

@@ -16,8 +16,8 @@ package final class Transfers: Sendable {
         package var comparesContent = false
         /// Uploads files even if the cluster has the same content.
         package var uploadsAll = false
-        /// Lets a download overwrite a local file that differs.
-        package var replacesLocalFiles = false
+        /// Lets a download replace a local file that differs, and an upload a newer remote file.
+        package var overwrites = false
 
         package init() {}
     }

@@ -66,9 +66,22 @@ extension Transfers {
         var plan = top
         for part in parts { plan.add(part) }
         let compared = await inParallel(plan.files) { await self.compare($0) }
-        plan.files = compared.filter { $0.comparison == .differs }.map(\.file)
+        plan.files = compared.filter { $0.comparison == .differs }.map(\.file).filter(mayUpload)
         plan.touchedFiles = compared.filter { $0.comparison == .attributesDiffer }.map(\.file)
         return plan
+    }
+
+    /// Reports a local file that is older than the different file in the cluster. It is probably
+    /// stale, and would hide a later save.
+    private func mayUpload(_ file: UploadPlan.File) -> Bool {
+        guard !options.overwrites, let status = file.status, let existing = file.existing,
+            existing.modified > status.modified
+        else { return true }
+        let error = TransferError(
+            "\(file.destination) is newer in the cluster, modified \(existing.modified.text); "
+                + "add --overwrite to replace it")
+        report(.failed(file.source.text, error))
+        return false
     }
 
     private func planSources(

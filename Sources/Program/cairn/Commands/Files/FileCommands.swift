@@ -68,7 +68,9 @@ enum FileCommands {
     static let sendsAll = Key(
         flag: "force",
         help: "Upload unchanged files too. Restores data that the cluster's disks have lost.")
-    static let replaces = Key(flag: "overwrite", help: "Overwrite local files that differ.")
+    static let overwrites = Key(
+        flag: "overwrite",
+        help: "Let `get` replace local files that differ, and `put` newer files in the cluster.")
     static let at = Key(
         optional: "at", .time,
         help:
@@ -114,8 +116,8 @@ enum FileCommands {
         Command(
             "put", summary: "Upload files and folders.",
             discussion: destinationRules
-                + " A file that differs gets a new version, unless another client saves it during "
-                + "the upload. A pipe is first copied to a temporary file in TMPDIR or /var/tmp.",
+                + " A file that differs gets a new version, unless the cluster's is newer or is saved "
+                + "during the upload. A pipe is first copied to a temporary file in TMPDIR or /var/tmp.",
             examples: [
                 Example("cairn put photos /backup", "Uploads to /backup/photos."),
                 Example("cairn put photos/. /pictures", "Uploads the folder's content."),
@@ -126,7 +128,10 @@ enum FileCommands {
             sections: [
                 HelpSection(
                     "Options",
-                    [dryRun, quiet, exclude, checksum, sendsAll, connections, alwaysRecursive]),
+                    [
+                        dryRun, quiet, exclude, checksum, overwrites, sendsAll, connections,
+                        alwaysRecursive,
+                    ]),
                 connectionOrLink,
             ], action: .put),
         Command(
@@ -144,7 +149,10 @@ enum FileCommands {
             sections: [
                 HelpSection(
                     "Options",
-                    [dryRun, quiet, exclude, checksum, at, replaces, connections, alwaysRecursive]),
+                    [
+                        dryRun, quiet, exclude, checksum, at, overwrites, connections,
+                        alwaysRecursive,
+                    ]),
                 connectionOrLink,
             ], action: .get),
         Command(

@@ -22,6 +22,7 @@ struct TransferCommands {
         var options = Transfers.Options()
         options.exclusions = ExcludePatterns(settings[Keys.exclude] ?? [])
         options.comparesContent = settings[Keys.checksum]
+        options.overwrites = settings[Keys.overwrites]
         return options
     }
 
@@ -65,8 +66,6 @@ struct TransferCommands {
             throw UsageError(
                 description: "`cairn cat` writes to standard output; for a file named -, write ./-")
         }
-        var options = options
-        options.replacesLocalFiles = settings[Keys.replaces]
         var past: PointInTime?
         if let time = settings[Keys.at]?.past(from: SystemClock.shared.wallTime()) {
             past = try await pool.run { try PointInTime(time, $0) }
