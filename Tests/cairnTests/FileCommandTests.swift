@@ -6,7 +6,10 @@ import Testing
     @Test func `file commands follow the habits of coreutils and rclone`() throws {
         try withFolder { folder in
             let server = try RunningServer(folder: folder)
-            let (anna, bob) = (try TestUser("anna", of: server), try TestUser("bob", of: server))
+            let (anna, bob) = (
+                try TestUser("anna", of: server, displayName: "Anna Lee"),
+                try TestUser("bob", of: server)
+            )
             func shell(_ home: String) throws -> ShellFolder {
                 try ShellFolder(in: folder + "/work", variables: ["HOME": home])
             }

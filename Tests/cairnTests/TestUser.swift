@@ -14,12 +14,16 @@ struct TestUser {
     private let authority: String?
 
     /// Creates the account, and replaces the temporary password.
-    init(_ name: String, of server: RunningServer, isPlain: Bool = true) throws {
+    init(_ name: String, of server: RunningServer, isPlain: Bool = true, displayName: String? = nil)
+        throws
+    {
         self.name = name
         home = "\(server.folder)/home of \(name)"
         url = "\(isPlain ? "http" : "https")://127.0.0.1:\(try server.port(of: "clients"))"
         authority = isPlain ? nil : server.folder + "/data/tls/authority.crt"
-        let made = try server.cairn("admin", "user", "add", name, "--json")
+        let made = try server.cairn(
+            ["admin", "user", "add", name, "--json"]
+                + (displayName.map { ["--display-name", $0] } ?? []))
         let login = try Run(
             ["login", url, "--user", name] + (authority.map { ["--ca", $0] } ?? []),
             variables: [

@@ -103,7 +103,7 @@ extension APIClient {
 
     private func sharedItem(named name: String, by user: String) throws -> RemoteItem {
         let found = try sharedItems().filter {
-            $0.name == name && $0.json["shared_by"]?.string == user
+            $0.name == name && $0.json["shared_by_user"]?.string == user
         }
         guard let item = found.first else {
             throw Refused(

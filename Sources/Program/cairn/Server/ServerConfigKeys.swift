@@ -47,7 +47,7 @@ enum ServerConfigKeys {
             }),
         KeyConstraint(
             [nodeListen, nativeListen, advertise],
-            sentence: "who listens on all addresses has to say by which one others reach it",
+            sentence: "a node that listens on all addresses needs --advertise",
             holds: { settings in
                 settings[advertise] != nil
                     || [settings[nodeListen], settings[nativeListen]].allSatisfy {

@@ -31,7 +31,7 @@ extension API {
         return .json(
             object([
                 ("name", .string(account.row.name)),
-                ("display_name", .string(account.row.newDisplayName)),
+                ("display_name", .string(account.row.visibleName)),
             ]))
     }
 
@@ -56,7 +56,7 @@ extension API {
             let account = try await logins.account(AccountQuery(account: call.person.account))?
                 .account.row
         else { throw Authenticator.unauthorized }
-        members.append(JSONMember("display_name", JSONValue(.string(account.newDisplayName))))
+        members.append(JSONMember("display_name", JSONValue(.string(account.visibleName))))
         members.append(
             JSONMember("has_two_factor", JSONValue(.boolean(account.hasSecondFactor))))
         let unreadCount = (found.drive.noticeNext ?? 1) - 1 - (found.drive.noticeSeen ?? 0)

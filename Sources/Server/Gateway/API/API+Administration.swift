@@ -47,7 +47,7 @@ extension API {
         }
         return object([
             ("user_id", .string("\(info.account)")), ("name", .string(info.row.name)),
-            ("display_name", .string(info.row.newDisplayName)),
+            ("display_name", .string(info.row.visibleName)),
             ("email", info.row.email.map { .string($0) } ?? .null),
             ("status", .string("\(info.row.status)")),
             ("is_administrator", .boolean(info.row.isAdministrator)),

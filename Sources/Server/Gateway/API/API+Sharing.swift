@@ -379,11 +379,13 @@ extension API {
 
     private func described(_ info: SharedItem, _ id: ItemID) async -> JSONValue {
         let shared = info.shared
+        let user = await directory.userName(of: shared.grantedBy)
         return object([
             ("file_id", .string(id.text)),
             ("type", .string(shared.kind == .folder ? "folder" : "file")),
             ("name", .string(shared.name)), ("permission", .string(shared.role.permission)),
             ("shared_by", .string(await directory.name(of: shared.grantedBy))),
+            ("shared_by_user", user.map { .string($0) } ?? .null),
             ("shared_at", .string(time(shared.granted))),
             ("expires_at", shared.expires.map { .string(time($0)) } ?? .null),
         ])
@@ -398,7 +400,7 @@ extension API {
         let items = found.map { info in
             object([
                 ("user_id", .string("\(info.account)")), ("name", .string(info.row.name)),
-                ("display_name", .string(info.row.newDisplayName)),
+                ("display_name", .string(info.row.visibleName)),
             ])
         }
         let names = others.map { JSONValue(.string($0)) }

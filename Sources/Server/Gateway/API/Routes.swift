@@ -306,7 +306,9 @@ extension API {
             gives: .json(.named("Share")), API.changeShare),
         Route("DELETE", "shares/{share_id}", "Revoke a share immediately.", API.removeShare),
         Route(
-            "GET", "shared-with-me", "List the items that are shared with you.",
+            "GET", "shared-with-me",
+            "List the items that are shared with you. `shared_by` is the sharer's display name, "
+                + "and `shared_by_user` the unique user name.",
             gives: .json(.named("Page")), API.listShared),
         Route(
             "GET", "shared-by-me",

@@ -165,7 +165,7 @@ package final class Authenticator: Sendable {
                 isReadOnly: false))
         if let newPassword {
             change.password = try await replacement(newPassword, of: account, keeping: nil)
-            if let newDisplayName, newDisplayName != account.row.newDisplayName {
+            if let newDisplayName, newDisplayName != account.row.visibleName {
                 // The update comes first, so it checks the revision.
                 change.update = UpdateAccount(
                     account: account.account, revision: account.row.revision,

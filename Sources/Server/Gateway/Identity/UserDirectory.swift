@@ -9,6 +9,7 @@ internal import World
 final class UserDirectory: ControlClient {
     private struct CachedNames {
         let name: String
+        let userName: String?
         let at: Instant
     }
 
@@ -40,24 +41,37 @@ final class UserDirectory: ControlClient {
     func name(of principal: Principal) async -> String {
         if principal.kind == .link { return "anyone with the link" }
         if let domain = principal.domain { return "everyone at \(domain)" }
+        return await lookUp(principal).name
+    }
+
+    /// The name that the account logs in with. Unlike a display name, it is unique.
+    func userName(of account: UInt64) async -> String? {
+        await lookUp(Principal(kind: .user, number: account)).userName
+    }
+
+    private func lookUp(_ principal: Principal) async -> CachedNames {
         let (now, key) = (clock.now(), "\(principal.kind) \(principal.number ?? 0)")
         if let known = names.withLock({ $0[key] }), now - known.at < Self.keptTime {
-            return known.name
+            return known
         }
         let number = principal.number ?? 0
         var name = "\(number)"
+        var userName: String?
         if principal.kind == .group {
             let answer = try? await ask(.group(GroupQuery(group: number)))
             if case .groups(let found) = answer { name = found.groups.first?.row.name ?? name }
         } else {
             let answer = try? await ask(.account(AccountQuery(account: number)))
-            if case .account(let found) = answer { name = found.account.row.newDisplayName }
+            if case .account(let found) = answer {
+                (name, userName) = (found.account.row.visibleName, found.account.row.name)
+            }
         }
+        let found = CachedNames(name: name, userName: userName, at: now)
         names.withLock { names in
             if names.count >= Self.countMax { names = [:] }
-            names[key] = CachedNames(name: name, at: now)
+            names[key] = found
         }
-        return name
+        return found
     }
 
     // MARK: Finding
@@ -128,5 +142,5 @@ final class UserDirectory: ControlClient {
 }
 
 extension AccountRow {
-    var newDisplayName: String { displayName.isEmpty ? name : displayName }
+    var visibleName: String { displayName.isEmpty ? name : displayName }
 }

@@ -17,7 +17,8 @@ struct LoginCommand {
         reach: .outsideFile, isSecret: true)
     private static let newPassword = Key(
         optional: "new-password", .string,
-        help: "Set this password. Required with a login link or a temporary password.",
+        help:
+            "The password to set with a login link or a temporary password; prompted for if absent.",
         reach: .outsideFile, isSecret: true)
     private static let code = Key(
         optional: "code", .string,

@@ -172,7 +172,7 @@ struct SharingCommands {
 
     private func listShared() throws {
         let items = try client.sharedItems()
-        let paths = items.map { "\($0.json["shared_by"]?.string ?? "?"):\($0.name)" }
+        let paths = items.map { "\($0.json["shared_by_user"]?.string ?? "?"):\($0.name)" }
         var table = Table(["path", "permission", "expires", "id"])
         var json: [JSONValue] = []
         for (item, named) in zip(items, paths) {
