@@ -255,7 +255,14 @@ struct APICall {
 
     /// Reads the body as a JSON object.
     nonisolated(nonsending) func body() async throws -> JSONObjectReader {
-        let fields = try JSONObjectReader(await bodyBytes())
+        if let bodyRead { return try fields(in: bodyRead) }
+        let bytes = try await request.readAll(byteCountMax: 1 << 20)
+        return try fields(in: bytes)
+    }
+
+    /// Swift 6.3.1 crashes in a release build when these typed throws are part of `body`.
+    @inline(never) private func fields(in bytes: [UInt8]) throws -> JSONObjectReader {
+        let fields = try JSONObjectReader(bytes)
         if let knownFields { try fields.allowOnly(knownFields.map(\.name)) }
         return fields
     }
