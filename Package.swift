@@ -67,16 +67,14 @@ let package = Package(
         program(
             "cairn", at: "Sources/Program/cairn",
             uses: [
-                "Accounts", "Admin", "Backup", "Client", "CommandLine", "Files", "Gateway", "HTTP",
-                "JSON", "NativeClient", "Node", "Platform", "Replication", "Schema", "Telemetry",
-                "World",
+                "Accounts", "Admin", "APIModel", "Backup", "CommandLine", "Commands", "Files",
+                "Gateway", "HTTP", "Identity", "JSON", "NativeClient", "Node", "Platform",
+                "Replication", "REST", "Schema", "Telemetry", "Thumbnails", "World",
             ]),
         program("schema-generator", at: "Sources/Program/SchemaGenerator"),
         .plugin(
             name: "EmbedWebPage", capability: .buildTool(), path: "Sources/Program/EmbedWebPage"),
 
-        module(
-            "Accounts", in: "Server", uses: ["CArgon2", "Coding", "Crypto", "Schema"]),
         module(
             "Admin", in: "Tools",
             uses: [
@@ -86,12 +84,12 @@ let package = Package(
             ]),
         module(
             "Client", in: "Tools",
-            uses: ["CCurl", "Coding", "Crypto", "JSON", "Platform", "World"]),
+            uses: ["APIModel", "CCurl", "Coding", "Crypto", "JSON", "Platform", "World"]),
         module(
-            "Gateway", in: "Server",
+            "Commands", in: "Tools",
             uses: [
-                "Accounts", "Cluster", "Coding", "Control", "Crypto", "Drive", "Files", "HTTP",
-                "JSON", "KeyValue", "Platform", "Schema", "Storage", "Web", "World",
+                "Accounts", "APIModel", "Client", "CommandLine", "Crypto", "JSON", "Platform",
+                "World",
             ]),
         module(
             "NativeClient", in: "Tools",
@@ -104,6 +102,15 @@ let package = Package(
                 "Requests", "RocksDB", "Schema", "Storage", "Telemetry", "World",
             ]),
 
+        module("Gateway", in: "Server", uses: ["Coding", "Crypto", "HTTP", "Platform", "Web"]),
+        // A protocol only translates. It can't import the state machines or their schema.
+        module(
+            "REST", in: "Server",
+            uses: [
+                "APIModel", "Coding", "Crypto", "Files", "HTTP", "Identity", "JSON", "Thumbnails",
+                "World",
+            ], excluding: ["Legacy"]),
+        module("Thumbnails", in: "Server", uses: ["Platform", "World"]),
         .target(
             name: "Web", path: "Sources/Server/Web", exclude: ["Page"], swiftSettings: outerRules,
             plugins: ["EmbedWebPage"]),
@@ -125,7 +132,16 @@ let package = Package(
 
         module(
             "Files", in: "Services",
-            uses: ["Chunks", "Cluster", "Crypto", "KeyValue", "Schema", "Storage", "World"]),
+            uses: [
+                "Chunks", "Cluster", "Coding", "Control", "Crypto", "Drive", "Identity", "KeyValue",
+                "Schema", "Storage", "World",
+            ]),
+        module(
+            "Identity", in: "Services",
+            uses: [
+                "Accounts", "Cluster", "Coding", "Control", "Crypto", "KeyValue", "Schema", "World",
+            ]),
+        module("Accounts", in: "Services", uses: ["CArgon2", "Coding", "Crypto", "Schema"]),
         module(
             "Storage", in: "Services",
             uses: [
@@ -135,6 +151,7 @@ let package = Package(
         module("Chunks", in: "Disk", uses: ["Coding", "Crypto", "KeyValue", "World"]),
         module("Journal", in: "Disk", uses: ["Coding", "World"]),
 
+        module("APIModel", in: "Pure", uses: ["Coding", "Crypto", "JSON", "World"]),
         module("Control", in: "Pure", uses: ["KeyValue", "Placement", "Schema"]),
         module("Drive", in: "Pure", uses: ["KeyValue", "Schema"]),
         module("Placement", in: "Pure"),
@@ -197,7 +214,8 @@ let package = Package(
             "Scenarios", at: "Simulation/Scenarios",
             uses: [
                 "Backup", "Cluster", "Control", "ControlModel", "Crypto", "Drive", "DriveModel",
-                "Files", "Histories", "Journal", "JSON", "KeyValue", "Raft", "Replication",
+                "Files", "Histories", "Identity", "Journal", "JSON", "KeyValue", "Raft",
+                "Replication",
                 "Requests", "Schema", "Scripts", "Storage", "StorageMachines", "VirtualWorld",
                 "World",
             ], excluding: ["Regressions"]),
@@ -245,11 +263,13 @@ let package = Package(
                 "Schema", "World",
             ]),
 
+        tests(of: "APIModel", uses: ["JSON", "World"]),
         tests(of: "Backup", uses: ["Crypto", "Schema", "VirtualWorld", "World"]),
         tests(
             of: "cairn",
             uses: [
-                "Accounts", "Backup", "cairn-chaos", "Client", "CommandLine", "Control", "Crypto",
+                "Accounts", "APIModel", "Backup", "cairn-chaos", "Client", "CommandLine", "Control",
+                "Crypto",
                 "JSON", "NativeClient", "Node", "Platform", "RealNodes", "Replication", "Schema",
                 "TestCertificates", "World",
             ]),
@@ -276,6 +296,7 @@ let package = Package(
             of: "Drive", uses: ["CommandSequences", "DriveModel", "KeyValue", "RocksDB", "Schema"]),
         tests(of: "Histories"),
         tests(of: "HTTP", uses: ["COpenSSL", "Platform", "World"]),
+        tests(of: "Identity", uses: ["Crypto", "VirtualWorld", "World"]),
         tests(of: "Journal", uses: ["World"], rules: rules),
         tests(of: "JSON"),
         tests(of: "KeyValue", uses: ["RocksDB"]),

@@ -3,6 +3,7 @@ internal import Crypto
 internal import Drive
 internal import DriveModel
 internal import Files
+internal import Identity
 internal import KeyValue
 internal import Replication
 internal import Schema
@@ -59,7 +60,7 @@ final class SimulatedFileUser: Caller, @unchecked Sendable {
     private let number: Int
     private let cluster: SimulatedCluster
     private let storage: SimulatedStorageNodes
-    private let person: Requester
+    private let person: Caller
     private var random: SeededGenerator
     private var action: Action? {
         didSet { cluster.callersWaiting += (action == nil ? 0 : 1) - (oldValue == nil ? 0 : 1) }
@@ -85,9 +86,9 @@ final class SimulatedFileUser: Caller, @unchecked Sendable {
         person = Self.owner(of: drives[number % drives.count], cluster)
     }
 
-    private static func owner(of drive: UInt64, _ cluster: SimulatedCluster) -> Requester {
+    private static func owner(of drive: UInt64, _ cluster: SimulatedCluster) -> Caller {
         let account = cluster.record.shards.owner(of: drive)
-        return Requester(
+        return Caller(
             account: account, name: "\(account)", drive: drive, byteCountMax: Self.quota)
     }
 
@@ -188,7 +189,7 @@ final class SimulatedFileUser: Caller, @unchecked Sendable {
     }
 
     private nonisolated(nonsending) static func perform(
-        _ action: Action, _ gateway: FileGateway, _ person: Requester
+        _ action: Action, _ gateway: FileGateway, _ person: Caller
     ) async -> Outcome {
         let files = gateway.files
         do {
@@ -246,7 +247,7 @@ final class SimulatedFileUser: Caller, @unchecked Sendable {
     }
 
     private nonisolated(nonsending) static func save(
-        _ bytes: [UInt8], _ order: UploadRequest, _ files: Files, _ person: Requester
+        _ bytes: [UInt8], _ order: UploadRequest, _ files: Files, _ person: Caller
     ) async throws -> DriveResult {
         let parts = stride(from: 0, to: bytes.count, by: 4_000).map {
             Array(bytes[$0..<min($0 + 4_000, bytes.count)])

@@ -21,6 +21,18 @@ package protocol Lane: SerialExecutor, TaskExecutor {
     func makeTimer(_ fire: @escaping @Sendable () -> Void) -> any LaneTimer
 }
 
+extension Lane {
+    /// Lets other jobs run for a while. The caller has to run on this lane.
+    nonisolated(nonsending) package func sleep(_ duration: Duration) async {
+        var timer: (any LaneTimer)?
+        await withCheckedContinuation { continuation in
+            timer = makeTimer { continuation.resume() }
+            timer?.arm(after: duration)
+        }
+        withExtendedLifetime(timer) {}
+    }
+}
+
 /// A reusable timer. It must be used and released on its own lane.
 package protocol LaneTimer: AnyObject, Sendable {
     /// Fires once after `delay`. Replaces any earlier deadline.

@@ -4,12 +4,12 @@ internal import Platform
 internal import Node
 
 let (job, settings) = Terminal.start(program)
-if job == .server, settings[ServerConfigKeys.check] {
+if case .server = job, settings[ServerConfigKeys.check] {
     Terminal.put(settings.effective)
     Terminal.exit(.done)
 }
 do {
-    if job == .server {
+    if case .server = job {
         Signals.hold()
         try await NodeProcess(settings).runUntilStopped()
     } else {

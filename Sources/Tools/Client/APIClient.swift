@@ -1,3 +1,4 @@
+internal import APIModel
 internal import Glibc
 package import JSON
 
@@ -39,8 +40,7 @@ package final class APIClient: @unchecked Sendable {
         guard link == nil else { return }
         isLearning = true
         defer { isLearning = false }
-        guard let answer = try? ask("GET", "gateways") else { return }
-        let known = (answer["gateways"]?.items ?? []).compactMap(\.string)
+        guard let known = try? call(API.ListGateways()).urls else { return }
         folder.remember(known, knownTo: login.gateway)
         gateways = gateways.filter { $0 == login.gateway || known.contains($0) }
         gateways += known.filter { !gateways.contains($0) }

@@ -95,15 +95,17 @@ enum FileCommands {
         accountCommands.map { $0.listed(under: "Account commands") }
         + fileCommands.map { $0.listed(under: "File commands") }
 
-    private static let accountCommands: [Command<Job>] = [
+    private static let accountCommands: [Command<CommandAction>] = [
         LoginCommand.command,
-        Command("logout", summary: "Log out.", sections: [connection], action: .logout),
+        Command(
+            "logout", summary: "Log out.", sections: [connection],
+            action: CommandAction { try logOut($0) }),
         Command(
             "whoami", summary: "Show your account and its storage use.", sections: [connection],
-            action: .whoAmI),
+            action: CommandAction { try TreeCommands($0).describeAccount() }),
     ]
 
-    private static let fileCommands: [Command<Job>] = [
+    private static let fileCommands: [Command<CommandAction>] = [
         Command(
             "ls", summary: "List files and folders.", discussion: pathRules,
             examples: [
@@ -112,7 +114,7 @@ enum FileCommands {
                 Example("cairn ls -l --trash", "Shows what was deleted, from where and when."),
             ], arguments: [listedPaths],
             sections: [HelpSection("Options", [isLong, isRecursive, trash]), connectionOrLink],
-            action: .list),
+            action: CommandAction { try ListCommands($0, paths: $0[listedPaths]).list() }),
         Command(
             "put", summary: "Upload files and folders.",
             discussion: destinationRules
@@ -133,7 +135,10 @@ enum FileCommands {
                         alwaysRecursive,
                     ]),
                 connectionOrLink,
-            ], action: .put),
+            ],
+            action: CommandAction {
+                try await TransferCommands($0, remotePaths: [$0[remoteDestination]]).put()
+            }),
         Command(
             "get", summary: "Download files and folders.",
             discussion: destinationRules
@@ -154,47 +159,60 @@ enum FileCommands {
                         alwaysRecursive,
                     ]),
                 connectionOrLink,
-            ], action: .get),
+            ],
+            action: CommandAction {
+                try await TransferCommands($0, remotePaths: $0[remoteSources]).get()
+            }),
         Command(
             "cat", summary: "Print the content of files.", arguments: [paths],
-            sections: [connectionOrLink], action: .print),
+            sections: [connectionOrLink],
+            action: CommandAction { try ListCommands($0, paths: $0[paths]).print() }),
         Command(
             "mkdir", summary: "Create folders.", arguments: [newFolders],
-            sections: [HelpSection("Options", [parents]), connection], action: .makeFolder),
+            sections: [HelpSection("Options", [parents]), connection],
+            action: CommandAction { try TreeCommands($0).makeFolders() }),
         Command(
             "mv", summary: "Move or rename files and folders.", discussion: moveRules,
             examples: [
                 Example("cairn mv draft.txt final.txt", "Renames a file."),
                 Example("cairn mv a.txt b.txt archive/", "Moves two files into a folder."),
-            ], arguments: [remoteSources, to], sections: [connection], action: .move),
+            ], arguments: [remoteSources, to], sections: [connection],
+            action: CommandAction { try TreeCommands($0).move() }),
         Command(
             "cp", summary: "Copy files and folders within the cluster.", discussion: moveRules,
             arguments: [remoteSources, to],
-            sections: [HelpSection("Options", [alwaysRecursive]), connection], action: .copy),
+            sections: [HelpSection("Options", [alwaysRecursive]), connection],
+            action: CommandAction { try TreeCommands($0).copy() }),
         Command(
             "rm", summary: "Move files and folders to the trash.", arguments: [paths],
             sections: [
                 HelpSection("Options", [isPermanent, ignoresMissing, alwaysRecursive]), connection,
-            ], action: .remove),
+            ],
+            action: CommandAction { try TreeCommands($0).remove() }),
         Command(
             "restore", summary: "Restore files and folders from the trash.",
             discussion: "If a path was deleted several times, the latest item is restored.",
             examples: [
                 Example("cairn restore /docs/plan.txt", "Undoes `cairn rm /docs/plan.txt`.")
             ],
-            arguments: [trashedPaths], sections: [connection], action: .restore),
+            arguments: [trashedPaths], sections: [connection],
+            action: CommandAction { try TreeCommands($0).restore() }),
         Command(
             "empty-trash", summary: "Permanently delete everything in the trash.",
-            sections: [connection], action: .emptyTrash),
+            sections: [connection],
+            action: CommandAction { try TreeCommands($0).emptyTrash() }),
         Command(
             "info", summary: "Show the details of a file or folder.", arguments: [one],
-            sections: [connectionOrLink], action: .info),
+            sections: [connectionOrLink],
+            action: CommandAction { try ListCommands($0, paths: [$0[one]]).describe() }),
         Command(
             "versions", summary: "List or restore the versions of a file.", arguments: [one],
-            sections: [HelpSection("Options", [restoresVersion]), connection], action: .versions),
+            sections: [HelpSection("Options", [restoresVersion]), connection],
+            action: CommandAction { try TreeCommands($0).versions() }),
         Command(
             "du", summary: "Show the size of a folder and its subfolders.", arguments: [path],
-            sections: [connectionOrLink], action: .usage),
+            sections: [connectionOrLink],
+            action: CommandAction { try ListCommands($0, paths: [$0[path]]).sumUp() }),
     ]
 
     private static let pathRules =

@@ -29,7 +29,7 @@ struct LoginCommand {
         help: "Trust the certificate authority with this SHA-256 fingerprint, without a prompt.",
         reach: .outsideFile)
 
-    static let command = Command<Job>(
+    static let command = Command<CommandAction>(
         "login", summary: "Log in to a server.",
         discussion: "The session is saved in ~/.config/cairn for the other commands. If the "
             + "server's certificate authority is unknown, its fingerprint is shown for you to "
@@ -49,7 +49,7 @@ struct LoginCommand {
             HelpSection("Account", [user, password, newPassword, code]),
             HelpSection("Certificate", [fingerprint]), FileCommands.connection,
         ],
-        action: .login)
+        action: CommandAction { try LoginCommand($0).run() })
 
     private let settings: Settings
     private let url: String

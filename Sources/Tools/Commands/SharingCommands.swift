@@ -45,11 +45,12 @@ struct SharingCommands {
         [searchCommand.listed(under: "File commands")]
         + sharingCommands.map { $0.listed(under: "Sharing commands") }
 
-    private static let searchCommand = Command<Job>(
+    private static let searchCommand = Command<CommandAction>(
         "search", summary: "Search for files and folders by name.", arguments: [words],
-        sections: [HelpSection("Options", [limit]), FileCommands.connection], action: .search)
+        sections: [HelpSection("Options", [limit]), FileCommands.connection],
+        action: CommandAction { try SharingCommands($0).search() })
 
-    private static let sharingCommands: [Command<Job>] = [
+    private static let sharingCommands: [Command<CommandAction>] = [
         Command(
             "share", summary: "Share a file or folder, or show who has access to it.",
             examples: [
@@ -63,7 +64,7 @@ struct SharingCommands {
                 HelpSection("Options", [with, permission, expires, revoke]),
                 FileCommands.connection,
             ],
-            action: .share),
+            action: CommandAction { try SharingCommands($0).share() }),
         Command(
             "link", summary: "Create a public link, which works without an account.",
             examples: [Example("cairn link /photos --expires 7d", "Prints the link's address.")],
@@ -71,12 +72,14 @@ struct SharingCommands {
             sections: [
                 HelpSection("Options", [permission, expires, linkPassword, downloads]),
                 FileCommands.connection,
-            ], action: .link),
+            ],
+            action: CommandAction { try SharingCommands($0).makeLink() }),
         Command(
             "shared", summary: "List what others share with you, or you with them.",
             discussion:
                 "The paths in the list work in other commands, as in `cairn get anna:photos`.",
-            sections: [HelpSection("Options", [byMe]), FileCommands.connection], action: .shared),
+            sections: [HelpSection("Options", [byMe]), FileCommands.connection],
+            action: CommandAction { try SharingCommands($0).listShares() }),
     ]
 
     private let settings: Settings
@@ -88,19 +91,21 @@ struct SharingCommands {
         client.refreshGateways()
     }
 
-    func run(_ job: Job) throws {
-        switch job {
-        case .share, .link:
-            let path = settings[FileCommands.one]
-            let action = job == .share ? "manage the shares of" : "create a link to"
-            try FileCommandError.cannot("\(action) \"\(path)\"") {
-                let item = try client.item(at: path)
-                if job == .share { try share(item) } else { try makeLink(to: item) }
-            }
-        case .shared: try settings[Self.byMe] ? listSharedByMe() : listShared()
-        default: try search()
+    func share() throws {
+        let path = settings[FileCommands.one]
+        try FileCommandError.cannot("manage the shares of \"\(path)\"") {
+            try share(client.item(at: path))
         }
     }
+
+    func makeLink() throws {
+        let path = settings[FileCommands.one]
+        try FileCommandError.cannot("create a link to \"\(path)\"") {
+            try makeLink(to: client.item(at: path))
+        }
+    }
+
+    func listShares() throws { try settings[Self.byMe] ? listSharedByMe() : listShared() }
 
     private var expiry: String? {
         settings[Self.expires]?.expiry(from: SystemClock.shared.wallTime()).text
@@ -208,7 +213,7 @@ struct SharingCommands {
         settings.say(table.text, object([("items", array(items))]))
     }
 
-    private func search() throws {
+    func search() throws {
         let words = settings[Self.words].joined(separator: " ")
         let limit = settings[Self.limit]
         var results: [JSONValue] = []

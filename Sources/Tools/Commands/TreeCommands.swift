@@ -15,26 +15,23 @@ struct TreeCommands {
         client.refreshGateways()
     }
 
-    func run(_ job: Job) throws {
-        switch job {
-        case .whoAmI: try describeAccount()
-        case .makeFolder: try makeFolders()
-        case .move: try transfer("move") { try client.ask("PATCH", "files/\($0.id)", $1) }
-        case .copy: try transfer("copy") { try client.ask("POST", "files/\($0.id)/copy", $1) }
-        case .remove: try remove()
-        case .restore: try restore()
-        case .emptyTrash:
-            try client.ask("DELETE", "trash")
-            settings.say("", object([("done", .boolean(true))]))
-        default:
-            let path = settings[Keys.one]
-            try FileCommandError.cannot("access the versions of \"\(path)\"") {
-                try versions(of: path)
-            }
-        }
+    func move() throws { try transfer("move") { try client.ask("PATCH", "files/\($0.id)", $1) } }
+
+    func copy() throws {
+        try transfer("copy") { try client.ask("POST", "files/\($0.id)/copy", $1) }
     }
 
-    private func describeAccount() throws {
+    func emptyTrash() throws {
+        try client.ask("DELETE", "trash")
+        settings.say("", object([("done", .boolean(true))]))
+    }
+
+    func versions() throws {
+        let path = settings[Keys.one]
+        try FileCommandError.cannot("access the versions of \"\(path)\"") { try versions(of: path) }
+    }
+
+    func describeAccount() throws {
         let me = try client.ask("GET", "me")
         let (used, total) = (
             me["quota"]?["used"]?.integer ?? 0, me["quota"]?["total"]?.integer ?? 0
@@ -44,7 +41,7 @@ struct TreeCommands {
                 + "\(me["file_count"]?.integer ?? 0) files and folders", me)
     }
 
-    private func makeFolders() throws {
+    func makeFolders() throws {
         var operands = PathArgumentRunner(settings)
         for path in settings[Keys.newFolders] {
             try operands.attempt("create \"\(path)\"") {
@@ -100,7 +97,7 @@ struct TreeCommands {
         return last == "." || last == ".."
     }
 
-    private func remove() throws {
+    func remove() throws {
         var operands = PathArgumentRunner(settings)
         let query = settings[Keys.isPermanent] ? "?permanent=true" : ""
         for path in settings[Keys.paths] {
@@ -118,7 +115,7 @@ struct TreeCommands {
         settings.say("", object([("done", .boolean(true))]))
     }
 
-    private func restore() throws {
+    func restore() throws {
         var trash = try client.trashedItems()
         var operands = PathArgumentRunner(settings)
         for path in settings[Keys.trashedPaths] {

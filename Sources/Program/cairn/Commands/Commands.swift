@@ -1,14 +1,12 @@
 internal import Admin
 internal import CommandLine
+internal import Commands
 
 /// The action that a `cairn` command performs.
-enum Job: Equatable, Sendable {
+enum Job: Sendable {
     case initCluster
     case server
-    case login, logout, whoAmI
-    case list, put, get, print, makeFolder, move, copy, remove, restore, emptyTrash, info, versions,
-        usage
-    case share, link, shared, search
+    case client(CommandAction)
     case admin(AdminJob)
     case completion(Shell)
     case manual
@@ -18,21 +16,7 @@ enum Job: Equatable, Sendable {
         switch self {
         case .server: preconditionFailure("the server runs by itself")
         case .initCluster: try await makeCluster(settings)
-        case .login: try LoginCommand(settings).run()
-        case .logout: try FileCommands.logOut(settings)
-        case .put:
-            let paths = [settings[FileCommands.remoteDestination]]
-            try await TransferCommands(settings, remotePaths: paths).put()
-        case .get:
-            let paths = settings[FileCommands.remoteSources]
-            try await TransferCommands(settings, remotePaths: paths).get()
-        case .list: try ListCommands(settings, paths: settings[FileCommands.listedPaths]).list()
-        case .print: try ListCommands(settings, paths: settings[FileCommands.paths]).print()
-        case .info: try ListCommands(settings, paths: [settings[FileCommands.one]]).describe()
-        case .usage: try ListCommands(settings, paths: [settings[FileCommands.path]]).sumUp()
-        case .whoAmI, .makeFolder, .move, .copy, .remove, .restore, .emptyTrash, .versions:
-            try TreeCommands(settings).run(self)
-        case .share, .link, .shared, .search: try SharingCommands(settings).run(self)
+        case .client(let action): try await action.run(settings)
         case .admin(let job): try await job.run(settings, with: LocalNodes())
         case .completion(let shell): Terminal.put(program.completion(for: shell))
         case .manual: try ManualCommand.run(settings)
@@ -48,7 +32,7 @@ let program = Program<Job>(
         + "CAIRN_ADMIN_TOKEN. Exit codes: 0 success; 1 failure, with the reason on standard error; "
         + "64 wrong usage or configuration, in which case nothing was changed.",
     variablePrefix: "CAIRN_",
-    commands: FileCommands.commands + SharingCommands.commands + clusterCommands
+    commands: clientCommands.map { $0.map(Job.client) } + clusterCommands
         + [CompletionCommands.command, ManualCommand.command].map {
             $0.listed(under: "Other commands")
         })

@@ -1,8 +1,10 @@
+internal import APIModel
 internal import Gateway
 internal import HTTP
 internal import JSON
 internal import Platform
 internal import Node
+internal import REST
 internal import Telemetry
 internal import World
 
@@ -10,7 +12,7 @@ internal import World
 /// users.
 actor HTTPRouter: RequestHandler {
     private let node: NodeServer
-    private let api: API
+    private let api: RESTService
     private let page: WebPageSource
     private let registry: MetricsRegistry
     private let loop: EventLoop
@@ -22,7 +24,7 @@ actor HTTPRouter: RequestHandler {
     }
 
     init(
-        _ node: NodeServer, _ api: API, _ page: WebPageSource, registry: MetricsRegistry,
+        _ node: NodeServer, _ api: RESTService, _ page: WebPageSource, registry: MetricsRegistry,
         on loop: EventLoop
     ) {
         self.node = node
@@ -70,7 +72,9 @@ actor HTTPRouter: RequestHandler {
 
     /// Handles the requests that need asynchronous work.
     func respond(to request: Request) async throws -> Response {
-        if request.target.path.hasPrefix(API.prefix) { return try await api.respond(to: request) }
+        if request.target.path.hasPrefix(API.prefix) {
+            return try await api.respond(to: request, from: RequestOrigin(of: request))
+        }
         guard Self.paths.contains(String(request.target.path)) else {
             return try await page.read().answer(request)
         }

@@ -2,10 +2,13 @@ internal import CommandLine
 internal import Files
 internal import Gateway
 internal import HTTP
+internal import Identity
 internal import Platform
 internal import Node
 internal import Replication
+internal import REST
 internal import Telemetry
+internal import Thumbnails
 internal import World
 
 /// The client-facing service: an HTTP server on every event loop, all at the same addresses.
@@ -72,24 +75,29 @@ final class HTTPService: Sendable {
         for server in servers { await server.stop(within: time) }
     }
 
-    private static func api(of node: NodeServer, _ folder: DataFolder) throws -> API {
+    private static func api(of node: NodeServer, _ folder: DataFolder) throws -> RESTService {
         let clock = SystemClock.shared
         let (groups, storage) = (node.replicas.client, node.storage.client)
         let lanes = try (0..<EventLoop.coreCount).map {
             try EventLoop(name: "hashing-\($0)", mayBlock: true)
         }
-        let files = Files(groups, storage, ChunkHasher(on: lanes), clock: clock)
-        let logins = Authenticator(
-            groups, clock: clock, on: try EventLoop(name: "passwords", mayBlock: true))
+        let authenticator = Authenticator(
+            groups, Admission(on: try EventLoop(name: "admission", mayBlock: false)), clock: clock,
+            random: SystemRandom(), on: try EventLoop(name: "passwords", mayBlock: true))
+        let files = Files(
+            groups, storage, ChunkHasher(on: lanes), authenticator, node.replicas.watch,
+            clock: clock,
+            epoch: node.cluster.low)
         let drawingLanes = try (0..<max(1, EventLoop.coreCount / 2)).map {
             try EventLoop(name: "pictures-\($0)", mayBlock: true)
         }
         let thumbnails = Thumbnails(in: folder.path + "/pictures", on: drawingLanes)
-        return API(
-            files, logins, node.replicas.watch, thumbnails, epoch: node.cluster.low,
-            gateways: { await node.gateways() },
-            clusterStatus: { await node.clusterStatus },
-            isDrained: { node.readiness.obstacle == Readiness.drained })
+        return RESTService(
+            files, authenticator, thumbnails,
+            node: RESTService.Node(
+                gateways: { await node.gateways() },
+                clusterStatus: { await node.clusterStatus },
+                isDrained: { node.readiness.obstacle == Readiness.drained }))
     }
 
     private static func serverSettings(

@@ -7,6 +7,8 @@ package struct HTTPError: Error, Equatable, Sendable, CustomStringConvertible {
     /// A human-readable message: what failed, with which values, and what to do.
     package let message: String
     package let details: [String: String]
+    /// Further headers of the response.
+    package var headers: [HeaderField] = []
 
     package init(status: Int, code: String, message: String, details: [String: String] = [:]) {
         self.status = status
@@ -18,7 +20,7 @@ package struct HTTPError: Error, Equatable, Sendable, CustomStringConvertible {
     package var description: String { "\(status) \(code): \(message)" }
 
     package var response: Response {
-        var response = Response(status: status, body: .bytes(body))
+        var response = Response(status: status, headers: headers, body: .bytes(body))
         response.headers.append(HeaderField("Content-Type", "application/json"))
         if status == 503 || status == 429 {
             response.headers.append(HeaderField("Retry-After", "1"))

@@ -241,3 +241,12 @@ package import World
         if reason != nil { task?.cancel() }
     }
 }
+
+extension Request {
+    /// The value of a header that is a list, and so may come in several lines.
+    package func list(_ name: String) -> String? {
+        guard header(name) != nil else { return nil }
+        let wanted = name.lowercased()
+        return headers.filter { $0.name.lowercased() == wanted }.map(\.value).joined(separator: ",")
+    }
+}

@@ -44,6 +44,15 @@ package struct Target: Equatable, Sendable {
         return nil
     }
 
+    /// All query parameters, in order.
+    package func queryItems() throws(HTTPError) -> [(name: String, value: String)] {
+        try (query ?? "").split(separator: "&").map { (item) throws(HTTPError) in
+            let parts = item.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+            let value = parts.count == 2 ? try decoded(parts[1], plusIsSpace: true) : ""
+            return (try decoded(parts[0], plusIsSpace: true), value)
+        }
+    }
+
     private func decoded(_ text: Substring, plusIsSpace: Bool = false) throws(HTTPError) -> String {
         var bytes: [UInt8] = []
         var rest = text.utf8[...]

@@ -1,0 +1,70 @@
+package import JSON
+
+/// A struct whose properties are listed in a table of fields.
+package protocol FieldTable: Sendable {
+    init()
+    static var fields: [Field<Self>] { get }
+}
+
+extension FieldTable {
+    /// Creates a value, and sets its properties: `API.CreateFolder { $0.name = "Photos" }`.
+    package init(_ configure: (inout Self) throws -> Void) rethrows {
+        self.init()
+        try configure(&self)
+    }
+
+    static var descriptions: [FieldDescription] { fields.map(\.description) }
+
+    /// Sets the properties that travel in the body.
+    package mutating func read(body json: JSONValue, _ unknownFields: UnknownFields) throws {
+        guard case .object(let members) = json.content else {
+            throw FieldError("must be a JSON object")
+        }
+        let fields = Self.fields.filter { $0.description.location == .body }
+        if unknownFields == .reject {
+            try Self.requireKnown(members.map(\.name), in: .body)
+        }
+        for field in fields {
+            try field.read(json[field.description.name], into: &self, unknownFields)
+        }
+    }
+
+    /// The properties that travel in the body.
+    package var body: JSONValue {
+        var members: [JSONMember] = []
+        for field in Self.fields where field.description.location == .body {
+            if let value = field.write(self) {
+                members.append(JSONMember(field.description.name, value))
+            }
+        }
+        return JSONValue(.object(members))
+    }
+
+    static func requireKnown(_ names: [String], in location: FieldLocation) throws {
+        guard !names.isEmpty else { return }
+        let known = descriptions.filter { $0.location == location }.map(\.name)
+        guard let name = names.first(where: { !known.contains($0) }) else { return }
+        let list = known.map { "`\($0)`" }.joined(separator: ", ")
+        throw FieldError(
+            known.isEmpty ? "is unknown; this request takes none" : "is unknown; use \(list)",
+            name: String(name.unicodeScalars.prefix(100)), in: location)
+    }
+}
+
+/// A JSON object that has a schema of its own in the OpenAPI document.
+package protocol APIObject: APIValue, FieldTable {
+    /// Defaults to the name of the type.
+    static var schemaName: String { get }
+}
+
+extension APIObject {
+    package static var schemaName: String { "\(Self.self)" }
+    package static var schema: ValueSchema { .object(Self.self) }
+
+    package init(json: JSONValue, _ unknownFields: UnknownFields) throws {
+        self.init()
+        try read(body: json, unknownFields)
+    }
+
+    package var json: JSONValue { body }
+}

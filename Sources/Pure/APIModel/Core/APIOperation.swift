@@ -1,0 +1,197 @@
+internal import Coding
+package import JSON
+
+/// One operation of the API. A value holds the parameters of one request.
+package protocol APIOperation: FieldTable {
+    associatedtype Output: APIValue
+    static var definition: OperationDefinition { get }
+}
+
+package struct OperationDefinition: Sendable {
+    package enum Method: String, Sendable {
+        case get = "GET"
+        case post = "POST"
+        case put = "PUT"
+        case patch = "PATCH"
+        case delete = "DELETE"
+    }
+
+    /// A request body that the handler reads itself.
+    package struct RawBody: Sendable {
+        let mediaType: String
+        let schema: ValueSchema
+
+        package init(_ mediaType: String, _ schema: ValueSchema) {
+            self.mediaType = mediaType
+            self.schema = schema
+        }
+
+        package static let bytes = RawBody("*/*", .binary)
+    }
+
+    /// A response besides the usual one that isn't an error, such as 206 or 304.
+    package struct OtherResponse: Sendable {
+        let status: Int
+        let summary: String
+        let schema: ValueSchema
+
+        package init(_ status: Int, _ summary: String, _ schema: ValueSchema = .empty) {
+            self.status = status
+            self.summary = summary
+            self.schema = schema
+        }
+    }
+
+    package let method: Method
+    /// The path after the API's prefix, with parameters in braces.
+    package let path: String
+    package let summary: String
+    package let access: Access
+    /// Nil means 200, or 204 if the response has no body.
+    let status: Int?
+    /// Empty if the body is the JSON object that the operation's fields describe.
+    package let rawBodies: [RawBody]
+    let otherResponses: [OtherResponse]
+    /// For an operation that ignores `Idempotency-Key`: the effect of a retry.
+    package let retryWithoutKey: String?
+
+    package init(
+        _ method: Method, _ path: String, _ summary: String, access: Access, status: Int? = nil,
+        rawBodies: [RawBody] = [], otherResponses: [OtherResponse] = [],
+        retryWithoutKey: String? = nil
+    ) {
+        self.method = method
+        self.path = path
+        self.summary = summary
+        self.access = access
+        self.status = status
+        self.rawBodies = rawBodies
+        self.otherResponses = otherResponses
+        self.retryWithoutKey = retryWithoutKey
+    }
+
+    package var acceptsIdempotencyKey: Bool { method != .get && retryWithoutKey == nil }
+
+    /// The `retryWithoutKey` of a POST that changes nothing.
+    package static let changesNothing = "It changes nothing, so it can be repeated."
+}
+
+/// Who may call an operation. Every operation has to choose, and all other callers are refused.
+/// The drive then checks the caller's role on the item.
+package enum Access: Sendable {
+    /// Anybody. Credentials aren't looked at.
+    case anonymous
+    /// Any session or API token, also a session that must still set up two-factor authentication.
+    case anyLogin
+    /// A session, also one that must still set up two-factor authentication.
+    case twoFactorSetup
+    /// A session, but no API token. These operations manage credentials.
+    case session
+    /// A session or an API token.
+    case read
+    /// A session, or an API token that isn't read-only.
+    case write
+    /// Like `read`, or a public link.
+    case readOrLink
+    /// Like `write`, or a public link.
+    case writeOrLink
+    /// An administrator's session or API token. Read-only tokens may only use GET.
+    case administrator
+
+    package var acceptsLinks: Bool { self == .readOrLink || self == .writeOrLink }
+}
+
+extension APIOperation {
+    /// The name in the OpenAPI document, in metrics and in the access log, such as `createFolder`.
+    package static var name: String {
+        let type = "\(Self.self)"
+        return type.prefix(1).lowercased() + type.dropFirst()
+    }
+
+    package static var status: Int {
+        if let status = definition.status { return status }
+        if case .empty = Output.schema { return 204 }
+        return 200
+    }
+
+    package static var hasJSONBody: Bool {
+        definition.rawBodies.isEmpty && fields.contains { $0.description.location == .body }
+    }
+
+    /// Reads the parameters of a request, but not its body. Throws a `FieldError`.
+    package init(
+        path: [String: String], query: [(name: String, value: String)],
+        header: (String) -> String?
+    ) throws {
+        self.init()
+        try Self.requireKnown(query.map(\.name), in: .query)
+        for field in Self.fields {
+            let name = field.description.name
+            let texts: [String]
+            switch field.description.location {
+            case .path: texts = path[name].map { [$0] } ?? []
+            case .query: texts = query.filter { $0.name == name }.map(\.value)
+            case .header: texts = header(name).map { [$0] } ?? []
+            case .body: continue
+            }
+            guard texts.count <= 1 else {
+                throw FieldError("is given twice; give it once", name: name, in: .query)
+            }
+            let json = texts.first.map { field.description.schema.json(from: $0) }
+            try field.read(json, into: &self, .reject)
+        }
+    }
+}
+
+/// A request as a client sends it.
+package struct EncodedRequest: Sendable {
+    package let method: OperationDefinition.Method
+    /// The path after the API's prefix, with the query.
+    package let target: String
+    package let headers: [(name: String, value: String)]
+    package let body: JSONValue?
+
+    package init<Operation: APIOperation>(_ operation: Operation) {
+        var segments = Operation.definition.path.split(separator: "/").map { String($0) }
+        var query: [String] = []
+        var headers: [(name: String, value: String)] = []
+        for field in Operation.fields where field.description.location != .body {
+            guard let text = field.write(operation)?.parameterText else { continue }
+            let name = field.description.name
+            if field.description.location == .header {
+                headers.append((name, text))
+            } else if let index = segments.firstIndex(of: "{\(name)}") {
+                segments[index] = percentEncoded(text)
+            } else {
+                query.append("\(name)=\(percentEncoded(text))")
+            }
+        }
+        method = Operation.definition.method
+        target =
+            segments.joined(separator: "/") + (query.isEmpty ? "" : "?")
+            + query.joined(separator: "&")
+        self.headers = headers
+        body = Operation.hasJSONBody ? operation.body : nil
+    }
+}
+
+extension ValueSchema {
+    /// Converts the text of a parameter. Text that doesn't fit stays a string, which the field's
+    /// reader rejects. The items of a list are separated by commas.
+    package func json(from text: String) -> JSONValue {
+        switch self {
+        case .integer: Int(text)?.json ?? text.json
+        case .boolean: Bool(text)?.json ?? text.json
+        case .array(let element, _):
+            JSONValue(.array(text.split(separator: ",").map { element.json(from: String($0)) }))
+        default: text.json
+        }
+    }
+}
+
+extension JSONValue {
+    fileprivate var parameterText: String {
+        guard case .array(let items) = content else { return string ?? text }
+        return items.map(\.parameterText).joined(separator: ",")
+    }
+}

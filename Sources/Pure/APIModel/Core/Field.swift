@@ -1,0 +1,148 @@
+internal import JSON
+
+package enum FieldLocation: Sendable {
+    case path, query, header, body
+}
+
+/// What the OpenAPI document says about a field.
+package struct FieldDescription: Sendable {
+    package let name: String
+    package let location: FieldLocation
+    package let summary: String
+    package fileprivate(set) var schema: ValueSchema
+    package let isRequired: Bool
+    /// Whether null is a value of its own, and not just a way to leave the field out.
+    package let isNullable: Bool
+}
+
+/// Connects a property of `Root` with a JSON field or a request parameter.
+package struct Field<Root: Sendable>: Sendable {
+    package typealias Property<Value> = any WritableKeyPath<Root, Value> & Sendable
+
+    package private(set) var description: FieldDescription
+    private var reader: @Sendable (inout Root, JSONValue, UnknownFields) throws -> Void
+    /// Returns nil if the field is left out.
+    let write: @Sendable (Root) -> JSONValue?
+
+    // MARK: Kinds of fields
+
+    /// A field that is always present.
+    package static func required<Value: APIValue>(
+        _ name: String, _ property: Property<Value>, in location: FieldLocation = .body,
+        _ summary: String = ""
+    ) -> Field {
+        Field(
+            description: FieldDescription(
+                name: name, location: location, summary: summary, schema: Value.schema,
+                isRequired: true, isNullable: false),
+            reader: { $0[keyPath: property] = try Value(json: $1, $2) },
+            write: { $0[keyPath: property].json })
+    }
+
+    /// A field that is left out if the property is nil.
+    package static func optional<Value: APIValue>(
+        _ name: String, _ property: Property<Value?>, in location: FieldLocation = .body,
+        _ summary: String = ""
+    ) -> Field {
+        Field(
+            description: FieldDescription(
+                name: name, location: location, summary: summary, schema: Value.schema,
+                isRequired: false, isNullable: false),
+            reader: { $0[keyPath: property] = $1.isNull ? nil : try Value(json: $1, $2) },
+            write: { $0[keyPath: property]?.json })
+    }
+
+    /// A field that may be left out. The property then keeps its initial value.
+    package static func defaulted<Value: APIValue>(
+        _ name: String, _ property: Property<Value>, in location: FieldLocation = .body,
+        _ summary: String = ""
+    ) -> Field {
+        Field(
+            description: FieldDescription(
+                name: name, location: location, summary: summary, schema: Value.schema,
+                isRequired: false, isNullable: false),
+            reader: { if !$1.isNull { $0[keyPath: property] = try Value(json: $1, $2) } },
+            write: { $0[keyPath: property].json })
+    }
+
+    /// A field that is always present, and null if the property is nil.
+    package static func nullable<Value: APIValue>(
+        _ name: String, _ property: Property<Value?>, _ summary: String = ""
+    ) -> Field {
+        Field(
+            description: FieldDescription(
+                name: name, location: .body, summary: summary, schema: Value.schema,
+                isRequired: true, isNullable: true),
+            reader: { $0[keyPath: property] = $1.isNull ? nil : try Value(json: $1, $2) },
+            write: { $0[keyPath: property]?.json ?? JSONValue(.null) })
+    }
+
+    /// A field of an update. Leaving it out changes nothing (nil), and null clears the value
+    /// (`.some(nil)`).
+    package static func clearable<Value: APIValue>(
+        _ name: String, _ property: Property<Value??>, _ summary: String = ""
+    ) -> Field {
+        Field(
+            description: FieldDescription(
+                name: name, location: .body, summary: summary, schema: Value.schema,
+                isRequired: false, isNullable: true),
+            reader: { $0[keyPath: property] = .some($1.isNull ? nil : try Value(json: $1, $2)) },
+            write: { $0[keyPath: property].map { $0?.json ?? JSONValue(.null) } })
+    }
+
+    /// A parameter in the path, whose name is in braces there.
+    package static func path<Value: APIValue>(
+        _ name: String, _ property: Property<Value>, _ summary: String = ""
+    ) -> Field {
+        required(name, property, in: .path, summary)
+    }
+
+    /// Limits the value of an integer, or the length of a list.
+    package func limited(to range: ClosedRange<Int>) -> Field {
+        var field = self
+        let (reader, bounds) = (reader, "\(range.lowerBound) to \(range.upperBound)")
+        if case .array(let element, _) = description.schema {
+            field.description.schema = .array(element, count: range)
+        } else {
+            field.description.schema = .integer(range)
+        }
+        field.reader = { root, json, unknownFields in
+            if let integer = json.integer, !range.contains(integer) {
+                throw FieldError("must be \(bounds)")
+            }
+            if case .array(let items) = json.content, !range.contains(items.count) {
+                throw FieldError("must have \(bounds) items")
+            }
+            try reader(&root, json, unknownFields)
+        }
+        return field
+    }
+
+    /// The fields of a part that several types share, as if they were fields of `Root`.
+    package static func embedding<Part>(_ property: Property<Part>, _ fields: [Field<Part>])
+        -> [Field]
+    {
+        fields.map { field in
+            Field(
+                description: field.description,
+                reader: { try field.reader(&$0[keyPath: property], $1, $2) },
+                write: { field.write($0[keyPath: property]) })
+        }
+    }
+
+    // MARK: Reading
+
+    /// `json` is nil if the field is absent.
+    func read(_ json: JSONValue?, into root: inout Root, _ unknownFields: UnknownFields) throws {
+        try FieldError.prefixing(description.name, in: description.location) {
+            if let json { return try reader(&root, json, unknownFields) }
+            if description.isRequired { throw FieldError("is missing") }
+        }
+    }
+}
+
+extension JSONValue {
+    fileprivate var isNull: Bool {
+        if case .null = content { true } else { false }
+    }
+}

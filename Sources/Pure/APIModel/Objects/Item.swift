@@ -1,0 +1,66 @@
+package import Crypto
+package import World
+
+extension API {
+    package enum ItemKind: String, APIEnumeration { case file, folder }
+
+    /// A level of access. Each includes the ones before it.
+    package enum Permission: String, APIEnumeration { case read, comment, write, owner }
+
+    /// A file or folder. Lists leave out the fields from `description` on.
+    package struct Item: APIObject {
+        package var kind = ItemKind.file
+        package var id = ""
+        package var name = ""
+        package var parent: String?
+        package var owner = ""
+        package var created = WallTime.zero
+        package var modified = WallTime.zero
+        package var modifiedBy = ""
+        package var modifiedByName: String?
+        package var size: Int?
+        package var version: Int?
+        package var mediaType: String?
+        package var etag: String?
+        package var checksum: Digest?
+        package var versionCreated: WallTime?
+        package var childCount: Int?
+        package var mode: Mode?
+        package var blurHash: String?
+        package var isShared = false
+        package var isStarred = false
+        package var commentCount = 0
+        package var path: String?
+        package var trashed: WallTime?
+        package var trashedFrom: String?
+        package var isConflict: Bool?
+        package var description: String?
+        package var tags: [String]?
+        package var ownerName: String?
+        package var permissions: [Permission]?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("type", \.kind), .required("id", \.id),
+            .required("file_id", \.id, "The same as `id`."), .required("name", \.name),
+            .nullable("parent_folder_id", \.parent), .required("owner_id", \.owner),
+            .required("created_at", \.created), .required("modified_at", \.modified),
+            .required("modified_by", \.modifiedBy, "A user's id; `0` for a guest."),
+            .optional("modified_by_name", \.modifiedByName),
+            .optional("size", \.size), .optional("version", \.version),
+            .optional("mime_type", \.mediaType), .optional("etag", \.etag),
+            .nullable("checksum", \.checksum, "The SHA-256 of a file's content, if it is known."),
+            .optional("version_created_at", \.versionCreated),
+            .optional("child_count", \.childCount), .optional("mode", \.mode),
+            .optional("blur_hash", \.blurHash, "A placeholder for an image: https://blurha.sh"),
+            .required("is_shared", \.isShared, "Whether the item has shares of its own."),
+            .required("starred", \.isStarred), .required("comment_count", \.commentCount),
+            .optional("path", \.path), .optional("trashed_at", \.trashed),
+            .optional("trashed_from", \.trashedFrom, "The folder that the item was in."),
+            .optional("is_conflict", \.isConflict, "Set if a save made a conflicted copy."),
+            .optional("description", \.description), .optional("tags", \.tags),
+            .optional("owner_name", \.ownerName),
+            .optional("permissions", \.permissions, "What you may do with the item."),
+        ]
+    }
+}

@@ -1,0 +1,85 @@
+internal import APIModel
+internal import Files
+internal import HTTP
+internal import Identity
+internal import JSON
+
+/// One request with its caller, and the parts of the response that aren't in its body.
+final class Call {
+    let request: Request
+    let origin: RequestOrigin
+    /// A guest, for operations that need no credentials.
+    private(set) var caller: Caller
+    /// Replaces the operation's usual status.
+    var status: Int?
+    var responseHeaders: [HeaderField] = []
+    private let pathParameters: [String: String]
+
+    private static let bodyByteCountMax = 1 << 20
+
+    init(
+        _ request: Request, _ origin: RequestOrigin, _ caller: Caller,
+        _ pathParameters: [String: String]
+    ) {
+        self.request = request
+        self.origin = origin
+        self.caller = caller
+        self.pathParameters = pathParameters
+    }
+
+    /// Reads the operation's parameters and JSON body, and the request's idempotency key.
+    func input<Operation: APIOperation>(_ authenticator: Authenticator) async throws -> Operation {
+        let definition = Operation.definition
+        // These parameters are credentials.
+        let query = try request.target.queryItems().filter { !["link", "key"].contains($0.name) }
+        var input = try Operation(path: pathParameters, query: query, header: request.list)
+        var body: [UInt8] = []
+        if definition.rawBodies.isEmpty, definition.method != .get {
+            body = try await request.readAll(byteCountMax: Self.bodyByteCountMax)
+            try input.read(body: Self.json(body), .reject)
+        }
+        if definition.acceptsIdempotencyKey, let text = request.header("Idempotency-Key"),
+            !text.isEmpty
+        {
+            // A streamed body's checksum is added once it is known.
+            let headers = ["If-Match", "If-None-Match"].map { request.list($0) ?? "" }
+            let content = ([request.method, request.target.text] + headers).map { Array($0.utf8) }
+            caller.request = authenticator.idempotencyKey(
+                text, content: content + [body], for: caller)
+        }
+        return input
+    }
+
+    /// Parses JSON from a request. No bytes count as an empty object.
+    static func json(_ bytes: [UInt8]) throws -> JSONValue {
+        guard !bytes.isEmpty else { return object([]) }
+        do {
+            return try JSONValue(
+                parsing: bytes, limits: JSONLimits(byteCountMax: bodyByteCountMax, depthMax: 16))
+        } catch { throw HTTPError(status: 400, code: "bad_json", message: "\(error)") }
+    }
+
+    /// Parses an item's id. `root` stands for the root of the caller's own drive.
+    func item(_ id: String) throws -> ItemID {
+        if id == "root" { return .root(of: caller.drive) }
+        guard let item = ItemID(id) else {
+            throw HTTPError(
+                status: 404, code: "no_item", message: "\(id) is not a file or folder id")
+        }
+        return item
+    }
+}
+
+extension Response {
+    static func json(_ value: JSONValue, status: Int = 200, _ headers: [HeaderField] = [])
+        -> Response
+    {
+        Response(
+            status: status,
+            headers: [
+                HeaderField("Content-Type", "application/json"),
+                HeaderField("Cache-Control", "no-store"),
+            ] + headers,
+            body: .bytes(Array((value.text + "\n").utf8)))
+    }
+}

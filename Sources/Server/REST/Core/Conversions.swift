@@ -1,0 +1,81 @@
+internal import APIModel
+internal import Files
+internal import Identity
+
+// Conversions between the use cases' types and the API's, as far as several handlers need them.
+
+extension API.Item {
+    init(_ item: Item) {
+        self.init()
+        kind = item.isFolder ? .folder : .file
+        id = "\(item.id)"
+        name = item.name
+        parent = item.parent?.description
+        owner = "\(item.id.drive.owner)"
+        created = item.created
+        modified = item.modified
+        modifiedBy = "\(item.modifiedBy)"
+        if let file = item.file {
+            size = Int(clamping: file.byteCount)
+            version = Int(clamping: file.version)
+            mediaType = file.mediaType
+            etag = "\(file.tag)"
+            checksum = file.checksum
+            versionCreated = file.saved
+            blurHash = file.blurHash
+        } else {
+            childCount = item.childCount
+        }
+        mode = item.mode.map { API.Mode($0) }
+        isShared = item.isShared
+        isStarred = item.isStarred
+        commentCount = item.commentCount
+        path = item.path
+        trashed = item.trashed?.time
+        trashedFrom = item.trashed?.from.description
+        isConflict = item.isConflict ? true : nil
+        if let details = item.details {
+            description = details.description
+            tags = details.tags
+            permissions = API.Permission.allCases.filter { Role($0) <= details.role }
+        }
+    }
+}
+
+extension RESTService {
+    /// Converts an item, and adds the names of its owner and its last editor.
+    func describe(_ item: Item) async -> API.Item {
+        var described = API.Item(item)
+        described.modifiedByName = await directory.name(of: item.modifiedBy)
+        described.ownerName = await directory.name(of: item.id.drive.owner)
+        return described
+    }
+
+    func describe(_ page: Page<Item>) async -> API.Page<API.Item> {
+        await API.Page(page, converting: describe)
+    }
+}
+
+extension Role {
+    init(_ permission: API.Permission) {
+        self =
+            switch permission {
+            case .read: .viewer
+            case .comment: .commenter
+            case .write: .editor
+            case .owner: .owner
+            }
+    }
+}
+
+extension PageRequest {
+    init(_ paging: API.Paging) { self.init(limit: paging.limit, cursor: paging.cursor) }
+}
+
+extension API.Page {
+    init<Source>(_ page: Page<Source>, converting convert: (Source) async -> Element) async {
+        var elements: [Element] = []
+        for element in page.elements { elements.append(await convert(element)) }
+        self.init(elements, cursor: page.cursor, total: page.total)
+    }
+}

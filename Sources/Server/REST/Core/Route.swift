@@ -1,0 +1,117 @@
+internal import APIModel
+internal import HTTP
+internal import Identity
+internal import JSON
+
+/// An operation together with its handler.
+struct Route: Sendable {
+    let operation: any APIOperation.Type
+    let name: String
+    let definition: OperationDefinition
+    let run: @Sendable (RESTService, Call) async throws -> Response
+
+    /// `handler` is a method of the service, which returns the operation's output.
+    init<Operation: APIOperation>(
+        _ handler:
+            @escaping @Sendable (RESTService) -> (Operation, Call) async throws -> Operation.Output
+    ) {
+        self.init(responding: { service in
+            { (input: Operation, call) in
+                let output = try await handler(service)(input, call)
+                let status = call.status ?? Operation.status
+                return status == 204
+                    ? Response(status: status, headers: call.responseHeaders)
+                    : .json(output.json, status: status, call.responseHeaders)
+            }
+        })
+    }
+
+    /// `handler` makes the whole response, such as a download.
+    init<Operation: APIOperation>(
+        responding handler:
+            @escaping @Sendable (RESTService) -> (Operation, Call) async throws -> Response
+    ) {
+        operation = Operation.self
+        name = Operation.name
+        definition = Operation.definition
+        run = { service, call in
+            let input: Operation = try await call.input(service.authenticator)
+            return try await handler(service)(input, call)
+        }
+    }
+
+    /// Nil if the operation needs no credentials.
+    var requirement: Requirement? {
+        let account: Requirement.Accepted = [.session, .apiToken]
+        return switch definition.access {
+        case .anonymous: nil
+        case .anyLogin: Requirement([account, .restrictedSession], writes: false)
+        case .twoFactorSetup: Requirement([.session, .restrictedSession], writes: true)
+        case .session: Requirement(.session, writes: true)
+        case .read: Requirement(account, writes: false)
+        case .write: Requirement(account, writes: true)
+        case .readOrLink: Requirement([account, .link], writes: false)
+        case .writeOrLink: Requirement([account, .link], writes: true)
+        case .administrator:
+            Requirement(account, writes: definition.method != .get, needsAdministrator: true)
+        }
+    }
+}
+
+/// Finds the route of a request.
+struct Router: Sendable {
+    private struct Entry {
+        let segments: [String]
+        let route: Route
+
+        func matches(_ path: [String]) -> Bool {
+            segments.count == path.count
+                && zip(segments, path).allSatisfy { $0.hasPrefix("{") || $0 == $1 }
+        }
+
+        var parameterCount: Int { segments.count { $0.hasPrefix("{") } }
+    }
+
+    let routes: [Route]
+    /// The entries by their first segment, which is never a parameter.
+    private let entries: [String: [Entry]]
+
+    init(_ routes: [Route]) {
+        self.routes = routes
+        let entries = routes.map { route in
+            Entry(
+                segments: route.definition.path.split(separator: "/").map { String($0) },
+                route: route)
+        }
+        self.entries = Dictionary(grouping: entries) { $0.segments[0] }
+    }
+
+    /// Also returns the values of the path's parameters.
+    func route(for request: Request) throws -> (Route, [String: String]) {
+        let path = Array(try request.target.names().dropFirst(2))
+        var matches = entries[path.first ?? ""]?.filter { $0.matches(path) } ?? []
+        // A fixed name wins over a parameter: `files/upload` is not a file's id.
+        guard let fewest = matches.map(\.parameterCount).min() else {
+            throw HTTPError(
+                status: 404, code: "not_found",
+                message: "there is no \(request.target.path); "
+                    + "\(API.prefix)openapi.json lists all operations")
+        }
+        matches.removeAll { $0.parameterCount > fewest }
+        let method = request.method == "HEAD" ? "GET" : request.method
+        guard let match = matches.first(where: { $0.route.definition.method.rawValue == method })
+        else {
+            let allowed = matches.map(\.route.definition.method.rawValue).joined(separator: ", ")
+            var error = HTTPError(
+                status: 405, code: "method_not_allowed",
+                message: "\(request.target.path) takes \(allowed)")
+            error.headers = [HeaderField("Allow", allowed)]
+            throw error
+        }
+        var parameters: [String: String] = [:]
+        for (segment, value) in zip(match.segments, path) where segment.hasPrefix("{") {
+            parameters[String(segment.dropFirst().dropLast())] = value
+        }
+        return (match.route, parameters)
+    }
+}

@@ -1,0 +1,3 @@
+extension RESTService {
+    static let feedRoutes: [Route] = []
+}

@@ -1,0 +1,25 @@
+internal import APIModel
+internal import HTTP
+internal import JSON
+
+// Handlers that describe the service itself.
+extension RESTService {
+    static let serviceRoutes = [Route(responding: getOpenAPIDocument), Route(listGateways)]
+
+    private static let document = Array(
+        (OpenAPIDocument.json(of: router.routes.map(\.operation)).indentedText + "\n").utf8)
+
+    private func getOpenAPIDocument(_: API.GetOpenAPIDocument, _: Call) async throws -> Response {
+        Response(
+            headers: [HeaderField("Content-Type", "application/json")], body: .bytes(Self.document))
+    }
+
+    private func listGateways(_: API.ListGateways, _ call: Call) async throws -> API.Gateways {
+        let urls = await gatewayURLs(call)
+        return API.Gateways { $0.urls = urls }
+    }
+
+    func gatewayURLs(_ call: Call) async -> [String] {
+        await node.gateways().map { "\(call.origin.isSecure ? "https" : "http")://\($0)" }
+    }
+}

@@ -1,0 +1,8 @@
+extension RESTService {
+    static let router = Router(
+        [
+            serviceRoutes, accountRoutes, administrationRoutes, itemRoutes, versionRoutes,
+            commentRoutes, transferRoutes, uploadRoutes, downloadRoutes, sharingRoutes, feedRoutes,
+            searchRoutes,
+        ].flatMap(\.self))
+}

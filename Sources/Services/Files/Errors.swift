@@ -1,0 +1,41 @@
+internal import Drive
+package import Identity
+package import Schema
+package import Storage
+
+extension ServiceError {
+    static let noMemory = ServiceError(
+        .unavailable, "too_many_uploads",
+        "too many uploads are in progress on this gateway; try again soon")
+    /// A shard gave an answer that doesn't belong to the question.
+    static let unexpectedAnswer = ServiceError(
+        .failed, "internal", "a shard gave an unexpected answer; check the versions of the nodes")
+}
+
+extension StorageError: ServiceErrorConvertible {
+    package var serviceError: ServiceError {
+        kind == .refused(.full)
+            ? ServiceError(.storageFull, "storage_full", description)
+            : ServiceError(.unavailable, "storage_unavailable", description)
+    }
+}
+
+extension DriveError: ServiceErrorConvertible {
+    package var serviceError: ServiceError { ServiceError(kind, code.name, description) }
+
+    private var kind: ServiceError.Kind {
+        switch code {
+        case .noDrive, .noItem, .noUpload, .noVersion, .noGrant, .noLink, .noComment, .noDevice:
+            .notFound
+        case .forbidden, .roleTooHigh, .accessKept, .linkExhausted: .forbidden
+        case .nameTaken, .driveExists, .cycle, .notInTrash, .versionCurrent: .conflict
+        case .changed: .preconditionFailed
+        case .requestReused: .keyReused
+        case .quotaExceeded: .quotaExceeded
+        case .slotFrozen, .slotMoved, .slotElsewhere, .checkTooOld, .outboxFull: .unavailable
+        case .fileTooLarge: .tooLarge
+        case .resync, .rewound: .gone
+        default: .invalid
+        }
+    }
+}

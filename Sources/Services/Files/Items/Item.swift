@@ -1,0 +1,130 @@
+package import Crypto
+package import Identity
+internal import Schema
+package import World
+
+/// A file or folder, as one caller sees it.
+package struct Item: Sendable {
+    /// The current version of a file.
+    package struct File: Sendable {
+        package let byteCount: UInt64
+        /// The version's number; 0 if the file has no content yet.
+        package let version: UInt64
+        package let mediaType: String
+        package let tag: EntityTag
+        package let checksum: Digest?
+        package let saved: WallTime
+        package let blurHash: String?
+    }
+
+    /// What a listing leaves out.
+    package struct Details: Sendable {
+        package let description: String?
+        package let tags: [String]
+        package let role: Role
+    }
+
+    package let id: ItemID
+    package let name: String
+    /// Nil for a root, and if the caller can't see the folder.
+    package let parent: ItemID?
+    package let created: WallTime
+    package let modified: WallTime
+    package let modifiedBy: AccountID
+    /// Nil for a folder.
+    package let file: File?
+    package let childCount: Int
+    /// POSIX permission bits, if a client has stated them.
+    package let mode: UInt32?
+    /// Whether the item has grants or links of its own.
+    package let isShared: Bool
+    package let commentCount: Int
+    /// Set if the item is directly in the trash.
+    package let trashed: (time: WallTime, from: ItemID)?
+    package internal(set) var isStarred = false
+    /// In search results: the path from the topmost folder that the caller can see.
+    package internal(set) var path: String?
+    package internal(set) var details: Details?
+    /// Whether the save that returned this item made a conflicted copy.
+    package internal(set) var isConflict = false
+
+    package var isFolder: Bool { file == nil }
+
+    init(_ info: ItemInfo, in drive: DriveID) {
+        let entry = info.entry
+        id = ItemID(drive: drive, number: entry.item)
+        name = info.name
+        parent = info.parent == 0 ? nil : ItemID(drive: drive, number: info.parent)
+        created = WallTime(stored: entry.created)
+        modified = WallTime(stored: entry.modified)
+        modifiedBy = AccountID(rawValue: entry.user)
+        file = entry.kind == .file ? File(entry) : nil
+        childCount = Int(entry.folder?.childCount ?? 0)
+        mode = entry.mode
+        isShared = entry.hasAccess == true
+        commentCount = Int(entry.commentCount ?? 0)
+        trashed = info.trashed.map {
+            (WallTime(stored: $0.time), ItemID(drive: drive, number: $0.parent))
+        }
+        path = info.path.map { "/" + $0 }
+    }
+
+    init(_ answer: StatAnswer, in drive: DriveID) {
+        self.init(answer.info, in: drive)
+        isStarred = answer.isStarred
+        details = Details(
+            description: answer.details.description, tags: answer.details.tags,
+            role: Role(answer.role))
+    }
+
+    /// The item as a command left it, even if it has been changed or deleted since. With a later
+    /// version's ETag, the client's next save would replace bytes that it has never seen. Returns nil
+    /// if the caller can't see the item after the change.
+    init?(_ result: DriveResult, in drive: DriveID) {
+        guard let stat = result.stat else { return nil }
+        self.init(stat, in: drive)
+        isConflict = result.isConflict == true
+    }
+}
+
+extension Item.File {
+    fileprivate init(_ entry: EntryRow) {
+        let tag = FileTag(item: entry.item, version: entry.version ?? 0, saved: entry.saved ?? 0)
+        self.init(
+            byteCount: entry.byteCount ?? 0, version: tag.version,
+            mediaType: entry.type ?? "application/octet-stream", tag: EntityTag(tag),
+            checksum: entry.checksum.map { Digest(bytes: $0.bytes) },
+            saved: WallTime(stored: tag.saved), blurHash: entry.blurHash)
+    }
+}
+
+/// A level of access. Each includes the ones before it.
+package enum Role: Comparable, Sendable {
+    /// Access is denied, regardless of the shares of enclosing folders.
+    case denied
+    case viewer
+    case commenter
+    case editor
+    case owner
+
+    init(_ stored: AccessRole) {
+        self =
+            switch stored {
+            case .denied: .denied
+            case .viewer: .viewer
+            case .commenter: .commenter
+            case .editor: .editor
+            case .owner: .owner
+            }
+    }
+
+    var stored: AccessRole {
+        switch self {
+        case .denied: .denied
+        case .viewer: .viewer
+        case .commenter: .commenter
+        case .editor: .editor
+        case .owner: .owner
+        }
+    }
+}

@@ -1,0 +1,76 @@
+internal import KeyValue
+package import Schema
+
+/// The authenticated caller of one request. `Authenticator.admit` makes it, and every use case
+/// takes it.
+package struct Caller: Sendable {
+    /// The session or API token that the caller has presented.
+    package struct Token: Sendable {
+        package let number: UInt64
+        package let isSession: Bool
+    }
+
+    /// The public link that the caller has presented.
+    package struct Link: Sendable {
+        package let isUploadOnly: Bool
+        package let hasDownloadLimit: Bool
+    }
+
+    package let account: AccountID
+    package let name: String
+    /// The account's own drive, and its quota in bytes. Both are 0 for a guest.
+    package let drive: DriveID
+    package let quota: UInt64
+    package internal(set) var isAdministrator = false
+    package internal(set) var isReadOnly = false
+    package internal(set) var token: Token?
+    package internal(set) var link: Link?
+    /// Set if the client has made its request safe to retry.
+    package var request: IdempotencyKey?
+    /// The caller as the shards see it. They check its rights.
+    package var actor: Schema.Actor
+    /// The token, or the code of a guest's link. The cluster stores neither.
+    var credential = ""
+    /// Whether the session can only be used to set up two-factor authentication.
+    var needsTwoFactorSetup = false
+
+    package init(account: AccountID, name: String, drive: DriveID, quota: UInt64) {
+        self.account = account
+        self.name = name
+        self.drive = drive
+        self.quota = quota
+        actor = Schema.Actor(user: account.rawValue)
+    }
+
+    /// A caller without an account.
+    package init(guestFrom address: String) {
+        self.init(account: .guest, name: "", drive: DriveID(rawValue: 0), quota: 0)
+        actor.address = address
+    }
+
+    init(_ answer: AccountAnswer, isReadOnly: Bool, address: String?) {
+        self.init(
+            account: AccountID(rawValue: answer.account.account), name: answer.account.row.name,
+            drive: DriveID(rawValue: answer.drive), quota: answer.byteCountMax)
+        isAdministrator = answer.account.row.isAdministrator
+        self.isReadOnly = isReadOnly
+        actor.groups = answer.groups.map { ActorGroup(group: $0.group) }
+        actor.domain = answer.domain
+        actor.address = address
+    }
+
+    /// Where the request came from.
+    package var address: String { actor.address ?? "" }
+
+    /// The registered device that the request came from.
+    package var device: UInt64? {
+        get { actor.device }
+        set { actor.device = newValue }
+    }
+
+    /// Whose share of the gateway's resources the request uses.
+    package var client: ClientID {
+        if account != .guest { return .account(account) }
+        return actor.link.map { .link([UInt8]($0.token)) } ?? .address(address)
+    }
+}

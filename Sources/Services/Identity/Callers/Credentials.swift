@@ -1,0 +1,37 @@
+/// What a request presents to prove who sent it, whatever its protocol.
+package struct Credentials: Sendable {
+    /// A session token or an API token.
+    package var token: String?
+    /// The code of a public link, and the key that its password has unlocked.
+    package var link: (code: String, key: String?)?
+    /// The client's IP address.
+    package let address: String
+
+    package init(from address: String) { self.address = address }
+}
+
+/// The right and the credentials that an operation needs. Everything else is refused.
+package struct Requirement: Sendable {
+    package struct Accepted: OptionSet, Sendable {
+        package let rawValue: UInt8
+
+        package init(rawValue: UInt8) { self.rawValue = rawValue }
+
+        package static let session = Accepted(rawValue: 1)
+        /// A session of an account that must set up two-factor authentication and hasn't yet.
+        package static let restrictedSession = Accepted(rawValue: 2)
+        package static let apiToken = Accepted(rawValue: 4)
+        package static let link = Accepted(rawValue: 8)
+    }
+
+    package let accepted: Accepted
+    /// Whether read-only tokens are refused.
+    package let writes: Bool
+    package let needsAdministrator: Bool
+
+    package init(_ accepted: Accepted, writes: Bool, needsAdministrator: Bool = false) {
+        self.accepted = accepted
+        self.writes = writes
+        self.needsAdministrator = needsAdministrator
+    }
+}

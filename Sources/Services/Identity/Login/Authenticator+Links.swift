@@ -1,0 +1,85 @@
+internal import Accounts
+internal import Cluster
+internal import Control
+internal import Schema
+internal import World
+
+// Authenticates guests, who have a link instead of an account.
+//
+// 1. A link is looked up for each request, so revoking it takes effect at once.
+// 2. A link that an editor created is valid as long as the editor could still create it. The drive
+//    decides that, and needs to know the editor's groups.
+// 3. Unknown links and wrong passwords count as failed logins, which slows down guessing.
+extension Authenticator {
+    struct Link {
+        let code: PublicLinkSecret
+        let row: LinkRow
+        /// The link as the drive sees it. It includes the password if the request presented the
+        /// key.
+        var actor: ActorLink
+    }
+
+    /// Returns nil if the link has a password and the request doesn't present its key.
+    func link(_ code: PublicLinkSecret, _ row: LinkRow, key: String?) async throws -> Link? {
+        var link = ActorLink(token: code.token)
+        if let password = row.password {
+            guard key == code.key(forPassword: password) else { return nil }
+            link.password = password
+        }
+        guard try await allowsLinks,
+            let maker = try await account(AccountQuery(account: row.grantedBy)),
+            maker.account.row.status == .active
+        else { throw Self.noLink }
+        link.groups = maker.groups.map { ActorGroup(group: $0.group) }
+        link.domain = maker.domain
+        return Link(code: code, row: row, actor: link)
+    }
+
+    /// Invariant 1: the link is looked up for each request.
+    func link(_ text: String, from address: String) async throws -> (PublicLinkSecret, LinkRow) {
+        try checkThrottle(of: address)
+        guard let code = PublicLinkSecret(text) else { throw Self.noLink }
+        let query = DriveQueryQuestion.link(LinkQuery(token: code.token))
+        let answer = try await groups.query(
+            drive: code.drive, by: Schema.Actor(user: 0), query, until: deadline)
+        guard case .link(let found) = answer else {
+            _ = failed(from: address)
+            throw Self.noLink
+        }
+        return (code, found.link)
+    }
+
+    /// Returns the link's stored row, including its password hash.
+    func row(ofLink token: FixedBytes<32>, in drive: UInt64) async throws -> LinkRow {
+        let query = DriveQueryQuestion.link(LinkQuery(token: token))
+        let answer = try await groups.query(
+            drive: drive, by: Schema.Actor(user: 0), query, until: deadline)
+        guard case .link(let found) = answer else { throw Self.noLink }
+        return found.link
+    }
+
+    /// Whether the cluster's settings allow links.
+    var allowsLinks: Bool {
+        get async throws { try await settings()[.linksAllowed].flag ?? true }
+    }
+
+    /// Checks a link's password, and returns the key that the guest presents from then on.
+    func openLink(_ text: String, password: String, from address: String) async throws -> String {
+        let (code, row) = try await link(text, from: address)
+        guard let stored = row.password else { return "" }
+        let verifier = PasswordVerifier(algorithm: PasswordHash.algorithm, verifier: stored)
+        guard try await checker.matches(password, verifier) else {
+            _ = failed(from: address)
+            throw ServiceError(.forbidden, "wrong_password", "this isn't the link's password")
+        }
+        return code.key(forPassword: stored)
+    }
+
+    func stored(linkPassword password: String) async throws -> [UInt8] {
+        try await checker.make(password).verifier
+    }
+
+    static let noLink = ServiceError(
+        .notFound, "no_link", "this link doesn't work any more; ask whoever sent it for another one"
+    )
+}

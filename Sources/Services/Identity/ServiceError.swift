@@ -1,0 +1,72 @@
+internal import Control
+package import Schema
+
+/// Why a request failed, in terms that every protocol can translate.
+package struct ServiceError: Error, Equatable, Sendable, CustomStringConvertible {
+    package enum Kind: Sendable {
+        case invalid
+        case unauthenticated
+        case forbidden
+        case notFound
+        case conflict
+        /// A cursor is too old, or from before a restore.
+        case gone
+        case preconditionFailed
+        case tooLarge
+        /// An idempotency key was used for another request.
+        case keyReused
+        /// The caller has used up its share of something, and should try again later.
+        case tooManyRequests
+        case quotaExceeded
+        /// The cluster's disks are full.
+        case storageFull
+        /// A retry may succeed.
+        case unavailable
+        /// A retry won't succeed.
+        case failed
+    }
+
+    package let kind: Kind
+    /// A stable name for programs, such as `name_taken`.
+    package let code: String
+    /// What failed, and what to do.
+    package let description: String
+
+    package init(_ kind: Kind, _ code: String, _ description: String) {
+        self.kind = kind
+        self.code = code
+        self.description = description
+    }
+
+    /// Returns nil for errors that don't come from the services, such as a closed connection.
+    package init?(_ error: any Error) {
+        guard let known = (error as? any ServiceErrorConvertible)?.serviceError else { return nil }
+        self = known
+    }
+
+    package static let readOnly = ServiceError(
+        .forbidden, "read_only_token", "this token is read-only; use another one to make changes")
+}
+
+/// An error of a lower layer. Use cases pass such errors on, and protocols see a `ServiceError`.
+package protocol ServiceErrorConvertible: Error {
+    var serviceError: ServiceError { get }
+}
+
+extension ServiceError: ServiceErrorConvertible {
+    package var serviceError: ServiceError { self }
+}
+
+extension ControlError: ServiceErrorConvertible {
+    package var serviceError: ServiceError {
+        ServiceError(code == .requestReused ? .keyReused : .invalid, code.name, description)
+    }
+}
+
+extension Schema.Failure: ServiceErrorConvertible {
+    package var serviceError: ServiceError {
+        if reason == .skipped { return ServiceError(.failed, code, message) }
+        let isTooLong = reason == .malformed && outcome == .notDone
+        return ServiceError(isTooLong ? .invalid : .unavailable, code, message)
+    }
+}

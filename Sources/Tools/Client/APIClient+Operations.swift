@@ -1,0 +1,52 @@
+package import APIModel
+internal import JSON
+
+// Typed requests.
+extension APIClient {
+    /// Sends a request, and reads its JSON response. `body` is for operations that take bytes.
+    @discardableResult
+    package func call<Operation: APIOperation>(
+        _ operation: Operation, body: HTTPConnection.Body = .none, headers: [String] = [],
+        key: String? = nil
+    ) throws -> Operation.Output {
+        let response = try send(operation, body: body, headers: headers, key: key)
+        do { return try Operation.Output(json: Self.value(of: response), .ignore) } catch {
+            throw InvalidResponse(
+                description: "the server's response is invalid: \(error); check that the server "
+                    + "and this program have the same version")
+        }
+    }
+
+    /// Sends a request, and returns the response as it is. A `sink` takes the body as it arrives.
+    package func send(
+        _ operation: some APIOperation, body: HTTPConnection.Body = .none, headers: [String] = [],
+        key: String? = nil, to sink: (([UInt8]) -> Bool)? = nil
+    ) throws -> HTTPConnection.Response {
+        let request = EncodedRequest(operation)
+        var (body, headers) = (body, headers + request.headers.map { "\($0.name): \($0.value)" })
+        if let json = request.body {
+            body = .bytes(Array(json.text.utf8))
+            headers.append("Content-Type: application/json")
+        }
+        return try send(request.method.rawValue, request.target, body, headers, key: key, to: sink)
+    }
+
+    /// Follows the cursors of a list until it ends, or has `limit` elements.
+    package func list<Operation: PagedOperation, Element>(
+        _ operation: Operation, limit: Int = .max
+    ) throws -> [Element] where Operation.Output == API.Page<Element> {
+        var operation = operation
+        var elements: [Element] = []
+        repeat {
+            operation.paging.limit = min(limit - elements.count, 1_000)
+            let page = try call(operation)
+            elements += page.items
+            operation.paging.cursor = page.cursor
+        } while operation.paging.cursor != nil && elements.count < limit
+        return elements
+    }
+
+    package struct InvalidResponse: Error, CustomStringConvertible {
+        package let description: String
+    }
+}

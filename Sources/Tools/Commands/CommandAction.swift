@@ -1,0 +1,14 @@
+package import CommandLine
+
+/// What a command does with its parsed options.
+package struct CommandAction: Sendable {
+    package let run: @Sendable (Settings) async throws -> Void
+
+    init(_ run: @escaping @Sendable (Settings) async throws -> Void) { self.run = run }
+}
+
+/// The commands that use the REST API, in the order of the help text.
+package let clientCommands: [Command<CommandAction>] = [
+    FileCommands.commands,
+    SharingCommands.commands,
+].flatMap(\.self)
