@@ -67,9 +67,8 @@ let package = Package(
         program(
             "cairn", at: "Sources/Program/cairn",
             uses: [
-                "Accounts", "Admin", "APIModel", "Backup", "CommandLine", "Commands", "Files",
-                "Gateway", "HTTP", "Identity", "JSON", "NativeClient", "Node", "Platform",
-                "Replication", "REST", "Schema", "Telemetry", "Thumbnails", "World",
+                "Accounts", "Admin", "Backup", "CommandLine", "Commands", "Gateway", "HTTP", "JSON",
+                "NativeClient", "Node", "Platform", "Replication", "Schema", "Telemetry", "World",
             ]),
         program("schema-generator", at: "Sources/Program/SchemaGenerator"),
         .plugin(
@@ -102,7 +101,12 @@ let package = Package(
                 "Requests", "RocksDB", "Schema", "Storage", "Telemetry", "World",
             ]),
 
-        module("Gateway", in: "Server", uses: ["Coding", "Crypto", "HTTP", "Platform", "Web"]),
+        module(
+            "Gateway", in: "Server",
+            uses: [
+                "APIModel", "Coding", "Crypto", "Files", "HTTP", "Identity", "JSON", "Node",
+                "Platform", "Replication", "REST", "Telemetry", "Thumbnails", "Web", "World",
+            ]),
         // A protocol only translates. It can't import the state machines or their schema.
         module(
             "REST", in: "Server",

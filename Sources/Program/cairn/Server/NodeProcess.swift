@@ -1,6 +1,7 @@
 internal import Admin
 internal import NativeClient
 internal import CommandLine
+internal import Gateway
 internal import Platform
 internal import Schema
 internal import Node
@@ -50,7 +51,8 @@ struct NodeProcess {
                 Terminal.exit(.failed)
             })
         let clients = try await HTTPService(
-            settings, folder, node: node, registry: registry, log: log, on: loops)
+            GatewaySettings(settings, folder), folder, node: node, registry: registry, log: log,
+            on: loops)
         // A full disk must not stop the node. Admin commands then need --address.
         try? LocalAdminAccess(in: folder.path).write(address: node.nativeEndpoint.reachableLocally)
         await node.begin(servingHTTPAt: clients.endpoints[0])
@@ -69,7 +71,7 @@ struct NodeProcess {
 
         let signals = try EventLoop(name: "signals", mayBlock: true)
         while await signals.nextRequest() == .reload {
-            await clients.reload()
+            await reloadCertificate(of: clients, folder)
             do {
                 try node.reload()
                 logger.info("certificate reloaded")
@@ -85,6 +87,20 @@ struct NodeProcess {
         logger.info("stopped")
         _ = log.flush(within: .seconds(1))
         withExtendedLifetime(folder) {}
+    }
+
+    /// If the new certificate is unusable, the current one stays in use.
+    private func reloadCertificate(of clients: HTTPService, _ folder: DataFolder) async {
+        let logger = log.logger(for: "http")
+        do {
+            guard let certificate = try GatewaySettings.certificate(settings, folder) else {
+                return
+            }
+            await clients.replace(certificate: certificate)
+            logger.info("certificate reloaded")
+        } catch {
+            logger.error("certificate not reloaded", ["reason": .text("\(error)")])
+        }
     }
 
     private var nodeSettings: NodeServer.Settings {

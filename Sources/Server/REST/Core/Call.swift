@@ -13,6 +13,8 @@ final class Call {
     /// Replaces the operation's usual status.
     var status: Int?
     var responseHeaders: [HeaderField] = []
+    /// The request's part of its client's share of requests.
+    var slot: FairShare.Lease?
     private let pathParameters: [String: String]
 
     private static let bodyByteCountMax = 1 << 20
@@ -48,6 +50,11 @@ final class Call {
                 text, content: content + [body], for: caller)
         }
         return input
+    }
+
+    /// Call this before a long wait, so that the request no longer counts as a working one.
+    func releaseRequestSlot() {
+        slot?.release()
     }
 
     /// Parses JSON from a request. No bytes count as an empty object.

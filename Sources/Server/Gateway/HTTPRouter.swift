@@ -1,5 +1,4 @@
 internal import APIModel
-internal import Gateway
 internal import HTTP
 internal import JSON
 internal import Platform

@@ -1,0 +1,45 @@
+internal import CommandLine
+internal import Gateway
+internal import HTTP
+internal import Node
+internal import Platform
+internal import World
+
+extension GatewaySettings {
+    init(_ settings: Settings, _ folder: DataFolder) throws {
+        self.init(listen: settings[ServerConfigKeys.clientListen])
+        http.connectionCountMax = settings[ServerConfigKeys.connectionsMax]
+        http.byteCountHeaderMax = settings[ServerConfigKeys.requestHeaderMax]
+        http.byteCountBodyMax = settings[ServerConfigKeys.requestBodyMax]
+        http.idleTimeout = settings[ServerConfigKeys.idleTimeout]
+        http.byteRateMin = settings[ServerConfigKeys.uploadRateMin]
+        http.certificate = try Self.certificate(settings, folder)
+        webFolder = settings[ServerConfigKeys.web]
+    }
+
+    /// Returns nil for plain HTTP.
+    static func certificate(
+        _ settings: Settings, _ folder: DataFolder
+    ) throws -> Certificate? {
+        guard !settings[ServerConfigKeys.clientPlain] else { return nil }
+        if let chain = settings[ServerConfigKeys.clientCertificate],
+            let key = settings[ServerConfigKeys.clientKey]
+        {
+            return try Certificate(
+                pemChain: Array(SmallFile.text(at: chain).utf8),
+                pemKey: Array(SmallFile.text(at: key).utf8))
+        }
+        let hosts =
+            settings[ServerConfigKeys.clientListen].map(\.host)
+            + [settings[ServerConfigKeys.advertise]].compactMap(\.self)
+        guard let own = try folder.makeClientCertificate(for: hosts) else { throw NoCertificate() }
+        return try Certificate(pemChain: Array(own.chain.utf8), pemKey: Array(own.key.utf8))
+    }
+
+    private struct NoCertificate: Error, CustomStringConvertible {
+        let description =
+            "this node can't sign a certificate for HTTPS, because it has no metadata role; give it "
+            + "one with --client-tls-certificate and --client-tls-key, or set --client-plain behind "
+            + "a proxy"
+    }
+}
