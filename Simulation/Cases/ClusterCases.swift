@@ -27,7 +27,7 @@ struct ClusterCases {
     private var cluster: Cluster?
     private var nextID: UInt64 = 1
     private var nextIncarnation: UInt64 = 0x100
-    private var names = NumberAliases()
+    private var names = RandomNumberLabels()
 
     static let opening = "members"
 
@@ -322,7 +322,7 @@ struct ClusterCases {
 }
 
 /// Short names for numbers that a core has drawn at random: `a`, `a+1`, `b`.
-private struct NumberAliases {
+private struct RandomNumberLabels {
     private var bases: [UInt64] = []
 
     mutating func shorten(_ text: String) -> String {

@@ -4,7 +4,7 @@ internal import Scripts
 /// Runs the script commands `committed` and `vote`.
 enum QuorumCases {
     static func committed(_ command: Command) throws(CaseError) -> String {
-        let voters = try Voters(command, input: "idx")
+        let voters = try QuorumTestVoters(command, input: "idx")
         let indexes = try voters.inputs { text throws(CaseError) -> LogIndex? in
             if text == "_" { return nil }
             guard let index = UInt64(text), index > 0 else {
@@ -23,7 +23,7 @@ enum QuorumCases {
     }
 
     static func vote(_ command: Command) throws(CaseError) -> String {
-        let voters = try Voters(command, input: "votes")
+        let voters = try QuorumTestVoters(command, input: "votes")
         let votes = try voters.inputs { text throws(CaseError) -> Bool? in
             switch text {
             case "y": true
@@ -64,7 +64,7 @@ enum QuorumCases {
 }
 
 /// The voters that a command names in `cfg` and `cfgj`, and the command's input for each voter.
-private struct Voters {
+private struct QuorumTestVoters {
     let quorum: JointMajority
     /// Whether `cfgj` is given, even as `zero`.
     let isJoint: Bool

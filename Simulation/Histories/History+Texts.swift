@@ -5,7 +5,7 @@ extension History {
     /// A text that was seen shows the order of its appends. If an appended piece was written once,
     /// its append requires the prefix before that piece.
     init(_ observations: [ObservedOperation<TextOperation>]) {
-        let texts = ObservedTexts(observations)
+        let texts = ObservedReadValues(observations)
         let operations = observations.enumerated().map { index, observation in
             var operation = Operation(observation, index: index)
             switch observation.operation {
@@ -32,7 +32,7 @@ private typealias Bytes = ArraySlice<UInt8>
 private func bytes(_ text: String) -> Bytes { Array(text.utf8)[...] }
 
 /// The texts that gets have seen, split into the pieces that were put and appended.
-private struct ObservedTexts {
+private struct ObservedReadValues {
     /// The value number of each text that was seen, and of each of its prefixes.
     private(set) var numbers: [Bytes: Int] = [[]: 0]
     /// For each piece, maps the text before the piece was appended to the text afterwards.

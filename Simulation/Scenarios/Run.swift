@@ -212,7 +212,8 @@ package struct Run {
     /// some work was done.
     private var progressFlaw: CheckFailure? {
         for client in callers + [auditor as any Caller] where !client.isIdle {
-            return CheckFailure(.progress, "\(client.pendingText) long after all was mended")
+            return CheckFailure(
+                .progress, "\(client.pendingText) long after all faults were healed")
         }
         for client in callers where client.longestWait > Self.patience {
             return CheckFailure(

@@ -202,7 +202,7 @@ extension SimulatedCluster {
 
     /// Ends all ongoing faults.
     func heal() {
-        simulator.note("all is mended")
+        simulator.note("all faults are healed")
         healedAt = simulator.now
         record.isMended = true
         network.healAll()

@@ -112,7 +112,7 @@ final class SimulatedCluster: @unchecked Sendable {
     init(_ plan: Plan, simulator: Simulator) {
         self.simulator = simulator
         record = SharedCheckerState(plan, simulator)
-        machine = plan.hasDrives ? ObservedStateMachines(record) : ObservedMap(record)
+        machine = plan.hasDrives ? RecordingStateMachines(record) : RecordingKeyValueMachine(record)
         hasDrives = plan.hasDrives
         hasBackups = plan.faults.contains { $0.kind == .backup }
         usesLeases = plan.usesLeases
@@ -122,7 +122,7 @@ final class SimulatedCluster: @unchecked Sendable {
         self.network = VirtualNetwork(simulator: simulator, settings: plan.network)
         hasHonestDisks =
             plan.disk.rotProbability == 0 && plan.disk.lieDuration == .zero
-            && !plan.hasStewards && !plan.faults.contains { $0.kind.damagesDisks }
+            && !plan.isSelfManaged && !plan.faults.contains { $0.kind.damagesDisks }
         nodes = (1...plan.nodeCount + plan.spareCount).map { number in
             let machine = Machine(name: "n\(number)", simulator: simulator, disk: plan.disk)
             var conditions = InMemoryDisk.SimulationHooks()
@@ -172,8 +172,8 @@ final class SimulatedCluster: @unchecked Sendable {
             groups[group] = plan.hasSetbacks && !own.isEmpty ? Array(own) : founders
         }
         if plan.hasMoves { groups[StateMachineFactory.control] = founders }
-        if plan.hasStewards { groups[StateMachineFactory.map] = founders }
-        if plan.hasStewards { memberships = MembershipChecker(self) }
+        if plan.isSelfManaged { groups[StateMachineFactory.map] = founders }
+        if plan.isSelfManaged { memberships = MembershipChecker(self) }
         let founding = groups.mapValues { membership(of: $0) }
         if plan.hasFiles { files = SimulatedStorageNodes(plan, simulator, network) }
         for node in founders {

@@ -46,7 +46,7 @@ package final class VirtualNetwork: @unchecked Sendable {
 
     package func healAll() {
         cuts = []
-        simulator.note("network: all is mended")
+        simulator.note("network: all faults are healed")
     }
 
     package func isCut(from source: Machine, to target: Machine) -> Bool {

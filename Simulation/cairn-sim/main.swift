@@ -41,24 +41,26 @@ do throws(TextFileError) {
 }
 
 /// Prints a catalog error about a scenario name or file, and exits.
-func refuse(_ error: CatalogError) -> Never {
+func refuse(_ error: ScenarioCatalogError) -> Never {
     Terminal.say("cairn-sim: \(error)\n")
     if case .unknown = error { Terminal.exit(.wrongUsage) }
     Terminal.exit(.failed)
 }
 
-func catalog() throws(CatalogError) -> Catalog {
-    do throws(CatalogError) { return try Catalog(folder: settings[SimulatorFlags.files]) } catch {
+func catalog() throws(ScenarioCatalogError) -> ScenarioCatalog {
+    do throws(ScenarioCatalogError) {
+        return try ScenarioCatalog(folder: settings[SimulatorFlags.files])
+    } catch {
         // Outside the source folder there are no scenario files, unless the user names a folder.
         guard case .file = error, settings.source(of: SimulatorFlags.files) == .default else {
             throw error
         }
-        return try Catalog()
+        return try ScenarioCatalog()
     }
 }
 
 func run() -> Bool {
-    do throws(CatalogError) {
+    do throws(ScenarioCatalogError) {
         var order = RunCommand.RunOptions(seeds: settings[SimulatorFlags.seeds])
         order.scenario = settings[SimulatorFlags.scenario]
         order.keepsGoing = settings[SimulatorFlags.keepsGoing]
@@ -75,18 +77,18 @@ func run() -> Bool {
 }
 
 func list() -> Bool {
-    do throws(CatalogError) { Terminal.put(try catalog().text) } catch { refuse(error) }
+    do throws(ScenarioCatalogError) { Terminal.put(try catalog().text) } catch { refuse(error) }
     return true
 }
 
 /// The run that the command line selects.
 func subject() -> NamedPlan {
-    do throws(CatalogError) {
+    do throws(ScenarioCatalogError) {
         switch settings[SimulatorFlags.subject] {
         case .seed(let seed):
             let plan = try catalog().plan(seed, of: settings[SimulatorFlags.scenario])
             return settings[SimulatorFlags.isBrief] ? plan.brief : plan
-        case .file(let path): return NamedPlan(try Catalog.file(at: path))
+        case .file(let path): return NamedPlan(try ScenarioCatalog.file(at: path))
         }
     } catch { refuse(error) }
 }

@@ -43,7 +43,7 @@ import World
                 log.logger(for: "commands"), threshold: .seconds(60), registry)
             let service = NativeService(
                 record, replicas, NodeMetrics(registry, slow: slow), software: "test",
-                admission: try NodeAdmission(
+                admission: try NodeCertificateIssuer(
                     certificates, of: cluster, replicas, life: .seconds(60)),
                 registry: registry, isReady: { true }, look: { NodeMetricsSnapshot(node: 1) })
             let loop = try EventLoop(name: "native", mayBlock: true)

@@ -27,7 +27,7 @@ import World
 
         func balanced(_ group: UInt64, to node: NodeID) {}
         func held(_ group: UInt64, byteCount: Int) {}
-        func took(_ report: StateJobResult) {}
+        func took(_ report: ApplierJobResult) {}
     }
 
     @Test func `pending and later requests to a failed node get the reason`()

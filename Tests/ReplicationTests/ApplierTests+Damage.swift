@@ -85,7 +85,7 @@ extension ApplierTests {
         let subject = filled("a")
         _ = subject.carryOut(.writeOut)
         _ = subject.device.damage(.unreadable, in: GroupKeys(group: Self.group).all) { $0 - 1 }
-        func get(_ key: UInt8) -> StateJob {
+        func get(_ key: UInt8) -> ApplierJob {
             let query = MapQuery(question: .get(MapGet(key: [key])))
             return .query(Self.group, ReadTicket(number: UInt64(key)), encoded(query))
         }

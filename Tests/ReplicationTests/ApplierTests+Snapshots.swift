@@ -147,7 +147,7 @@ extension ApplierTests {
         _ = target.open()
         _ = target.keep(
             .store(Self.group, description.id, offset: 0, PulledSnapshotPart(bytes: bytes)))
-        let query = StateJob.query(
+        let query = ApplierJob.query(
             Self.group, ReadTicket(number: 1),
             encoded(MapQuery(question: .get(MapGet(key: [1])))))
         guard case .verified? = target.keep(.verify(Self.group, description)).first,
@@ -159,7 +159,7 @@ extension ApplierTests {
         // The file is corrupted after it was verified.
         target.machine.disk.flipBit(
             8 * 70_000, of: "snapshots/1-\(description.id.index)-1.incoming")
-        var reports: [StateJobResult] = []
+        var reports: [ApplierJobResult] = []
         repeat {
             reports = target.carryOut(.goOnInstalling(Self.group), query)
             if case .installing? = reports.first { continue }

@@ -77,7 +77,7 @@ extension ApplierTests {
         private(set) var outcome = Applier.Outcome()
         private var snapshotReports: [SnapshotReport] = []
 
-        func carryOut(_ jobs: StateJob...) -> [StateJobResult] {
+        func carryOut(_ jobs: ApplierJob...) -> [ApplierJobResult] {
             enter { applier in
                 let outcome = try applier.carryOut(jobs)
                 self.outcome = outcome
@@ -109,7 +109,7 @@ extension ApplierTests {
         }
 
         /// Verifies and installs the received snapshot. Returns nil if it is refused.
-        func install(_ description: SnapshotDescription) -> StateJobResult? {
+        func install(_ description: SnapshotDescription) -> ApplierJobResult? {
             guard case .verified? = keep(.verify(group, description)).first else { return nil }
             var report = carryOut(.install(group, description)).first
             while case .installing? = report { report = carryOut(.goOnInstalling(group)).first }
@@ -162,7 +162,7 @@ extension ApplierTests {
         }
 
         func answer(_ query: MapQuery) -> MapPairs? {
-            let job = StateJob.query(
+            let job = ApplierJob.query(
                 ApplierTests.group, ReadTicket(number: 1), encoded(query))
             guard case .answered(_, let bytes)? = carryOut(job).first else { return nil }
             return decoded(MapPairs.self, bytes)

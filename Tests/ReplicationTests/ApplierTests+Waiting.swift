@@ -8,14 +8,14 @@ import Testing
 extension ApplierTests {
     private static func get(
         _ key: UInt8, _ number: UInt64, unlike known: [UInt8]? = nil
-    ) -> StateJob {
+    ) -> ApplierJob {
         let awaited = known.map { LongPollCondition(key: [key], known: $0, patience: .seconds(1)) }
         return .query(
             group, ReadTicket(number: number),
             encoded(MapQuery(question: .get(MapGet(key: [key])))), awaited)
     }
 
-    private static func answer(_ report: StateJobResult?, _ number: UInt64) -> [UInt8]? {
+    private static func answer(_ report: ApplierJobResult?, _ number: UInt64) -> [UInt8]? {
         guard case .answered(ReadTicket(number: number), let answer)? = report else { return nil }
         return answer
     }

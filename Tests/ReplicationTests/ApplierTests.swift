@@ -75,7 +75,7 @@ import VirtualWorld
         let session = subject.open()
         _ = subject.carryOut(.writeOut)
         let before = try MemoryStore(on: subject.device).pairs()
-        let query = StateJob.query(
+        let query = ApplierJob.query(
             Self.group, ReadTicket(number: 1),
             encoded(MapQuery(question: .get(MapGet(key: [1])))))
         subject.isFull = true

@@ -71,7 +71,7 @@ import World
         func balanced(_ group: UInt64, to node: NodeID) {}
         func held(_ group: UInt64, byteCount: Int) {}
 
-        func took(_ report: StateJobResult) {
+        func took(_ report: ApplierJobResult) {
             switch report {
             case .captured(_, .check): checkCount += 1
             case .setAside: setAsideCount += 1

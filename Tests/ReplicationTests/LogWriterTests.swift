@@ -69,7 +69,7 @@ import World
         /// The initial state that a new core would get now, with no entries applied since the
         /// founding.
         func begin() -> InitialState? {
-            let found = OpenedState(applied: .founding(members), stored: nil)
+            let found = GroupStartupState(applied: .founding(members), stored: nil)
             enter { [self] log in
                 begun = try log.begin([LogWriterTests.group: found])[LogWriterTests.group]
             }

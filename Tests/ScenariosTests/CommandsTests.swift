@@ -4,14 +4,16 @@ import Testing
 
 @Suite struct CommandsTests {
     @Test func `without a name, the seed decides the scenario, and all have their turn`() throws {
-        let catalog = try Catalog()
+        let catalog = try ScenarioCatalog()
         let seeds = 1...UInt64(Scenario.allCases.count)
         let names = try seeds.map { try catalog.plan($0, of: nil).scenario }
         #expect(Set(names) == Set(Scenario.allCases.map(\.rawValue)))
     }
 
     @Test func `an unknown scenario is refused`() throws {
-        let error = #expect(throws: CatalogError.self) { try Catalog().plan(1, of: "storm") }
+        let error = #expect(throws: ScenarioCatalogError.self) {
+            try ScenarioCatalog().plan(1, of: "storm")
+        }
         #expect(error == .unknown("storm"))
     }
 
@@ -21,7 +23,7 @@ import Testing
         order.isBrief = true
         order.printsDigests = true
         var printed: [String] = []
-        let summary = try RunCommand.run(order, from: try Catalog()) { printed.append($0) }
+        let summary = try RunCommand.run(order, from: try ScenarioCatalog()) { printed.append($0) }
         #expect(printed.count == 1)
         #expect(summary.text.hasPrefix("1 seeds, 0 failed\n"))
         #expect(summary.text.contains("never reached: "))

@@ -26,8 +26,10 @@ import Testing
     }
 
     @Test func `what once failed is kept with a word on what it was`() throws {
-        let files = try Catalog(folder: "\(TestPlace.package)/Simulation/Scenarios/Regressions")
-            .files
+        let files = try ScenarioCatalog(
+            folder: "\(TestPlace.package)/Simulation/Scenarios/Regressions"
+        )
+        .files
         #expect(!files.isEmpty)
         #expect(files.allSatisfy { $0.summary.count > 10 })
     }

@@ -47,6 +47,6 @@ def test_administration_lists_nodes_and_users(open_page):
     page = open_page("/drive/admin")
     nodes = page.get_by_role("region", name="Nodes")
     expect(nodes.get_by_role("progressbar", name="Disk usage of node-3")).to_be_visible()
-    expect(nodes).to_contain_text("Control")
+    expect(nodes).to_contain_text("Accounts and settings")
     expect(page.get_by_role("heading", name="Replica health")).to_be_visible()
     expect(page.get_by_role("button", name="Edit anna")).to_be_visible()

@@ -92,7 +92,7 @@ import Testing
             for _ in 0..<10 where backup.code != 0 {
                 backup = try server.cairn(create + ["--log-only"])
             }
-            #expect(backup.output.contains("3 chunks are not in it"), "\(backup.talk)")
+            #expect(backup.output.contains("because no node had them: 3."), "\(backup.talk)")
             #expect(server.stop() == 0)
 
             let restore = ["admin", "backup", "restore", "--backups", backups, "--data"]

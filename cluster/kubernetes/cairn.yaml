@@ -1,8 +1,11 @@
 # Three nodes as a StatefulSet. cairn-0 creates the cluster; the others join with the token in the
 # secret cairn-join, which you create once cairn-0 is ready:
 #
+#   kubectl create configmap cairn-bootstrap --from-literal=create=true
 #   kubectl apply -f cairn.yaml
-#   kubectl exec cairn-0 -- cairn admin user add NAME --administrator --page https://HOST
+#   kubectl wait --for=condition=Ready pod/cairn-0
+#   kubectl delete configmap cairn-bootstrap
+#   kubectl exec cairn-0 -- cairn admin user add NAME --administrator --web-url https://HOST
 #   kubectl exec cairn-0 -- cairn token create --uses 2
 #   kubectl create secret generic cairn-join --from-literal=token=cairn-join-…
 #   kubectl scale statefulset cairn --replicas=3
@@ -13,8 +16,8 @@
 #   kubectl create secret generic cairn-join --from-literal=token=cairn-join-… \
 #       --dry-run=client -o yaml | kubectl apply -f -
 #
-# Keep that secret, even when its token has expired: without it, cairn-0 creates a new cluster if
-# it loses its volume.
+# cairn-0 creates a cluster only while the config map cairn-bootstrap exists. Without it, a pod with
+# an empty volume joins the others or fails, and never starts a second cluster.
 #
 # To remove a node: run `cairn admin node remove`, scale down, and delete its claim. Scaling
 # down always takes the pod with the highest number, so that is the only one to remove this way.
@@ -91,17 +94,22 @@ spec:
                 matchLabels: { app: cairn }
               topologyKey: kubernetes.io/hostname
       initContainers:
-        - name: make
+        - name: init
           image: cairn
           command: ["/bin/sh", "-c"]
           args:
             - |
-              # Only the first pod creates a cluster, and only while there is no join token. If it
-              # loses its volume later, it rejoins once the lost node is removed.
-              [ "$HOSTNAME" != cairn-0 ] || [ -e /data/node/node.json ] || [ -n "$CAIRN_TOKEN" ] ||
+              # Only the first pod creates a cluster, and only on request. If it loses its volume
+              # later, it rejoins once the lost node is removed.
+              if [ "$HOSTNAME" = cairn-0 ] && [ "$CREATE" = true ] && [ -z "$JOIN_TOKEN" ] &&
+                  [ ! -e /data/node/node.json ]; then
                   exec cairn init --data /data/node --name cairn-0 > /dev/null
-          env: &token
-            - name: CAIRN_TOKEN
+              fi
+          env:
+            - name: CREATE
+              valueFrom:
+                configMapKeyRef: { name: cairn-bootstrap, key: create, optional: true }
+            - name: JOIN_TOKEN
               valueFrom:
                 secretKeyRef: { name: cairn-join, key: token, optional: true }
           volumeMounts:
@@ -124,7 +132,10 @@ spec:
                   export CAIRN_JOIN="$seed.cairn-nodes:7402" CAIRN_NAME="$HOSTNAME"
               fi
               exec cairn server --no-auto-init --advertise "$HOSTNAME.cairn-nodes"
-          env: *token
+          env:
+            - name: CAIRN_TOKEN
+              valueFrom:
+                secretKeyRef: { name: cairn-join, key: token, optional: true }
           ports:
             - { name: https, containerPort: 7400 }
             - { name: nodes, containerPort: 7401 }

@@ -191,7 +191,7 @@ final class NodeObserver: ReplicaObserver, @unchecked Sendable {
         note(.snapshotPartlyHeld)
     }
 
-    func took(_ report: StateJobResult) {
+    func took(_ report: ApplierJobResult) {
         switch report {
         case .applied(let group, _, _, let entries):
             for entry in entries {

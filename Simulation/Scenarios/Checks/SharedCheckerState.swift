@@ -90,7 +90,8 @@ final class SharedCheckerState: @unchecked Sendable {
         if isMended { handoverCounts[group, default: 0] += 1 }
         if let count = handoverCounts[group], count > Self.handoverCountMax {
             return CheckFailure(
-                .balance, "group \(group) has changed hands \(count) times since all was mended")
+                .balance,
+                "group \(group) has changed hands \(count) times since all faults were healed")
         }
         guard let since = unfitSince[target], simulator.time - since > Self.newsDuration else {
             return nil
@@ -111,7 +112,7 @@ final class SharedCheckerState: @unchecked Sendable {
 }
 
 /// An ordered map that reports each executed command to the record.
-struct ObservedMap: StateMachine {
+struct RecordingKeyValueMachine: StateMachine {
     private let map = OrderedMap()
     private let record: SharedCheckerState
 

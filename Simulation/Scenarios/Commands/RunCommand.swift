@@ -19,8 +19,8 @@ package enum RunCommand {
 
     /// Runs seeds in order until one fails, none is left, or the time is up.
     package static func run(
-        _ order: RunOptions, from catalog: Catalog, print: (String) -> Void
-    ) throws(CatalogError) -> Summary {
+        _ order: RunOptions, from catalog: ScenarioCatalog, print: (String) -> Void
+    ) throws(ScenarioCatalogError) -> Summary {
         let clock = ContinuousClock()
         let start = clock.now
         var summary = Summary()

@@ -54,10 +54,10 @@ final class ControlGroupWorkload: Caller, @unchecked Sendable {
             ]
         }
         let care: [ControlCommandBody] =
-            plan.hasStewards
+            plan.isSelfManaged
             ? [.set(Setting.replicaCount.name, UInt64(MembershipChecker.voterCountMax))] : []
         var initial = InitialClusterState.initial
-        if plan.hasStewards {
+        if plan.isSelfManaged {
             // Otherwise the node would report it before the cluster has an administrator.
             initial.node.incarnation = cluster.nodes[0].incarnation.rawValue
             initial.node.versionMax = MembershipChecker.versions.upperBound

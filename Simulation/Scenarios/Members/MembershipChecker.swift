@@ -25,7 +25,7 @@ final class MembershipChecker: @unchecked Sendable {
     private var plentySince: Instant?
     /// Groups that have had all their voters since the last change.
     private var full: Set<UInt64> = []
-    private var absences = AbsenceTracker()
+    private var absences = NodeDowntimeTracker()
     private let certificates: CertificateChecker
     private let newcomer: NodeRegistryClient
     private let member: NodeRegistryClient

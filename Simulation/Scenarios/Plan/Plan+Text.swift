@@ -10,7 +10,7 @@ internal import World
 ///     groups 2
 ///     drives true                     groups are shards with drives
 ///     moves true                      and slots move between them
-///     stewards true                   and the nodes manage their groups themselves
+///     self-managed true               and the nodes manage their groups themselves
 ///     files true                      callers work on files, with storage nodes
 ///     keys 1
 ///     value-bytes 400                 the minimum size of a value
@@ -41,7 +41,7 @@ extension Plan {
         add("groups", \.groupCount)
         add("drives", \.hasDrives)
         add("moves", \.hasMoves)
-        add("stewards", \.hasStewards)
+        add("self-managed", \.isSelfManaged)
         add("files", \.hasFiles)
         add("keys", \.keyCount)
         add("value-bytes", \.valueByteCount)
@@ -108,7 +108,7 @@ extension Plan {
         case "groups": groupCount = try count(1...1000)
         case "drives": hasDrives = try argument { Bool($0) }
         case "moves": hasMoves = try argument { Bool($0) }
-        case "stewards": hasStewards = try argument { Bool($0) }
+        case "self-managed": isSelfManaged = try argument { Bool($0) }
         case "files": hasFiles = try argument { Bool($0) }
         case "keys": keyCount = try count(1...1000)
         case "value-bytes": valueByteCount = try count(0...400)

@@ -21,7 +21,7 @@ package struct Plan: Equatable, Sendable {
     package var hasMoves = false
     /// In addition to `hasMoves`: the first node founds the cluster alone, and the nodes manage
     /// their groups themselves.
-    package var hasStewards = false
+    package var isSelfManaged = false
     /// Callers upload and read files, and there are storage nodes with their own faults.
     package var hasFiles = false
     /// The number of keys in each group.
@@ -78,7 +78,7 @@ package struct Plan: Equatable, Sendable {
             plan.stopAt = .seconds(11)
             plan.endAt = .seconds(23)
         }
-        if hasStewards {
+        if isSelfManaged {
             plan.healAt = .seconds(8)
             plan.stopAt = .seconds(10)
             plan.endAt = .seconds(30)

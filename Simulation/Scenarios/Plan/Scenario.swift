@@ -20,7 +20,7 @@ package enum Scenario: String, CaseIterable, Sendable {
     case idle
     case drives
     case moves
-    case stewards
+    case reconcilers
     case snapshots
     case crowd
     case leases
@@ -56,7 +56,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .drives: "Many people work on the drives of a few shards, with all other troubles."
         case .moves:
             "Drives move between shards while people work on them, with all other troubles."
-        case .stewards:
+        case .reconcilers:
             "Nodes join, go, die and lose their disks, shards come and go, with other troubles."
         case .snapshots: "Members fall behind, and go down in the middle of catching up."
         case .crowd: "More callers than there is room for, while nodes are cut off."
@@ -73,7 +73,7 @@ package enum Scenario: String, CaseIterable, Sendable {
     /// Whether all other kinds of faults are mixed in, each for half of the seeds.
     private var isMixed: Bool {
         self == .swarm || self == .groups || self == .members || self == .quorum
-            || self == .drives || self == .moves || self == .stewards || self == .backups
+            || self == .drives || self == .moves || self == .reconcilers || self == .backups
             || self == .upgrades || self == .files
     }
 
@@ -82,7 +82,7 @@ package enum Scenario: String, CaseIterable, Sendable {
         case .crashes, .network, .members, .witnesses, .snapshots, .crowd, .leases, .swarm:
             true
         case .calm, .disks, .rot, .liars, .full, .wipes, .rollbacks, .groups, .quorum, .setbacks,
-            .idle, .drives, .moves, .stewards, .backups, .upgrades, .files, .traps:
+            .idle, .drives, .moves, .reconcilers, .backups, .upgrades, .files, .traps:
             false
         }
     }
@@ -140,10 +140,10 @@ package enum Scenario: String, CaseIterable, Sendable {
         }
         if self == .upgrades { plan.addUpgrades(&random) }
         if self == .traps { plan.addTraps(&random) }
-        if self == .stewards {
+        if self == .reconcilers {
             plan.hasDrives = true
             plan.hasMoves = true
-            plan.hasStewards = true
+            plan.isSelfManaged = true
             plan.nodeCount = 1
             plan.spareCount = Int.random(in: 4...7, using: &random)
             // Nodes need a few seconds each.
@@ -165,7 +165,7 @@ package enum Scenario: String, CaseIterable, Sendable {
             var loss = Fault(at: .seconds(3), .lose)
             loss.amount = Int.random(in: 0...999, using: &random)
             plan.faults.append(loss)
-        } else if self != .stewards, self != .files, draws(.members) {
+        } else if self != .reconcilers, self != .files, draws(.members) {
             plan.spareCount = 2
             let interval = random.duration(in: .milliseconds(300)...(.seconds(3)))
             plan.add([.reshape, .reshape, .transfer, .stop], every: interval, &random)

@@ -6,14 +6,14 @@ extension PlacementTable {
     /// through other members.
     package init(for members: [PlacementMember], after previous: PlacementTable?) {
         let members = members.filter { $0.weight > 0 }.sorted { $0.node < $1.node }
-        var assignment = Assignment(members, after: previous)
+        var assignment = PlacementTableBuilder(members, after: previous)
         assignment.complete()
         self.init(members: members, places: assignment.places)
     }
 }
 
 /// The working state while a table is adapted to a new set of members.
-private struct Assignment {
+private struct PlacementTableBuilder {
     private static let width = PlacementTable.copyCountMax
     private static let noOwner = PlacementTable.noOwner
 

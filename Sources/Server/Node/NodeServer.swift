@@ -135,7 +135,7 @@ package final class NodeServer: Sendable {
         nodeEndpoint = await replicas.look { $0.endpoint } ?? settings.nodeListen
         let readiness = Readiness()
         self.readiness = readiness
-        let admission = try NodeAdmission(
+        let admission = try NodeCertificateIssuer(
             certificates, of: record.cluster, replicas, life: settings.certificateLife)
         let refusals = log.logger(for: "native")
         storage = try await NodeStorage.start(
@@ -253,11 +253,17 @@ extension Logger {
         case .linkRefused(let remote, let reason):
             warning(
                 "connection rejected", ["remote": .text("\(remote)"), "reason": .text("\(reason)")])
+        case .core(let group, .roleChanged(let role, let term, _)):
+            if role == .leader {
+                info("elected as leader", ["group": .text("\(group)"), "term": .text("\(term)")])
+            } else {
+                debug("role changed", ["event": .text("\(notice)")])
+            }
         default:
             if notice.isAlarming {
-                warning("notice", ["notice": .text("\(notice)")])
+                warning("replication event", ["event": .text("\(notice)")])
             } else {
-                info("notice", ["notice": .text("\(notice)")])
+                info("replication event", ["event": .text("\(notice)")])
             }
         }
     }

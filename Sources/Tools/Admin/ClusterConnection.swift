@@ -53,8 +53,9 @@ enum ClusterConnectionFlags {
         guard let folder = folder(insteadOf: token, settings) else {
             if let text = settings[token] { return text }
             throw UsageError(
-                description: "an admin token is missing; use --data FOLDER on the machine of the "
-                    + "first node, or set --admin-token or CAIRN_ADMIN_TOKEN")
+                description: "an admin token is missing, and the login of `cairn login` can't "
+                    + "replace it; use --data FOLDER on the machine of the first node, "
+                    + "or set --admin-token or CAIRN_ADMIN_TOKEN")
         }
         do throws(FileError) { return try LocalAdminAccess(in: folder).readToken() } catch {
             if error.kind == .notFound, let text = settings[token] { return text }

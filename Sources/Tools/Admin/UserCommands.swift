@@ -219,7 +219,7 @@ struct UserCommands {
             byteCountMax: settings[Self.quota].map { UInt64($0) })
         guard let answer = try await admin.change(.createAccount(create), "create account \(name)")
         else { return }
-        say(password, of: answer.number ?? 0, at: page, "(\(name)) is created")
+        say(password, of: answer.number ?? 0, at: page, "Created the account \(name).")
     }
 
     /// Prints the password for the first login.
@@ -228,12 +228,13 @@ struct UserCommands {
     ) {
         let end = date(TemporaryPassword.end(of: password))
         let link = page.map { LoginLink(account: account, password: password).address(at: $0) }
-        var text = "Account \(account) \(text).\n\n"
+        var text = "\(text)\n\n"
         if let link {
-            text += "Whoever opens this link chooses the password. It works once, until \(end):\n\n"
+            text +=
+                "Send the user this link, where they set their password. It works once, until \(end):\n\n"
             text += "    \(link)\n\n"
         }
-        text += "`cairn login` takes this password instead, and asks for a new one:\n\n"
+        text += "Without a browser, they can run `cairn login` with this temporary password:\n\n"
         text += "    \(password)"
         let authority = admin.cluster.authority
         if let fingerprint = unsafe Digest(copying: authority.span.bytes) {
@@ -266,7 +267,7 @@ struct UserCommands {
             password: try PasswordHash.make(password, isTemporary: true))
         let step = "\(found.row.name) gets a new password, and all its sessions are revoked"
         guard try await admin.change(.setPassword(set), step) != nil else { return }
-        say(password, of: found.account, at: page, "(\(found.row.name)) needs a new password")
+        say(password, of: found.account, at: page, "Reset the password of \(found.row.name).")
     }
 
     private func set() async throws {

@@ -28,8 +28,8 @@ let program = Program<Job>(
     "cairn",
     summary: "A file storage and sharing cluster on your own machines.",
     discussion: "File commands use the login of `cairn login`, or CAIRN_URL and CAIRN_TOKEN. "
-        + "Administration commands use --address and --admin-token, or CAIRN_ADDRESS and "
-        + "CAIRN_ADMIN_TOKEN. Exit codes: 0 success; 1 failure, with the reason on standard error; "
+        + "Cluster commands don't: on the first node's machine they need --data with its data "
+        + "folder, and elsewhere --address and --admin-token. Exit codes: 0 success; 1 failure, with the reason on standard error; "
         + "64 wrong usage or configuration, in which case nothing was changed.",
     variablePrefix: "CAIRN_",
     commands: clientCommands.map { $0.map(Job.client) } + clusterCommands

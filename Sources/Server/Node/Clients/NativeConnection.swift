@@ -307,7 +307,7 @@ final class NativeConnection: ConnectionHandler, ResponseReceiver, @unchecked Se
                     body = .stood(ClientNodeState(state: state))
                 default: body = .refused(.notDone(.noAccess, "this request needs an account"))
                 }
-            } catch is NodeAdmission.NoSigner {
+            } catch is NodeCertificateIssuer.NoSigner {
                 body = .refused(
                     .notDone(
                         .noSigner,

@@ -30,7 +30,7 @@ package final class NativeService: Sendable {
 
     let replicas: Replicas
     let control: LocalControlClient
-    let admission: NodeAdmission
+    let admission: NodeCertificateIssuer
     /// The node's chunk storage. Nil in tests of connections.
     let storage: NodeStorage?
     let record: NodeRecord
@@ -47,7 +47,7 @@ package final class NativeService: Sendable {
 
     package init(
         _ record: NodeRecord, _ replicas: Replicas, _ metrics: NodeMetrics, software: String,
-        admission: NodeAdmission, storage: NodeStorage? = nil, registry: MetricsRegistry,
+        admission: NodeCertificateIssuer, storage: NodeStorage? = nil, registry: MetricsRegistry,
         isReady: @escaping @Sendable () -> Bool,
         look: @escaping @Sendable () async -> NodeMetricsSnapshot
     ) {

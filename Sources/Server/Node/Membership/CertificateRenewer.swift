@@ -15,7 +15,7 @@ internal import World
 actor CertificateRenewer {
     private let folder: DataFolder
     private let node: NodeID
-    private let admission: NodeAdmission
+    private let admission: NodeCertificateIssuer
     private let peerCalls: PeerRPCClient
     private let reload: @Sendable () throws -> Void
     private var plan: CertificateRenewalScheduler
@@ -24,7 +24,7 @@ actor CertificateRenewer {
 
     init(
         _ folder: DataFolder, _ record: NodeRecord, _ certificates: DataFolder.Certificates,
-        _ admission: NodeAdmission, _ peerCalls: PeerRPCClient,
+        _ admission: NodeCertificateIssuer, _ peerCalls: PeerRPCClient,
         reload: @escaping @Sendable () throws -> Void
     ) throws {
         self.folder = folder

@@ -13,7 +13,7 @@ package import World
 package actor NodeMaintenance {
     /// The dependencies that the node's process provides.
     package struct Environment: Sendable {
-        var admission: NodeAdmission
+        var admission: NodeCertificateIssuer
         var storage: NodeStorage
         var readiness: Readiness
         var loop: EventLoop

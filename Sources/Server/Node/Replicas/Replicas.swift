@@ -20,11 +20,11 @@ package final class Replicas: Sendable {
     /// Reports changes to drives.
     package let watch: DriveChangeNotifier
     private let waiting: PendingCalls
-    private let store: CurrentStore
+    private let store: OpenStoreHolder
 
     private init(
         _ client: LocalClient, _ tasks: ClusterBackgroundTasks, _ waiting: PendingCalls,
-        _ store: CurrentStore,
+        _ store: OpenStoreHolder,
         _ watch: DriveChangeNotifier
     ) {
         self.watch = watch
@@ -65,7 +65,7 @@ package final class Replicas: Sendable {
         setup.peerName = { ClusterCertificateAuthority.peerName(of: $0, in: cluster) }
         let world = try World.system(folder: folder.replicas, tls: tls)
         let place = folder.replicas
-        let (store, waiting, watch) = (CurrentStore(), PendingCalls(), DriveChangeNotifier())
+        let (store, waiting, watch) = (OpenStoreHolder(), PendingCalls(), DriveChangeNotifier())
         var settings = RocksStore.Settings()
         // Half of the cache holds rows that the drives' state machines read often. They take a
         // tenth of the memory of the store's blocks that contain them. The blocks get the other
@@ -188,7 +188,7 @@ extension Answer {
 }
 
 /// The store that was opened last.
-private final class CurrentStore: Sendable {
+private final class OpenStoreHolder: Sendable {
     private let store = Mutex<RocksStore?>(nil)
 
     func open(

@@ -30,7 +30,7 @@ package struct SlotMover {
         case failed
     }
 
-    package struct SlotMoveRequest: Equatable, Sendable {
+    package struct SlotMoveStepRequest: Equatable, Sendable {
         package enum Question: Equatable, Sendable {
             /// This request goes to the control group. All other requests go to a shard.
             case advance(AdvanceMove)
@@ -46,7 +46,7 @@ package struct SlotMover {
 
     package struct Effects: Equatable, Sendable {
         package var look: MovesQuery?
-        package var asks: [SlotMoveRequest] = []
+        package var asks: [SlotMoveStepRequest] = []
         package var isOver = false
 
         package init() {}
@@ -58,7 +58,7 @@ package struct SlotMover {
         var state: MoveState
         /// The progress of the destination's copy. Nil before its first answer.
         var position: SlotPosition?
-        var asked: SlotMoveRequest.Question?
+        var asked: SlotMoveStepRequest.Question?
         var pieceCount = 0
 
         var row: SlotMoveRow { item.row }
@@ -147,11 +147,11 @@ package struct SlotMover {
     // MARK: One move
 
     private mutating func ask(
-        _ move: UInt64, _ question: SlotMoveRequest.Question, of shard: UInt64,
+        _ move: UInt64, _ question: SlotMoveStepRequest.Question, of shard: UInt64,
         into effects: inout Effects
     ) {
         works[move]?.asked = question
-        effects.asks.append(SlotMoveRequest(move: move, shard: shard, question: question))
+        effects.asks.append(SlotMoveStepRequest(move: move, shard: shard, question: question))
     }
 
     private mutating func advance(

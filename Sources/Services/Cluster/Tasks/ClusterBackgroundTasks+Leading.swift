@@ -256,7 +256,8 @@ extension ClusterBackgroundTasks: ReplicaHostHooks, ResponseReceiver {
         for ask in effects.asks { self.ask(.move(ask), for: group) }
     }
 
-    private func reply(to ask: SlotMover.SlotMoveRequest, _ bytes: [UInt8]?) -> SlotMover.Reply {
+    private func reply(to ask: SlotMover.SlotMoveStepRequest, _ bytes: [UInt8]?) -> SlotMover.Reply
+    {
         guard let bytes else { return .failed }
         switch ask.question {
         case .advance:

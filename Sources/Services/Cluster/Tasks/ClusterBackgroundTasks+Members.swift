@@ -42,7 +42,10 @@ extension ClusterBackgroundTasks {
     }
 
     private func tell(_ step: GroupReconciler.Step) {
-        host.assumeIsolated { $0.tell(.done("reconciler: \(step)")) }
+        var text = "\(step)"
+        // A command's fields are in the audit log, so its name is enough here.
+        if case .command(let body) = step { text = String("\(body)".prefix { $0 != "(" }) }
+        host.assumeIsolated { $0.tell(.done("cluster maintenance: \(text)")) }
     }
 
     func reconcilerAnswered(_ question: ReconcilerRequest, _ bytes: [UInt8]?) {

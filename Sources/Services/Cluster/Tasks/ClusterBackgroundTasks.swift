@@ -51,7 +51,7 @@ package actor ClusterBackgroundTasks {
         case deliver(Delivery, series: UInt64, after: DeliveryPlace?)
         case clear(Delivery)
         case moves(MovesQuery)
-        case move(SlotMover.SlotMoveRequest)
+        case move(SlotMover.SlotMoveStepRequest)
         case slots
         case reconciler(ReconcilerRequest)
     }

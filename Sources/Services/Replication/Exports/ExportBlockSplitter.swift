@@ -9,7 +9,7 @@ internal import Schema
 /// changes only its own block, and a new pair moves only the block boundaries next to it. A
 /// repeated copy of the state therefore transfers only what has changed.
 struct ExportBlockSplitter {
-    private let source: CapturedState
+    private let source: GroupStateSnapshot
     /// The minimum size of a block, except for the last one. The maximum is about eight times that.
     private let blockByteCount: Int
 
@@ -20,7 +20,7 @@ struct ExportBlockSplitter {
     /// On average, one in this many keys ends a block that has reached its minimum size.
     private static let keyCount: UInt32 = 64
 
-    init(_ source: CapturedState, blockByteCount: Int) {
+    init(_ source: GroupStateSnapshot, blockByteCount: Int) {
         self.source = source
         self.blockByteCount = blockByteCount
     }

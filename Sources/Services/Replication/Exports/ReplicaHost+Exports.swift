@@ -7,7 +7,7 @@ internal import World
 struct SnapshotExport {
     let group: UInt64
     /// The exported state. Nil until it is captured.
-    var source: CapturedState?
+    var source: GroupStateSnapshot?
     var whenOpen: (@Sendable (Result<ExportedState, RequestRefusal>) -> Void)?
     /// When the export expires. Each read extends the deadline.
     var deadlineTick: Int
@@ -69,7 +69,7 @@ extension ReplicaHost {
         enqueue(.capture(group, .export(number)))
     }
 
-    func isOpen(_ number: UInt64, _ source: CapturedState) {
+    func isOpen(_ number: UInt64, _ source: GroupStateSnapshot) {
         guard let whenOpen = exports[number]?.whenOpen else { return }
         exports[number]?.source = source
         exports[number]?.whenOpen = nil

@@ -116,7 +116,7 @@ extension ReplicaHost {
             } catch {
                 fail(.brokenInvariant, "group \(group): \(error)")
             }
-        case (.remove(let group, _), .done): enqueue(StateJob.remove(group))
+        case (.remove(let group, _), .done): enqueue(ApplierJob.remove(group))
         }
     }
 

@@ -9,7 +9,7 @@ package import World
 extension ReplicaHost {
     /// The pending membership changes, leadership transfer and recovery of a group. Each caller
     /// gets one answer.
-    struct Changes {
+    struct PendingStateChanges {
         struct Change {
             let whenDone: Completion
             let deadlineTick: Int
@@ -78,8 +78,8 @@ extension ReplicaHost {
     /// Stopping peers are avoided as successors, because they would hand leadership back.
     private var stoppingPeers: NodeSet { NodeSet(peers.filter { $0.value.isStopping }.keys) }
 
-    func change(_ whenDone: @escaping Completion) -> Changes.Change {
-        Changes.Change(whenDone: whenDone, deadlineTick: tick + settings.requestTicks)
+    func change(_ whenDone: @escaping Completion) -> PendingStateChanges.Change {
+        PendingStateChanges.Change(whenDone: whenDone, deadlineTick: tick + settings.requestTicks)
     }
 
     // MARK: Completing changes
@@ -153,7 +153,7 @@ extension ReplicaHost {
     }
 
     /// Answers "unknown" for all pending changes of a replica that no longer exists.
-    func abandon(_ changes: Changes) {
+    func abandon(_ changes: PendingStateChanges) {
         for (_, change) in changes.memberships.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
             change.whenDone(.unknown)
         }

@@ -10,7 +10,7 @@ extension ReplicaHost {
         var hasSpace = true
         var reads: [(group: UInt64, read: LogRead, found: LogWriter.ReadResult)]
         /// The reopened groups. `restart` is nil if the journal was too full to reopen a group.
-        var restarts: [(group: UInt64, found: OpenedState, restart: InitialState?)] = []
+        var restarts: [(group: UInt64, found: GroupStartupState, restart: InitialState?)] = []
         var decisions: [UInt64: [SkipEntryDecision]] = [:]
         var tasks: [(GroupLifecycleTask, GroupLifecycleTask.Outcome)] = []
         var exports: [(LogExport, LogWriter.ReadResult)] = []

@@ -82,7 +82,7 @@ extension ReplicaHost {
         groups[group] != nil || damaged.isFenced(group) || changing[group] != nil
     }
 
-    private func take(_ report: StateJobResult) {
+    private func take(_ report: ApplierJobResult) {
         observer?.took(report)
         switch report {
         case .applied(let group, let index, let time, let entries):

@@ -66,7 +66,7 @@ package actor ReplicaHost {
     var disk: DiskMonitor
     var damaged = DamagedReplicas()
     var journalPosition = JournalPosition()
-    var savedMarks = SavedMarks()
+    var savedMarks = SavedPeerJournalPositions()
 
     // MARK: The log
 
@@ -92,7 +92,7 @@ package actor ReplicaHost {
     var snapshots: SnapshotManager?
     let snapshotLane: any Lane
     var snapshotQueue = SnapshotQueue()
-    var stateChecks = StateChecks()
+    var stateChecks = StateCheckScheduler()
     /// The options of the snapshot pull that the core is handling now.
     var pullTerms = SnapshotPullOptions()
 
@@ -109,7 +109,7 @@ package actor ReplicaHost {
 
     // MARK: Callers and peers
 
-    var newRequests = NewRequests()
+    var newRequests = ArrivedRequestTracker()
     var queries = RunningQueries()
     var numberNext: UInt64
     var peers: [NodeID: Peer]
@@ -143,7 +143,7 @@ package actor ReplicaHost {
     final class Group {
         var core: Replica
         var requests = Requests()
-        var changes = Changes()
+        var changes = PendingStateChanges()
         var digests = DigestComparison()
         var clock = GroupClock()
         var stopwatch = StageTimer()
@@ -209,7 +209,7 @@ package actor ReplicaHost {
             at: JournalMark(
                 incarnation: identity.incarnation.rawValue, life: world.random.next(),
                 sequence: log.sequenceFound))
-        savedMarks = SavedMarks(marks)
+        savedMarks = SavedPeerJournalPositions(marks)
         for (node, peer) in peers { peer.mark = marks[node] }
         self.removed = removed
         self.snapshots = snapshots
@@ -379,7 +379,7 @@ package actor ReplicaHost {
         stateChecks.cancel(group)
     }
 
-    func enqueue(_ job: StateJob) {
+    func enqueue(_ job: ApplierJob) {
         stateQueue.append(job)
         scheduleRound()
     }

@@ -15,5 +15,5 @@ package protocol ReplicaObserver: AnyObject, Sendable {
     func held(_ group: UInt64, byteCount: Int)
 
     /// Called when the host is about to act on a report from the state.
-    func took(_ report: StateJobResult)
+    func took(_ report: ApplierJobResult)
 }

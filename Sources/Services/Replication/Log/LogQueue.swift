@@ -5,7 +5,7 @@ struct LogQueue {
     struct Batch: Sendable {
         var writes: [GroupWrite] = []
         var reads: [(group: UInt64, read: LogRead)] = []
-        var reopenings: [(group: UInt64, found: OpenedState)] = []
+        var reopenings: [(group: UInt64, found: GroupStartupState)] = []
         var tasks: [GroupLifecycleTask] = []
         var exports: [LogExport] = []
     }
@@ -43,7 +43,7 @@ struct LogQueue {
 
     mutating func append(_ read: LogRead, of group: UInt64) { next.reads.append((group, read)) }
 
-    mutating func reopen(_ group: UInt64, _ found: OpenedState) {
+    mutating func reopen(_ group: UInt64, _ found: GroupStartupState) {
         next.reopenings.append((group, found))
     }
 

@@ -61,7 +61,7 @@ struct RemovedGroups: Sendable {
 }
 
 /// The journal's record of a group at startup.
-struct KnownGroup: Sendable {
+struct RecoveredGroupRecord: Sendable {
     var absence: GroupAbsence?
     /// The group's initial base, if its whole log is here. Otherwise the state has a later one.
     var founding: LogBase = .founding(.empty)
@@ -97,17 +97,17 @@ extension LogWriter {
         return groups
     }
 
-    func known(_ groups: [UInt64]) throws(OpenError) -> [UInt64: KnownGroup] {
-        var known: [UInt64: KnownGroup] = [:]
+    func known(_ groups: [UInt64]) throws(OpenError) -> [UInt64: RecoveredGroupRecord] {
+        var known: [UInt64: RecoveredGroupRecord] = [:]
         for group in groups where group != RemovedGroups.recordNumber {
             guard let log = journal.state(of: group) else { continue }
-            known[group] = try KnownGroup(log)
+            known[group] = try RecoveredGroupRecord(log)
         }
         return known
     }
 
     /// The groups that the journal records as removed.
-    func removed(among known: [UInt64: KnownGroup]) -> RemovedGroups {
+    func removed(among known: [UInt64: RecoveredGroupRecord]) -> RemovedGroups {
         RemovedGroups(
             through: journal.state(of: RemovedGroups.recordNumber)?.hardState.term,
             numbers: known.filter { $0.value.absence == .removed }.map(\.key))

@@ -14,7 +14,7 @@ extension LogWriter {
     /// Opens the journal, or creates it with the founding groups on a new node. Also returns the
     /// groups that the journal knows.
     static func open(_ setup: NodeSetup, world: World, lane: any Lane) throws
-        -> (LogWriter, [UInt64: KnownGroup], [NodeEvent])
+        -> (LogWriter, [UInt64: RecoveredGroupRecord], [NodeEvent])
     {
         let folder = Node.journalFolder
         if setup.isNew {
@@ -61,7 +61,7 @@ extension LogWriter {
     }
 
     /// Returns the starting state for the core of each group.
-    func begin(_ found: [UInt64: OpenedState]) throws -> [UInt64: InitialState] {
+    func begin(_ found: [UInt64: GroupStartupState]) throws -> [UInt64: InitialState] {
         var restarts: [UInt64: InitialState] = [:]
         for (group, state) in found.sorted(by: { $0.key < $1.key }) {
             let restart = try Self.openReplica(group, state, origin, journal, batch)
@@ -73,7 +73,7 @@ extension LogWriter {
 
     /// Returns the starting state for a new core that replaces a dropped one. Nil if the journal is
     /// too full at the moment.
-    func reopen(_ group: UInt64, _ state: OpenedState) throws -> InitialState? {
+    func reopen(_ group: UInt64, _ state: GroupStartupState) throws -> InitialState? {
         do {
             let restart = try Self.openReplica(group, state, origin, journal, batch)
             groups[group] = Tail(base: restart.base, last: restart.lastIndex)
@@ -86,7 +86,7 @@ extension LogWriter {
     }
 
     private static func openReplica(
-        _ group: UInt64, _ state: OpenedState, _ origin: CoreParameters, _ journal: Journal,
+        _ group: UInt64, _ state: GroupStartupState, _ origin: CoreParameters, _ journal: Journal,
         _ batch: Batch
     ) throws -> InitialState {
         while true {
@@ -98,7 +98,7 @@ extension LogWriter {
             restart.stored = state.stored.map { ($0.id, $0.byteCount) }
             restart.applied = state.applied
             var log = journal.state(of: group)
-            if let known = log, try KnownGroup(known).absence == .rebuilt { log = nil }
+            if let known = log, try RecoveredGroupRecord(known).absence == .rebuilt { log = nil }
             if let log, log.isTrusted {
                 restart.incarnation = Incarnation(log.hardState.incarnation)
             } else {
@@ -127,7 +127,7 @@ extension LogWriter {
 
     /// Determines where the log begins and ends, from the group's journal records and its state.
     private static func take(
-        _ log: RecoveredGroup, of group: UInt64, _ state: OpenedState, _ journal: Journal,
+        _ log: RecoveredGroup, of group: UInt64, _ state: GroupStartupState, _ journal: Journal,
         into restart: inout InitialState
     ) throws {
         guard let kept = decoded(GroupHardState.self, log.hardState.opaque),

@@ -14,9 +14,9 @@ struct SnapshotInstallation: Sendable {
 
 extension Applier {
     /// Captures a group's state for a snapshot or a scrub. Nil while the state is being replaced.
-    func source(_ number: UInt64) -> CapturedState? {
+    func source(_ number: UInt64) -> GroupStateSnapshot? {
         guard let group = groups[number], installing[number] == nil else { return nil }
-        return CapturedState(
+        return GroupStateSnapshot(
             group: number, applied: group.applied, base: group.base, snapshot: store.snapshot())
     }
 

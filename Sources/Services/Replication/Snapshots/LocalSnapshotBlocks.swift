@@ -13,7 +13,7 @@ internal import World
 /// pair costs one block. The complete file is verified before it replaces anything.
 struct LocalSnapshotBlocks: Sendable {
     let id: SnapshotID
-    private let source: CapturedState
+    private let source: GroupStateSnapshot
     /// The number of bytes stored so far. Nil once a piece has ended within a block.
     private var offset: Int? = 0
     /// The last stored key, without the group. Empty before the first pair. Nil before the first
@@ -28,7 +28,7 @@ struct LocalSnapshotBlocks: Sendable {
 
     /// Resumes after the part of the file that is already stored.
     init(
-        _ id: SnapshotID, _ source: CapturedState, path: String, in files: any FileSystem
+        _ id: SnapshotID, _ source: GroupStateSnapshot, path: String, in files: any FileSystem
     ) throws(FileError) {
         self.id = id
         self.source = source

@@ -44,7 +44,7 @@ struct SnapshotFolder: Sendable {
     }
 
     /// Keeps the intact part of a group's newest incoming snapshot, and removes its other files.
-    func recoverIncoming(_ group: UInt64) throws(FileError) -> OpenedState.SnapshotPart? {
+    func recoverIncoming(_ group: UInt64) throws(FileError) -> GroupStartupState.SnapshotPart? {
         var newest: (id: SnapshotID, file: String)?
         for name in try files.list(path) {
             let words = name.split(separator: ".")
@@ -66,6 +66,6 @@ struct SnapshotFolder: Sendable {
         // place.
         let file = try files.open(newest.file, OpenMode(.mustExist))
         try file.truncate(byteCount: byteCount)
-        return OpenedState.SnapshotPart(id: newest.id, byteCount: UInt64(byteCount))
+        return GroupStartupState.SnapshotPart(id: newest.id, byteCount: UInt64(byteCount))
     }
 }

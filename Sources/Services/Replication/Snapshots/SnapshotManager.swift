@@ -4,7 +4,7 @@ internal import Schema
 package import World
 
 /// A group's state at one moment, captured on the state's lane.
-package struct CapturedState: Sendable {
+package struct GroupStateSnapshot: Sendable {
     let group: UInt64
     let applied: AppliedState
     let base: LogBase
@@ -16,15 +16,15 @@ package struct CapturedState: Sendable {
 /// A job for the snapshot lane. Short jobs run at once and in order. Long jobs (`build`, `verify`,
 /// `check`) advance by one piece with each `goOn`.
 package enum SnapshotJob: Sendable {
-    case build(CapturedState)
+    case build(GroupStateSnapshot)
     case verify(UInt64, SnapshotDescription)
     /// Reads the whole state, and compares it with its digest.
-    case check(CapturedState)
+    case check(GroupStateSnapshot)
     case send(
         UInt64, SnapshotID, to: NodeID, offset: UInt64, byteCountMax: Int, SnapshotPullOptions)
     /// Finds the blocks that this node already has, before a pull is sent. Includes the state after
     /// a `wantsState` report.
-    case compare(UInt64, SnapshotPullPosition, CapturedState?)
+    case compare(UInt64, SnapshotPullPosition, GroupStateSnapshot?)
     /// `byteCountLeft` is the number of bytes still to come, including this piece.
     case store(UInt64, SnapshotID, offset: UInt64, PulledSnapshotPart, byteCountLeft: UInt64 = 0)
     case discard(UInt64, SnapshotID)
@@ -59,7 +59,7 @@ package enum SnapshotReport: Sendable {
     case piece(UInt64, SnapshotID, to: NodeID, offset: UInt64, PulledSnapshotPart)
     case pieceMissing(UInt64, SnapshotID, to: NodeID)
     case pieceStored(UInt64, SnapshotID, byteCount: UInt64)
-    case cleared(UInt64, OpenedState)
+    case cleared(UInt64, GroupStartupState)
     case removed(UInt64)
     case damaged(UInt64, ReplicaDamage)
 }
@@ -161,7 +161,7 @@ package actor SnapshotManager {
         case .clear(let group, let applied):
             forget(group)
             let part = try folder.recoverIncoming(group)
-            reports.append(.cleared(group, OpenedState(applied: applied, stored: part)))
+            reports.append(.cleared(group, GroupStartupState(applied: applied, stored: part)))
         case .remove(let group):
             forget(group)
             try folder.removeAll(of: group)
@@ -211,7 +211,7 @@ package actor SnapshotManager {
     }
 
     private func compare(
-        _ group: UInt64, _ place: SnapshotPullPosition, _ source: CapturedState?
+        _ group: UInt64, _ place: SnapshotPullPosition, _ source: GroupStateSnapshot?
     ) throws(FileError) -> SnapshotReport {
         var blocks: LocalSnapshotBlocks
         if let known = held[group], known.id == place.id {

@@ -27,7 +27,7 @@ enum SnapshotOutcome {
 /// Writes a state into a file. A file with a wrong digest is never sent, because every receiver
 /// would refuse it.
 struct SnapshotBuild: SnapshotTask {
-    let source: CapturedState
+    let source: GroupStateSnapshot
     let path: String
     private let files: any FileSystem
     /// A block ends once it reaches this size.
@@ -37,7 +37,7 @@ struct SnapshotBuild: SnapshotTask {
     private var digest = StateDigest()
     private var pairs: [UInt8] = []
 
-    init(_ source: CapturedState, path: String, _ files: any FileSystem, blockByteCount: Int) {
+    init(_ source: GroupStateSnapshot, path: String, _ files: any FileSystem, blockByteCount: Int) {
         self.source = source
         self.path = path
         self.files = files
@@ -82,11 +82,11 @@ struct SnapshotBuild: SnapshotTask {
 /// Recomputes a state's digest, and checks the row with its applied index. This finds damage in
 /// data that is otherwise never read.
 struct StateScrub: SnapshotTask {
-    private let source: CapturedState
+    private let source: GroupStateSnapshot
     private var walk: StateScan
     private var digest = StateDigest()
 
-    init(_ source: CapturedState) {
+    init(_ source: GroupStateSnapshot) {
         self.source = source
         walk = StateScan(source)
     }
@@ -119,13 +119,13 @@ struct StateScan: Sendable {
     private let snapshot: any StoreSnapshot
     private var rest: KeyRange
 
-    init(_ source: CapturedState) {
+    init(_ source: GroupStateSnapshot) {
         snapshot = source.snapshot
         rest = GroupKeys(group: source.group).state
     }
 
     /// Starts after `key`, which has no group prefix. An empty key starts at the beginning.
-    init(_ source: CapturedState, after key: [UInt8]) {
+    init(_ source: GroupStateSnapshot, after key: [UInt8]) {
         self.init(source)
         guard !key.isEmpty else { return }
         let keys = GroupKeys(group: source.group)

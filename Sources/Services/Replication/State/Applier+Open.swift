@@ -4,7 +4,7 @@ internal import Schema
 internal import World
 
 /// A group's stored state at the time when its core is created.
-package struct OpenedState: Sendable {
+package struct GroupStartupState: Sendable {
     let applied: LogBase
     /// True if the store had a later state, which is damaged or gone.
     var isLost = false
@@ -21,11 +21,11 @@ extension Applier {
     /// Opens the groups that the journal knows, and groups that are only in the store because the
     /// journal has lost them. Reports the groups whose state is damaged. Deletes the remains of
     /// removed groups.
-    func open(_ known: [UInt64: KnownGroup], isStoreLost: Bool = false) throws
-        -> (found: [UInt64: OpenedState], damages: [(group: UInt64, damage: ReplicaDamage)])
+    func open(_ known: [UInt64: RecoveredGroupRecord], isStoreLost: Bool = false) throws
+        -> (found: [UInt64: GroupStartupState], damages: [(group: UInt64, damage: ReplicaDamage)])
     {
         try folder.make()
-        var found: [UInt64: OpenedState] = [:]
+        var found: [UInt64: GroupStartupState] = [:]
         var damages: [(UInt64, ReplicaDamage)] = []
         for group in (known.keys + (try storedGroups(besides: Array(known.keys)))).sorted() {
             let known = known[group]
@@ -38,7 +38,7 @@ extension Applier {
             let founding = known?.founding ?? .founding(.empty)
             let (applied, damage) = try open(group, founding: founding)
             if let damage { damages.append((group, damage)) }
-            found[group] = OpenedState(
+            found[group] = GroupStartupState(
                 applied: applied, isLost: damage != nil || isStoreLost && applied == founding,
                 stored: try folder.recoverIncoming(group))
         }

@@ -5,7 +5,7 @@ internal import Synchronization
 package import World
 
 /// A job that the host gives to the applier. Jobs run in order.
-package enum StateJob: Sendable {
+package enum ApplierJob: Sendable {
     case apply(UInt64, Entries)
     case query(UInt64, ReadTicket, [UInt8], LongPollCondition? = nil)
     /// Answers a waiting query with its current result.
@@ -77,8 +77,8 @@ package struct ReadTicket: Hashable, Sendable {
     }
 }
 
-/// The result of a `StateJob`.
-package enum StateJobResult: Sendable {
+/// The result of a `ApplierJob`.
+package enum ApplierJobResult: Sendable {
     case applied(UInt64, through: LogIndex, time: UInt64, [AppliedEntry])
     case answered(ReadTicket, [UInt8])
     /// The query wasn't answered, because the state is being replaced.
@@ -88,7 +88,7 @@ package enum StateJobResult: Sendable {
     /// The changes are durable after `flush`. `isAll` is false if an earlier part is still set
     /// aside, so that later changes aren't included.
     case setAside([(group: UInt64, through: LogIndex)], isAll: Bool)
-    case captured(CapturedState, StateCapturePurpose)
+    case captured(GroupStateSnapshot, StateCapturePurpose)
     case notCaptured(UInt64, StateCapturePurpose)
     case installing(UInt64)
     case installed(UInt64, SnapshotID)
@@ -167,7 +167,7 @@ package actor Applier {
 
     private struct FlushBuffer: Sendable {
         /// For each group in order: the row with its applied index, and its changes.
-        var groups: [(key: [UInt8], applied: [UInt8], changes: Changes)] = []
+        var groups: [(key: [UInt8], applied: [UInt8], changes: PendingStateChanges)] = []
         /// The batch is kept to reuse its memory.
         var batch = WriteBatch()
     }
@@ -213,8 +213,8 @@ package actor Applier {
     /// The result of a batch of jobs. If the store is full, jobs that need space have no effect and
     /// are returned in `left`. The caller resubmits them in the same order.
     package struct Outcome: Sendable {
-        package var reports: [StateJobResult] = []
-        package var left: [StateJob] = []
+        package var reports: [ApplierJobResult] = []
+        package var left: [ApplierJob] = []
         package var isFull = false
         /// The latest time of all groups. No report has a later time.
         package var timeLatest: UInt64 = 0
@@ -228,7 +228,7 @@ package actor Applier {
     /// Executes a batch of jobs. A thrown error terminates the process: memory and disk may
     /// disagree, and only a restart from disk fixes that. Damage to one group's rows is only
     /// reported. That group is skipped from then on, and the others continue.
-    package func carryOut(_ jobs: [StateJob]) throws -> Outcome {
+    package func carryOut(_ jobs: [ApplierJob]) throws -> Outcome {
         outcome = Outcome()
         forgetAsideIfWritten()
         for job in jobs {
@@ -275,7 +275,7 @@ package actor Applier {
 
     /// Writes out the changes that a job needs in the store. While the store is full, applying and
     /// queries continue in memory, up to `byteCountPendingMax`.
-    private func makeRoom(for job: StateJob) throws(StoreError) -> Bool {
+    private func makeRoom(for job: ApplierJob) throws(StoreError) -> Bool {
         switch job {
         case .query, .endWaiting, .setAside: true
         case .apply where byteCountPending < Self.byteCountPendingMax: true
@@ -283,7 +283,7 @@ package actor Applier {
         }
     }
 
-    private func leave(_ job: StateJob) {
+    private func leave(_ job: ApplierJob) {
         guard case .capture(let group, let purpose) = job else { return outcome.left.append(job) }
         outcome.reports.append(.notCaptured(group, purpose))
     }
@@ -320,7 +320,7 @@ package actor Applier {
         outcome.reports.append(.damaged(group, damage, isGivenUp: true))
     }
 
-    private func carryOut(_ job: StateJob) throws {
+    private func carryOut(_ job: ApplierJob) throws {
         if let group = job.group, job.isReplacing { dropWaiting(of: group) }
         switch job {
         case .apply(let group, let entries):
@@ -527,7 +527,7 @@ package actor Applier {
     private func setAside() {
         asidePlaces = places
         asideGroups = asidePlaces.map(\.group).filter { groups[$0]?.isAhead == true }
-        var all: [(key: [UInt8], applied: [UInt8], changes: Changes)] = []
+        var all: [(key: [UInt8], applied: [UInt8], changes: PendingStateChanges)] = []
         for (number, _) in asidePlaces {
             guard let group = groups[number] else { continue }
             guard group.isAhead else {

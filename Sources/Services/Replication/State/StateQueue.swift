@@ -1,8 +1,8 @@
 /// The jobs that wait for the state machine, which gets one batch at a time.
 struct StateQueue {
-    private var jobs: [StateJob] = []
+    private var jobs: [ApplierJob] = []
     /// Jobs to retry at the next tick.
-    private var held: [StateJob] = []
+    private var held: [ApplierJob] = []
     private var isBusy = false
     /// Whether the store ran out of space in its last write.
     private(set) var isFull = false
@@ -15,11 +15,11 @@ struct StateQueue {
 
     var isIdle: Bool { jobs.isEmpty && held.isEmpty && !isBusy }
 
-    mutating func append(_ job: StateJob) { jobs.append(job) }
+    mutating func append(_ job: ApplierJob) { jobs.append(job) }
 
     /// Hands out the jobs that may run now, if there are any. The state machine is then busy until
     /// `endBatch`.
-    mutating func beginBatch() -> [StateJob]? {
+    mutating func beginBatch() -> [ApplierJob]? {
         guard !isBusy, !jobs.isEmpty else { return nil }
         if !held.isEmpty {
             // Only reads run until the next tick. Writes are held back, in order.
@@ -38,7 +38,7 @@ struct StateQueue {
     }
 
     /// Holds the unfinished jobs of a batch, before all newer ones.
-    mutating func hold(_ unfinished: [StateJob]) { held = unfinished + held }
+    mutating func hold(_ unfinished: [ApplierJob]) { held = unfinished + held }
 
     /// Queues the held jobs again, in their original order.
     mutating func retryHeld() {

@@ -10,10 +10,10 @@ internal import KeyValue
 /// `PendingWrites` on top of this buffer.
 final class WriteBuffer: StoreReader {
     private let base: any StoreReader
-    private var changes = Changes()
-    private var aside: Changes?
+    private var changes = PendingStateChanges()
+    private var aside: PendingStateChanges?
     /// An empty buffer that reuses the memory of the changes that were last set aside.
-    private var spare = Changes()
+    private var spare = PendingStateChanges()
 
     init(on base: any StoreReader) {
         self.base = base
@@ -67,12 +67,12 @@ final class WriteBuffer: StoreReader {
     }
 
     /// Freezes the current changes until `forgetAside`. No other changes may be set aside.
-    func setAside() -> Changes {
+    func setAside() -> PendingStateChanges {
         precondition(aside == nil, "one part is set aside at a time")
         let aside = changes
         self.aside = aside
         changes = spare
-        spare = Changes()
+        spare = PendingStateChanges()
         return aside
     }
 
@@ -85,7 +85,7 @@ final class WriteBuffer: StoreReader {
 
     /// Frees the unused memory of an idle group.
     func releaseMemory() {
-        spare = Changes()
-        if changes.isEmpty { changes = Changes() }
+        spare = PendingStateChanges()
+        if changes.isEmpty { changes = PendingStateChanges() }
     }
 }

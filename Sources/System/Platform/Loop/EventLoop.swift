@@ -52,7 +52,7 @@ package import World
     /// the base is freed after them.
     let base: OpaquePointer
     /// The buffers that this loop's connections share.
-    let buffers = LoopBuffers()
+    let buffers = SharedSocketBuffers()
     private var thread: pthread_t?
     private var wakeEvent: OpaquePointer?
     /// Connections and listeners, which only the loop keeps alive.

@@ -10,12 +10,12 @@ final class NameResolver: Sendable {
 
     typealias Answer = @Sendable (Result<[SocketAddress], NetworkError>) -> Void
 
-    private struct Table {
+    private struct PendingDNSLookups {
         var lanes: [EventLoop?] = Array(repeating: nil, count: 4)
         var waiting: [Endpoint: [(lane: EventLoop, answer: Answer)]] = [:]
     }
 
-    private let table = Mutex(Table())
+    private let table = Mutex(PendingDNSLookups())
 
     /// Resolves the endpoint, and calls `answer` asynchronously on `lane`.
     func lookUp(_ endpoint: Endpoint, on lane: EventLoop, answer: @escaping Answer) {

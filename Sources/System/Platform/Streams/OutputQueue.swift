@@ -3,17 +3,17 @@ internal import Glibc
 /// A queue of unsent bytes, in blocks that the loop's connections share. Small writes fill a block
 /// together, and so are sent in one system call and one TLS record.
 @safe struct OutputQueue: ~Copyable {
-    private let buffers: LoopBuffers
+    private let buffers: SharedSocketBuffers
     private var blocks: [UnsafeMutableRawPointer] = unsafe []
     /// The number of leading blocks that were sent and returned to the pool.
     private var sentCount = 0
     /// The bytes already sent from the first remaining block.
     private var head = 0
     /// The bytes filled in the last block.
-    private var tail = LoopBuffers.byteCountBlock
+    private var tail = SharedSocketBuffers.byteCountBlock
     private(set) var byteCount = 0
 
-    init(buffers: LoopBuffers) {
+    init(buffers: SharedSocketBuffers) {
         self.buffers = buffers
     }
 
@@ -27,11 +27,11 @@ internal import Glibc
         unsafe bytes.withUnsafeBytes { source in
             var rest = unsafe source[...]
             while unsafe !rest.isEmpty {
-                if tail == LoopBuffers.byteCountBlock {
+                if tail == SharedSocketBuffers.byteCountBlock {
                     unsafe blocks.append(buffers.takeBlock())
                     tail = 0
                 }
-                let step = unsafe min(rest.count, LoopBuffers.byteCountBlock - tail)
+                let step = unsafe min(rest.count, SharedSocketBuffers.byteCountBlock - tail)
                 let target = unsafe UnsafeMutableRawBufferPointer(
                     start: blocks[blocks.count - 1] + tail, count: step)
                 unsafe target.copyMemory(from: UnsafeRawBufferPointer(rebasing: rest.prefix(step)))
@@ -68,7 +68,7 @@ internal import Glibc
             head += step
             byteCount -= step
             let isLast = unsafe sentCount == blocks.count - 1
-            if head == (isLast ? tail : LoopBuffers.byteCountBlock) { dropFirstBlock() }
+            if head == (isLast ? tail : SharedSocketBuffers.byteCountBlock) { dropFirstBlock() }
         }
     }
 
@@ -80,7 +80,7 @@ internal import Glibc
             // Free a large array, so that an idle connection holds little memory.
             unsafe blocks.removeAll(keepingCapacity: blocks.capacity <= 64)
             sentCount = 0
-            tail = LoopBuffers.byteCountBlock
+            tail = SharedSocketBuffers.byteCountBlock
         } else if unsafe sentCount >= 64 && sentCount * 2 >= blocks.count {
             unsafe blocks.removeFirst(sentCount)
             sentCount = 0
@@ -89,7 +89,7 @@ internal import Glibc
 
     private func part(_ index: Int) -> UnsafeRawBufferPointer {
         let start = index == sentCount ? head : 0
-        let end = unsafe index == blocks.count - 1 ? tail : LoopBuffers.byteCountBlock
+        let end = unsafe index == blocks.count - 1 ? tail : SharedSocketBuffers.byteCountBlock
         return unsafe UnsafeRawBufferPointer(start: blocks[index] + start, count: end - start)
     }
 }

@@ -215,7 +215,7 @@ struct BackupCommands {
     private static func note(absentCount: Int, in manifest: BackupManifest) -> String {
         guard absentCount > 0 else { return "" }
         return
-            "\n\(absentCount) chunks are not in it, because no node had them. They belong to "
+            "\nChunks left out because no node had them: \(absentCount). They belong to "
             + "unfinished uploads, or to files that were deleted after "
             + "\(BackupTime.text(of: manifest.earliest)). A restore to a time before the deletion "
             + "lists such files as lost."

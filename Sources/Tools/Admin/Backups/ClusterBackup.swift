@@ -56,7 +56,7 @@ struct ClusterBackup {
     }
 
     private func makeOnce(isLogOnly: Bool, attempt: Int) async throws -> CreatedBackup {
-        let members = BackupMembers(try await candidates(), attempt: attempt - 1)
+        let members = BackupSourceOrder(try await candidates(), attempt: attempt - 1)
         guard let id = await cluster.client.cluster else {
             throw ClientError.refused(.notDone(.notNow, "no node has reported its cluster ID"))
         }
@@ -67,7 +67,7 @@ struct ClusterBackup {
     }
 
     private func carryOut(
-        _ run: BackupRun, _ members: BackupMembers<Endpoint>
+        _ run: BackupRun, _ members: BackupSourceOrder<Endpoint>
     ) async throws -> CreatedBackup {
         try await withThrowingTaskGroup {
             (asking: inout ThrowingTaskGroup<CompletedRequest, any Error>) in
@@ -138,7 +138,7 @@ struct ClusterBackup {
     }
 
     private func answer(
-        _ ask: BackupRun.BackupRequest, _ members: BackupMembers<Endpoint>
+        _ ask: BackupRun.BackupRequest, _ members: BackupSourceOrder<Endpoint>
     ) async throws -> BackupRun.Answer {
         switch ask {
         case .groups: return .groups(try await groups())
@@ -173,7 +173,7 @@ struct ClusterBackup {
     }
 
     private func askFirst(
-        _ members: BackupMembers<Endpoint>, _ group: UInt64, _ body: ClientRequestBody
+        _ members: BackupSourceOrder<Endpoint>, _ group: UInt64, _ body: ClientRequestBody
     ) async throws -> ClientAnswerBody {
         guard let member = members.first(of: group) else { throw NoReplicaError(group: group) }
         return try await cluster.connection(to: member).ask(body)

@@ -330,8 +330,11 @@ struct ClusterStatus: Sendable {
         let trouble =
             isAwaitingReplicaCheck
             ? "Unknown: the nodes are still checking replicas" : "Degraded: \(degradedReason)"
+        // Raft groups matter to an operator only while something is wrong.
+        let groupLines =
+            isWell ? [] : ["", "Raft groups, with the nodes that replicate them:", groupTable]
         let lines =
-            [isWell ? "Healthy" : caveat ?? halt ?? trouble, "", nodeTable, "", groupTable]
+            [isWell ? "Healthy" : caveat ?? halt ?? trouble, "", nodeTable] + groupLines
             + (advice.isEmpty ? [] : ["", "Next:"] + advice.map { "  " + $0 })
         return lines.joined(separator: "\n")
     }
@@ -347,13 +350,13 @@ struct ClusterStatus: Sendable {
 
     var nodeTable: String {
         var table = Table([
-            "node", "name", "roles", "state", "health", "leaders", "peer address",
+            "node", "name", "roles", "state", "health", "peer address",
             "admin address",
         ])
         for node in nodes {
             table.add([
                 "\(node.number)", node.node.row.name, node.node.row.roles.text,
-                "\(node.node.row.state)", node.health, "\(node.leaderCount)",
+                "\(node.node.row.state)", node.health,
                 node.node.row.addressForNodes?.description ?? "-",
                 node.node.row.addressForClients?.description ?? "-",
             ])
@@ -363,7 +366,7 @@ struct ClusterStatus: Sendable {
 
     var groupTable: String {
         var table = Table([
-            "group", "leader", "voters", "learners", "commit", "lag", "failure tolerance",
+            "group", "leader", "voters", "learners", "commit index", "lag", "failure tolerance",
         ])
         for group in groups {
             table.add([

@@ -219,8 +219,8 @@ customElements.define(
                         (name) => this.#change("POST", "groups", { name }),
                     ),
                     adding(
-                        "Add domain",
-                        "Domain, such as example.org",
+                        "Add email domain",
+                        "Email domain, such as example.org",
                         (name) => this.#change("PUT", `domains/${encodeURIComponent(name)}`),
                     ),
                 ),

@@ -5,6 +5,7 @@ import { overallHealth, repairProgress, replicaHealth } from "./health.js";
 import { table } from "./table.js";
 
 const levelIcons = { ok: "check", unknown: "clock", warning: "warning", error: "warning" };
+const groupNames = { control: "accounts and settings", map: "key-value store" };
 const listedGroupCountMax = 4;
 
 // `status` is the response of `GET admin/status`.
@@ -27,7 +28,7 @@ export function renderClusterStatus(status) {
         h("h2", {}, "Nodes"),
         table(
             "Nodes",
-            ["Node", "Status", "Disk usage", "Leader of", "Problems"],
+            ["Node", "Status", "Disk usage", "Leader for", "Problems"],
             status.nodes.map(nodeRow),
         ),
     ];
@@ -56,7 +57,7 @@ function diskUsage(nodes) {
         title: `${sizeText(used)} of ${sizeText(capacity)}`,
         text: reporting.length < nodes.length
             ? `On ${reporting.length} of ${nodes.length} nodes`
-            : "On all nodes, including replicas",
+            : "On all nodes, including replicas. Files up to 16 KB aren't counted.",
         fraction,
     };
 }
@@ -89,7 +90,7 @@ function nodeState({ state, reachable: isReached, problems }) {
 
 function ledGroupsText({ led_groups: groups, led_group_count: count }) {
     const names = groups.slice(0, listedGroupCountMax)
-        .map(({ group, kind }) => (kind === "shard" ? `shard ${group}` : kind));
+        .map(({ group, kind }) => (kind === "shard" ? `file metadata (shard ${group})` : groupNames[kind]));
     const rest = count > names.length ? ` and ${count - names.length} more` : "";
     return capitalized(names.join(", ") || "–") + rest;
 }

@@ -36,7 +36,7 @@ function faultToleranceText(status) {
         : "The cluster can't tolerate another node failure. Bring the unreachable nodes back.";
 }
 
-export function replicaHealth({ storage }) {
+export function replicaHealth({ storage, nodes }) {
     if (storage.chunks_lost > 0) {
         return {
             level: "error",
@@ -50,7 +50,10 @@ export function replicaHealth({ storage }) {
     const text = storage.checked_at
         ? `Last checked ${timeText(storage.checked_at)}`
         : "The check is incomplete.";
-    if (storage.state === "healthy") return { level: "ok", title: "Fully replicated", text };
+    if (storage.state === "healthy") {
+        const isAlone = nodesInService({ nodes }).length === 1;
+        return { level: "ok", title: isAlone ? "One copy of each file" : "Fully replicated", text };
+    }
     const title = storage.chunks_below_target > 0
         ? `${countText(storage.chunks_below_target, "chunk")} under-replicated`
         : "Replicas unavailable";

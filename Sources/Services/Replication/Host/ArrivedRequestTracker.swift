@@ -1,6 +1,6 @@
 /// Tracks the requests that have arrived since the last round. Each group keeps the requests
 /// themselves (`Requests`).
-struct NewRequests {
+struct ArrivedRequestTracker {
     private var groups: Set<UInt64> = []
     /// The total size of the new commands.
     private(set) var byteCount = 0

@@ -12,7 +12,7 @@ enum CachedKeyValueHash: Sendable {
 /// Keys and values are stored contiguously in reused memory, and are found by hash. So a change
 /// needs no allocation and no ordered search. Keys are sorted only for range scans, and for the
 /// write to the store.
-struct Changes: ChangedValues, Sendable {
+struct PendingStateChanges: ChangedValues, Sendable {
     private struct Change {
         var known: CachedKeyValueHash
         var valueStart: Int
@@ -122,7 +122,7 @@ struct Changes: ChangedValues, Sendable {
 /// A read-only view of fixed changes on top of a store.
 struct OverlayStore: StoreReader {
     /// The changes, which must be sorted.
-    let changes: Changes
+    let changes: PendingStateChanges
     let base: any StoreReader
 
     func read<Result>(_ key: RawSpan, _ body: (RawSpan) -> Result) throws(StoreError) -> Result? {

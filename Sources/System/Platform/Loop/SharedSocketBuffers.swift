@@ -1,6 +1,6 @@
 /// Buffers that the connections of one loop share, so that an idle connection needs none.
 /// `@unchecked Sendable`: used on the loop's thread only.
-@safe final class LoopBuffers: @unchecked Sendable {
+@safe final class SharedSocketBuffers: @unchecked Sendable {
     /// The size limit of one read. Larger reads gained nothing on loopback.
     static let byteCountInput = 128 << 10
     /// The maximum payload of a TLS record.

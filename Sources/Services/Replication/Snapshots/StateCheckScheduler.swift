@@ -1,5 +1,5 @@
 /// Schedules the periodic checks of the groups' states: one at a time, and each group in turn.
-struct StateChecks {
+struct StateCheckScheduler {
     private(set) var finishedCount = 0
     /// The group whose state is being checked.
     private var current: UInt64?

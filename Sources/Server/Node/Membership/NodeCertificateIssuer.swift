@@ -10,7 +10,7 @@ internal import World
 
 /// Signs certificates for nodes that join or renew, by the rules of `NodeRegistry`. Every node with
 /// the CA's key can do it.
-package struct NodeAdmission: Sendable {
+package struct NodeCertificateIssuer: Sendable {
     private let authority: ClusterCertificateAuthority?
     private let certificates: DataFolder.Certificates
     let registry: NodeRegistry

@@ -1,7 +1,7 @@
 internal import World
 
 /// Tracks which nodes were present all the time, or absent only briefly.
-struct AbsenceTracker {
+struct NodeDowntimeTracker {
     private var awaySince: [UInt64: Instant] = [:]
     private var steadySince: [UInt64: Instant] = [:]
 

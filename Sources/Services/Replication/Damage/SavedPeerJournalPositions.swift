@@ -2,7 +2,7 @@ internal import Raft
 internal import Schema
 
 /// The marks of the peers' journals as last saved to disk, and the schedule for saving them.
-struct SavedMarks {
+struct SavedPeerJournalPositions {
     private var marks: [NodeID: JournalMark]
     private var isSaving = false
     private var schedule = PeriodicTask()

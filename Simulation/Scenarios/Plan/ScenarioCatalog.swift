@@ -14,7 +14,7 @@ package struct NamedPlan: Sendable {
         plan = scenario.plan(seed: seed)
     }
 
-    package init(_ file: Catalog.File) {
+    package init(_ file: ScenarioCatalog.File) {
         self.init(scenario: file.name, path: file.path, plan: file.plan)
     }
 
@@ -40,7 +40,7 @@ package struct NamedPlan: Sendable {
 
 /// All scenarios by name: kinds of faults for which each seed generates a plan, and files with
 /// plans that once failed.
-package struct Catalog: Sendable {
+package struct ScenarioCatalog: Sendable {
     package struct File: Sendable {
         package let name: String
         package let path: String
@@ -53,7 +53,7 @@ package struct Catalog: Sendable {
     package let files: [File]
 
     /// Also loads the scenario files in `folder`, if it is given.
-    package init(folder: String? = nil) throws(CatalogError) {
+    package init(folder: String? = nil) throws(ScenarioCatalogError) {
         var paths: [String] = []
         do throws(TextFileError) {
             if let folder { paths = try TextFile.paths(at: folder, endings: [Self.ending]) }
@@ -63,7 +63,7 @@ package struct Catalog: Sendable {
         self.files = files
     }
 
-    package static func file(at path: String) throws(CatalogError) -> File {
+    package static func file(at path: String) throws(ScenarioCatalogError) -> File {
         let text: String
         do throws(TextFileError) { text = try TextFile.text(of: path) } catch {
             throw .file(error)
@@ -82,7 +82,9 @@ package struct Catalog: Sendable {
     }
 
     /// The plan for a seed in a scenario. If `scenario` is nil, the seed chooses it.
-    package func plan(_ seed: UInt64, of scenario: String?) throws(CatalogError) -> NamedPlan {
+    package func plan(_ seed: UInt64, of scenario: String?) throws(ScenarioCatalogError)
+        -> NamedPlan
+    {
         guard let scenario else {
             let all = Scenario.allCases
             return NamedPlan(all[Int(seed % UInt64(all.count))], seed: seed)
@@ -109,7 +111,7 @@ package struct Catalog: Sendable {
     }
 }
 
-package enum CatalogError: Error, Equatable, Sendable, CustomStringConvertible {
+package enum ScenarioCatalogError: Error, Equatable, Sendable, CustomStringConvertible {
     case file(TextFileError)
     case plan(String, PlanError)
     case noComment(String)

@@ -6,7 +6,7 @@ internal import Replication
 internal import Schema
 
 /// The state machines of a cluster. Reports each executed command to the record.
-struct ObservedStateMachines: StateMachine {
+struct RecordingStateMachines: StateMachine {
     private let record: SharedCheckerState
     private let drive: Drive
     private let machines: StateMachineFactory
