@@ -67,7 +67,8 @@ let package = Package(
         program(
             "cairn", at: "Sources/Program/cairn",
             uses: [
-                "Accounts", "Admin", "Backup", "CommandLine", "Commands", "Gateway", "HTTP", "JSON",
+                "Accounts", "Admin", "Backup", "CommandLine", "Commands", "Gateway", "HTTP",
+                "Identity", "JSON",
                 "NativeClient", "Node", "Platform", "Replication", "Schema", "Telemetry", "World",
             ]),
         program("schema-generator", at: "Sources/Program/SchemaGenerator"),
@@ -105,7 +106,8 @@ let package = Package(
             "Gateway", in: "Server",
             uses: [
                 "APIModel", "Coding", "Crypto", "Files", "HTTP", "Identity", "JSON", "Node",
-                "Platform", "Replication", "REST", "Telemetry", "Thumbnails", "Web", "World",
+                "Platform", "Replication", "REST", "Schema", "Telemetry", "Thumbnails", "Web",
+                "World",
             ]),
         // A protocol only translates. It can't import the state machines or their schema.
         module(

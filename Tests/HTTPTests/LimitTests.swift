@@ -50,7 +50,7 @@ import World
             let clients = [try Client(to: server.endpoint), try Client(to: server.endpoint)]
             for client in clients { #expect(try client.ask("GET", "/").text == "ok") }
             let answer = try Client(to: server.endpoint).answer()
-            #expect(answer.status == 503)
+            #expect(answer.status == 429)
             #expect(answer.text.contains("too_many_connections_from_address"))
             #expect(try clients[0].ask("GET", "/").text == "ok")
         }

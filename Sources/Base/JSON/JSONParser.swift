@@ -2,8 +2,11 @@ package struct JSONLimits: Sendable {
     package var byteCountMax: Int
     /// The limit on the nesting of arrays and objects. It also bounds the parser's recursion.
     package var depthMax: Int
+    /// The limit on all values together, which bounds the memory of the parsed form.
+    package var valueCountMax: Int
 
-    package init(byteCountMax: Int, depthMax: Int) {
+    package init(byteCountMax: Int, depthMax: Int, valueCountMax: Int = .max) {
+        self.valueCountMax = valueCountMax
         self.byteCountMax = byteCountMax
         self.depthMax = depthMax
     }
@@ -23,6 +26,7 @@ private struct JSONParser {
     private let limits: JSONLimits
     private var offset = 0
     private var depth = 0
+    private var valueCount = 0
     private var line = 1
     private var lineStart = 0
 
@@ -65,6 +69,10 @@ private struct JSONParser {
         skipSpace()
         let position = position
         guard let byte = peek else { throw error(.ended(expected: "a value")) }
+        guard valueCount < limits.valueCountMax else {
+            throw error(.tooManyValues(countMax: limits.valueCountMax))
+        }
+        valueCount += 1
         switch byte {
         case UInt8(ascii: "{"): return JSONValue(.object(try object()), at: position)
         case UInt8(ascii: "["): return JSONValue(.array(try array()), at: position)

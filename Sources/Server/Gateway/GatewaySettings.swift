@@ -1,4 +1,5 @@
 package import HTTP
+package import Identity
 internal import Platform
 package import World
 
@@ -6,21 +7,40 @@ package import World
 package struct GatewaySettings: Sendable {
     /// The addresses of the web page and the API.
     package var listen: [Endpoint]
-    /// `connectionCountMax` is the limit of all HTTP servers together.
+    /// The operators' address. Nil means `defaultMetricsListen`, if that is free.
+    package var metricsListen: Endpoint?
+    package var admission = Admission.Settings()
+    package var logsAccess = false
+    /// Its limits on connections are those of all HTTP servers together.
     package var http = ServerSettings()
     /// A source folder of the web page, which replaces the embedded one.
     package var webFolder: String?
 
     package init(listen: [Endpoint]) { self.listen = listen }
 
+    package static let defaultMetricsListen = Endpoint(host: "127.0.0.1", port: 7404)
+
+    /// Half of the file descriptors are reserved for files and peers, without which a node exits.
+    private var connectionCountMax: Int {
+        min(http.connectionCountMax, (ProcessStatistics().descriptorCountMax ?? .max) / 2)
+    }
+
+    var admissionOfNode: Admission.Settings {
+        var admission = admission
+        admission.connections = connectionCountMax
+        return admission
+    }
+
     /// The settings of one of `serverCount` HTTP servers, which share the limits.
     func server(oneOf serverCount: Int) -> ServerSettings {
         var server = http
-        // Half of the file descriptors are reserved for files and peers, without which a node
-        // exits.
-        let countMax = min(
-            http.connectionCountMax, (ProcessStatistics().descriptorCountMax ?? .max) / 2)
+        let countMax = connectionCountMax
         server.connectionCountMax = (countMax + serverCount - 1) / serverCount
+        // One address gets at most a quarter. The system spreads few connections unevenly.
+        server.connectionCountPerAddressMax = max(32, countMax / 4 / serverCount)
+        // `Admission` limits the requests of each client. A common limit would be reached by
+        // requests that only wait.
+        server.requestCountMax = .max
         server.byteCountConnection = max(server.byteCountConnection, 2 * server.byteCountHeaderMax)
         server.sharesPort = true
         return server

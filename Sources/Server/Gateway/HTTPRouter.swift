@@ -1,38 +1,37 @@
 internal import APIModel
 internal import HTTP
-internal import JSON
 internal import Platform
 internal import Node
 internal import REST
 internal import Telemetry
 internal import World
 
-/// Answers HTTP requests. The web page, health checks and metrics are public, and the API is for
-/// users.
+/// Answers HTTP requests. The web page and the simple health checks are public, and the API is
+/// for users.
 actor HTTPRouter: RequestHandler {
     private let node: NodeServer
     private let api: RESTService
     private let page: WebPageSource
-    private let registry: MetricsRegistry
+    private let monitor: RequestMonitor
     private let loop: EventLoop
     private let requests: MetricFamily<Counter>
-    private static let paths = ["/health/live", "/health/ready", "/health/deep", "/metrics"]
 
     nonisolated var unownedExecutor: UnownedSerialExecutor {
         unsafe loop.asUnownedSerialExecutor()
     }
 
     init(
-        _ node: NodeServer, _ api: RESTService, _ page: WebPageSource, registry: MetricsRegistry,
+        _ node: NodeServer, _ api: RESTService, _ page: WebPageSource, _ monitor: RequestMonitor,
+        registry: MetricsRegistry,
         on loop: EventLoop
     ) {
         self.node = node
         self.api = api
         self.page = page
-        self.registry = registry
+        self.monitor = monitor
         self.loop = loop
         requests = registry.counter(
-            "cairn_http_requests_total", "Requests by path: those that are known, and others.",
+            "cairn_http_requests_total", "Requests by path: api, web, health or other.",
             labels: ["path"])
     }
 
@@ -43,53 +42,30 @@ actor HTTPRouter: RequestHandler {
             node.storage.countRequest()
             return nil
         }
+        if let response = try HealthChecks.answer(request, of: node) {
+            requests.child("health").add()
+            return response
+        }
         if WebPage.has(path[...]) {
             requests.child("web").add()
             return try page.known?.answer(request)
         }
-        guard Self.paths.contains(path) else {
-            requests.child("other").add()
-            if WebPage.wantsHTML(request) { return try page.known?.answer(request) }
+        requests.child("other").add()
+        if path == "/metrics" || path == "/health/deep" {
             throw HTTPError(
-                status: 404, code: "not_found", message: "there is nothing at \(path)")
+                status: 404, code: "not_found",
+                message: "\(path) is served only at the address of --metrics-listen")
         }
-        requests.child(path).add()
-        guard request.method == "GET" || request.method == "HEAD" else {
-            throw HTTPError(
-                status: 405, code: "method_not_allowed", message: "only GET and HEAD work here")
-        }
-        switch path {
-        case "/health/live": return .text("ok\n")
-        case "/health/ready":
-            if let obstacle = node.readiness.obstacle {
-                throw HTTPError(status: 503, code: "not_ready", message: obstacle)
-            }
-            return .text("ok\n")
-        default: return nil
-        }
+        if WebPage.wantsHTML(request) { return try page.known?.answer(request) }
+        throw HTTPError(status: 404, code: "not_found", message: "there is nothing at \(path)")
     }
 
     /// Handles the requests that need asynchronous work.
     func respond(to request: Request) async throws -> Response {
-        if request.target.path.hasPrefix(API.prefix) {
-            return try await api.respond(to: request, from: RequestOrigin(of: request))
-        }
-        guard Self.paths.contains(String(request.target.path)) else {
+        guard request.target.path.hasPrefix(API.prefix) else {
             return try await page.read().answer(request)
         }
-        if request.target.path == "/health/deep" {
-            let health = await node.health()
-            return Response(
-                status: health.state == .failing ? 503 : 200,
-                headers: [HeaderField("Content-Type", "application/json")],
-                body: .bytes(Array((health.json.text + "\n").utf8)))
-        }
-        await node.refreshMetrics()
-        var bytes: [UInt8] = []
-        registry.write(to: &bytes)
-        return Response(
-            headers: [HeaderField("Content-Type", MetricsRegistry.contentType)], body: .bytes(bytes)
-        )
+        return await monitor.respond(to: request, from: RequestOrigin(of: request), with: api)
     }
 }
 
@@ -112,34 +88,4 @@ actor WebPageSource {
     }
 
     func read() throws -> WebPage { try known ?? WebPage(folder: folder) }
-}
-
-extension Health {
-    /// The health report, such as
-    /// `{"status":"degraded","node":1,"parts":{"disk":"warning",…},"problems":[…]}`.
-    fileprivate var json: JSONValue {
-        object([
-            ("status", .string(state.rawValue)), ("node", number(node)),
-            (
-                "parts",
-                object(
-                    Self.parts.map { part in
-                        let worst = problems.filter { $0.part == part }.map(\.severity).max()
-                        return (part, .string(worst?.name ?? "healthy"))
-                    }
-                ).content
-            ),
-            (
-                "problems",
-                array(
-                    problems.map { problem in
-                        object([
-                            ("part", .string(problem.part)),
-                            ("severity", .string(problem.severity.name)),
-                            ("message", .string(problem.message)),
-                        ])
-                    })
-            ),
-        ])
-    }
 }

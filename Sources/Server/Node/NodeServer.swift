@@ -60,7 +60,7 @@ package final class NodeServer: Sendable {
     private let native: NativeService
     private let metrics: NodeMetrics
     private let spans: SpanExporter?
-    private let node: UInt64
+    package let node: UInt64
     private let nodeTLS: TLS
     private let nativeTLS: TLS
     private let addresses: [Endpoint]
@@ -195,7 +195,9 @@ package final class NodeServer: Sendable {
 
     /// Updates the gauges.
     package func refreshMetrics() async {
-        metrics.levels.show(await Self.look(node, readiness, replicas, storage, folder))
+        var snapshot = await Self.look(node, readiness, replicas, storage, folder)
+        snapshot.storage = await storage.report()
+        metrics.levels.show(snapshot)
     }
 
     package func health() async -> Health {

@@ -1,7 +1,7 @@
-internal import APIModel
+package import APIModel
 internal import Coding
 package import Files
-package import HTTP
+internal import HTTP
 package import Identity
 package import JSON
 package import Thumbnails
@@ -16,15 +16,18 @@ package struct RESTService: Sendable {
         /// Returns the addresses of all gateways, so that clients can fail over.
         let gateways: @Sendable () async -> [String]
         let clusterStatus: @Sendable () async throws -> JSONValue
+        let history: @Sendable (API.HistoryPeriod) async -> API.NodeHistory
         let isDrained: @Sendable () -> Bool
 
         package init(
             gateways: @escaping @Sendable () async -> [String],
             clusterStatus: @escaping @Sendable () async throws -> JSONValue,
+            history: @escaping @Sendable (API.HistoryPeriod) async -> API.NodeHistory,
             isDrained: @escaping @Sendable () -> Bool
         ) {
             self.gateways = gateways
             self.clusterStatus = clusterStatus
+            self.history = history
             self.isDrained = isDrained
         }
     }
@@ -33,6 +36,8 @@ package struct RESTService: Sendable {
     let authenticator: Authenticator
     let thumbnails: Thumbnails
     let node: Node
+    let gate: RequestGate
+    let uploads = UploadCounter()
 
     var directory: UserDirectory { authenticator.directory }
 
@@ -43,25 +48,7 @@ package struct RESTService: Sendable {
         self.authenticator = authenticator
         self.thumbnails = thumbnails
         self.node = node
-    }
-
-    package func respond(to request: Request, from origin: RequestOrigin) async throws -> Response {
-        do {
-            return Self.compressed(try await dispatch(request, origin), for: request)
-        } catch { throw HTTPError.translating(error) }
-    }
-
-    private func dispatch(_ request: Request, _ origin: RequestOrigin) async throws -> Response {
-        let (route, parameters) = try Self.router.route(for: request)
-        if let refusal = Self.refusal(ofBodyOf: request) { return refusal }
-        try requireService()
-        var caller = Caller(guestFrom: origin.address)
-        if let requirement = route.requirement {
-            let credentials = try Credentials(of: request, from: origin)
-            caller = try await authenticator.admit(credentials, needing: requirement)
-        }
-        caller.device = request.header("Cairn-Device").flatMap { UInt64($0, radix: 16) }
-        return try await route.run(self, Call(request, origin, caller, parameters))
+        gate = RequestGate(authenticator.admission)
     }
 
     /// A drained node is in no group, so every request would wait until its deadline.
@@ -74,7 +61,7 @@ package struct RESTService: Sendable {
 
     /// Rejects an encoded or partial body. No operation supports these, so the body would be
     /// mistaken for the content.
-    private static func refusal(ofBodyOf request: Request) -> Response? {
+    static func refusal(ofBodyOf request: Request) -> Response? {
         let codings = request.list("Content-Encoding")?.split { $0 == "," || $0 == " " } ?? []
         if let coding = codings.first(where: { $0.lowercased() != "identity" }) {
             var response = HTTPError(
@@ -92,7 +79,7 @@ package struct RESTService: Sendable {
     }
 
     /// Compresses a response. Listings shrink to about a tenth.
-    private static func compressed(_ response: Response, for request: Request) -> Response {
+    static func compressed(_ response: Response, for request: Request) -> Response {
         guard case .bytes(let bytes) = response.body, bytes.count >= 4_096,
             response.headers.contains(where: { $0.value == "application/json" }),
             !response.headers.contains(where: { $0.name == "Accept-Ranges" }),

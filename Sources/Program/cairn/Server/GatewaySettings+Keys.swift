@@ -1,6 +1,7 @@
 internal import CommandLine
 internal import Gateway
 internal import HTTP
+internal import Identity
 internal import Node
 internal import Platform
 internal import World
@@ -14,6 +15,12 @@ extension GatewaySettings {
         http.idleTimeout = settings[ServerConfigKeys.idleTimeout]
         http.byteRateMin = settings[ServerConfigKeys.uploadRateMin]
         http.certificate = try Self.certificate(settings, folder)
+        admission.memory = settings[ServerConfigKeys.transferMemory]
+        admission.memoryPerClient = settings[ServerConfigKeys.clientMemoryMax]
+        admission.requestsPerClient = settings[ServerConfigKeys.clientRequestsMax]
+        admission.watchersPerClient = settings[ServerConfigKeys.clientWatchersMax]
+        metricsListen = settings[ServerConfigKeys.metricsListen]
+        logsAccess = settings[ServerConfigKeys.accessLog]
         webFolder = settings[ServerConfigKeys.web]
     }
 

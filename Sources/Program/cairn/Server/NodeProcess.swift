@@ -11,8 +11,7 @@ internal import World
 /// `cairn server`: a node's process, from its start to its last log line.
 ///
 /// It runs the node of its data folder, after creating or joining a cluster if needed, and answers
-/// `/health/live`, `/health/ready`, `/health/deep` and `/metrics`, and API requests below
-/// `/api/v1/`. SIGHUP makes it reload its certificates; SIGTERM and SIGINT stop it gracefully: it
+/// clients and monitoring over HTTP. SIGHUP makes it reload its certificates; SIGTERM and SIGINT stop it gracefully: it
 /// transfers its leaderships, and answers the requests in progress.
 struct NodeProcess {
     private let settings: Settings
@@ -61,6 +60,7 @@ struct NodeProcess {
             [
                 "storage": .text("\(node.storage.endpoint)"),
                 "clients": .text(clients.endpoints.map(\.description).joined(separator: " ")),
+                "metrics": .text(clients.metricsEndpoint?.description ?? ""),
                 "nodes": .text("\(node.nodeEndpoint)"),
                 "native": .text("\(node.nativeEndpoint)"),
             ])
@@ -139,7 +139,9 @@ struct NodeProcess {
         let endpoints = [nodeSettings.nodeListen, nodeSettings.nativeListen]
         let further = [nodeSettings.storageListen] + settings[ServerConfigKeys.clientListen]
         // Check before joining: the cluster would wait for a node that has joined and can't start.
-        for endpoint in endpoints + further {
+        for endpoint in endpoints + further
+            + [settings[ServerConfigKeys.metricsListen]].compactMap(\.self)
+        {
             try TCPNetwork.requireFree(endpoint)
         }
         if endpoints.contains(where: { $0.port == 0 }) { throw NoFixedPort() }

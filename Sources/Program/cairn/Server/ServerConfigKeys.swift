@@ -1,5 +1,7 @@
 internal import Admin
 internal import CommandLine
+internal import Gateway
+internal import Identity
 internal import Replication
 internal import Schema
 internal import World
@@ -15,15 +17,22 @@ enum ServerConfigKeys {
         HelpSection("Node", [data, autoInit, name, loops, cacheShare]),
         HelpSection("Joining a cluster", [join, token, roles]),
         HelpSection(
-            "Addresses", [clientListen, nodeListen, nativeListen, storageListen, advertise, peers]),
+            "Addresses",
+            [
+                clientListen, nodeListen, nativeListen, storageListen, metricsListen, advertise,
+                peers,
+            ]),
         HelpSection("Node certificates", [certificateLife]),
         HelpSection(
             "HTTPS for clients (PEM files)", [clientCertificate, clientKey, clientPlain]),
         HelpSection(
             "Client limits",
-            [connectionsMax, requestHeaderMax, requestBodyMax, idleTimeout, uploadRateMin]),
+            [
+                connectionsMax, requestHeaderMax, requestBodyMax, idleTimeout, uploadRateMin,
+                transferMemory, clientMemoryMax, clientRequestsMax, clientWatchersMax,
+            ]),
         HelpSection("Web page", [web]),
-        HelpSection("Logging", [logLevel, logLevels, slowAfter]),
+        HelpSection("Logging", [logLevel, logLevels, accessLog, slowAfter]),
         HelpSection("Tracing", [otlpEndpoint, traceEvery]),
         HelpSection("Testing upgrades", [formatVersionMax]),
     ]
@@ -45,6 +54,10 @@ enum ServerConfigKeys {
                 let fixed = all.filter { $0.port != 0 }
                 return Set(fixed).count == fixed.count
             }),
+        KeyConstraint(
+            [clientMemoryMax, transferMemory],
+            sentence: "one client's memory must fit into that of all clients",
+            holds: { $0[clientMemoryMax] <= $0[transferMemory] }),
         KeyConstraint(
             [nodeListen, nativeListen, advertise],
             sentence: "a node that listens on all addresses needs --advertise",
@@ -92,6 +105,10 @@ enum ServerConfigKeys {
     static let storageListen = Key(
         "storage-listen", .endpoint, default: Endpoint(host: "127.0.0.1", port: 7403),
         help: "Address for file data between nodes.")
+    static let metricsListen = Key(
+        optional: "metrics-listen", .endpoint,
+        help: "Address for /metrics and /health/deep (plain HTTP, no login). Defaults to "
+            + "\(GatewaySettings.defaultMetricsListen), if that is free.")
     static let advertise = Key(
         optional: "advertise", .string,
         help: "Host name or IP address at which other machines reach this node. Defaults to "
@@ -138,7 +155,7 @@ enum ServerConfigKeys {
 
     static let connectionsMax = Key(
         "connections-max", .integer(1...1_000_000), default: 16_384,
-        help: "Maximum number of open connections.")
+        help: "Maximum number of open connections. One address gets a quarter of them.")
     static let requestHeaderMax = Key(
         "request-header-max", .byteCount(1 << 10...1 << 20), default: 32 << 10,
         help: "Maximum size of the request line and headers.")
@@ -151,6 +168,21 @@ enum ServerConfigKeys {
     static let uploadRateMin = Key(
         "upload-rate-min", .byteCount(1...1 << 30), default: 1 << 10,
         help: "Abort requests that send less than this per second.")
+    static let transferMemory = Key(
+        "transfer-memory", .byteCount(48 << 20...1 << 40), default: Admission.Settings().memory,
+        help: "Memory for the uploads and downloads of all clients.")
+    static let clientMemoryMax = Key(
+        "client-memory-max", .byteCount(48 << 20...1 << 40),
+        default: Admission.Settings().memoryPerClient,
+        help: "The part of --transfer-memory that one account or link may use.")
+    static let clientRequestsMax = Key(
+        "client-requests-max", .integer(8...4096), default: Admission.Settings().requestsPerClient,
+        help: "Requests of one account, link or address that run at once. It gets an eighth of "
+            + "them while other clients are active.")
+    static let clientWatchersMax = Key(
+        "client-watchers-max", .integer(1...65_536),
+        default: Admission.Settings().watchersPerClient,
+        help: "Long polls and WebSockets of one account.")
 
     static let web = Key(
         optional: "web", .path,
@@ -165,6 +197,9 @@ enum ServerConfigKeys {
         "log-levels", .map(of: .choice("LEVEL"), name: "COMPONENT"),
         default: [String: LogLevel](),
         help: "Log levels of individual components, such as raft=debug.")
+    static let accessLog = Key(
+        "access-log", .boolean, default: false,
+        help: "Log each API request, with its user, operation, status and trace id.")
     static let otlpEndpoint = Key(
         optional: "otlp-endpoint", .endpoint,
         help: "Send traces to this OpenTelemetry collector (OTLP/HTTP with JSON).")

@@ -3,6 +3,7 @@ package import Platform
 internal import Raft
 package import Cluster
 package import Replication
+package import Schema
 internal import Telemetry
 internal import World
 
@@ -21,6 +22,7 @@ package struct NodeMetricsSnapshot: Sendable {
     package var chunkSpace: DiskSpace?
     /// The reason why the disk with the chunks is out of service, if it is.
     package var chunkDiskFailure: String?
+    package var storage: StorageReport?
     /// The time until the node's certificate expires. Nil if it can't be read.
     package var certificateTime: Duration?
 
@@ -44,24 +46,25 @@ final class NodeGauges: Sendable {
         list.addJournal()
         list.addGroups()
         list.addState()
+        list.addStorage()
         list.addLinks()
         list.addProcess()
         set = list.set
     }
 }
 
-private struct GaugeList {
+struct GaugeList {
     let registry: MetricsRegistry
     var set: [@Sendable (NodeMetricsSnapshot) -> Void] = []
 
-    private mutating func gauge(
+    mutating func gauge(
         _ name: String, _ help: String, _ value: @escaping @Sendable (NodeMetricsSnapshot) -> Int?
     ) {
         let gauge = registry.gauge(name, help)
         set.append { look in if let value = value(look) { gauge.set(value) } }
     }
 
-    private mutating func counter(
+    mutating func counter(
         _ name: String, _ help: String, _ value: @escaping @Sendable (NodeMetricsSnapshot) -> Int?
     ) {
         let counter = registry.counter(name, help)

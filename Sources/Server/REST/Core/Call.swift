@@ -13,16 +13,17 @@ final class Call {
     /// Replaces the operation's usual status.
     var status: Int?
     var responseHeaders: [HeaderField] = []
-    /// The request's part of its client's share of requests.
-    var slot: FairShare.Lease?
+    let ticket: RequestTicket
+    /// The memory of a large JSON body and its parsed form.
+    var bodyMemory: FairShare.Lease?
+    private(set) var hasWaited = false
     private let pathParameters: [String: String]
-
-    private static let bodyByteCountMax = 1 << 20
 
     init(
         _ request: Request, _ origin: RequestOrigin, _ caller: Caller,
-        _ pathParameters: [String: String]
+        _ pathParameters: [String: String], _ ticket: RequestTicket
     ) {
+        self.ticket = ticket
         self.request = request
         self.origin = origin
         self.caller = caller
@@ -37,7 +38,9 @@ final class Call {
         var input = try Operation(path: pathParameters, query: query, header: request.list)
         var body: [UInt8] = []
         if definition.rawBodies.isEmpty, definition.method != .get {
-            body = try await request.readAll(byteCountMax: Self.bodyByteCountMax)
+            body = try await readBody(
+                isAnonymous: definition.access == .anonymous,
+                charging: authenticator.admission.memory)
             try input.read(body: Self.json(body), .reject)
         }
         if definition.acceptsIdempotencyKey, let text = request.header("Idempotency-Key"),
@@ -54,16 +57,8 @@ final class Call {
 
     /// Call this before a long wait, so that the request no longer counts as a working one.
     func releaseRequestSlot() {
-        slot?.release()
-    }
-
-    /// Parses JSON from a request. No bytes count as an empty object.
-    static func json(_ bytes: [UInt8]) throws -> JSONValue {
-        guard !bytes.isEmpty else { return object([]) }
-        do {
-            return try JSONValue(
-                parsing: bytes, limits: JSONLimits(byteCountMax: bodyByteCountMax, depthMax: 16))
-        } catch { throw HTTPError(status: 400, code: "bad_json", message: "\(error)") }
+        hasWaited = true
+        ticket.endWork()
     }
 
     /// Parses an item's id. `root` stands for the root of the caller's own drive.

@@ -4,7 +4,9 @@ internal import JSON
 
 // Handlers that describe the service itself.
 extension RESTService {
-    static let serviceRoutes = [Route(responding: getOpenAPIDocument), Route(listGateways)]
+    static let serviceRoutes = [
+        Route(responding: getOpenAPIDocument), Route(listGateways), Route(getNodeHistory),
+    ]
 
     private static let document = Array(
         (OpenAPIDocument.json(of: router.routes.map(\.operation)).indentedText + "\n").utf8)
@@ -17,6 +19,12 @@ extension RESTService {
     private func listGateways(_: API.ListGateways, _ call: Call) async throws -> API.Gateways {
         let urls = await gatewayURLs(call)
         return API.Gateways { $0.urls = urls }
+    }
+
+    private func getNodeHistory(_ input: API.GetNodeHistory, _: Call) async throws
+        -> API.NodeHistory
+    {
+        await node.history(input.period)
     }
 
     func gatewayURLs(_ call: Call) async -> [String] {

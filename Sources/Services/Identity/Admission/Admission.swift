@@ -3,34 +3,75 @@ package import World
 /// The scarce resources of one gateway. Each account, link and address has a share of each, so
 /// that no caller can starve the others.
 package struct Admission: Sendable {
-    /// Requests that the gateway is working on.
+    /// The limits that operators can change.
+    package struct Settings: Sendable {
+        /// The memory for bodies and transfer buffers, for all clients together and for each.
+        package var memory = 256 << 20
+        package var memoryPerClient = 48 << 20
+        package var requestsPerClient = 32
+        package var watchersPerClient = 64
+        /// The gateway's limit on connections. Each open request needs one.
+        package var connections = 16_384
+
+        package init() {}
+    }
+
+    /// Requests from their arrival to the end of their response, whether they work or wait.
+    package let openRequests: FairShare
+    /// Requests that the gateway is working on. `RequestGate` hands them out.
     package let requests: FairShare
     /// Long polls and WebSockets. They cost little, but last long.
     package let watchers: FairShare
     /// Bytes of request bodies, upload buffers and download buffers.
     package let memory: FairShare
+    /// Bytes of listings and other answers that their clients haven't read yet. They are apart
+    /// from `memory`, so that a client's transfers don't block its listings.
+    package let responses: FairShare
     /// Each check takes a thread for about 20 ms.
     package let passwordChecks: FairShare
     /// Thumbnails that are being rendered. Cached thumbnails don't count.
     package let thumbnails: FairShare
+    /// Refusals that are held back. Each keeps a connection busy.
+    let delayedRefusals: FairShare
+    let lane: any Lane
 
     /// Timeouts fire on `lane`.
-    package init(on lane: any Lane) {
+    package init(_ settings: Settings = Settings(), on lane: any Lane) {
         func share(
-            _ name: String, total: Int, perClient: Int, waiting: Int, for time: Duration
+            _ name: String, total: Int, perClient: Int, waiting: Int = 0, for time: Duration = .zero
         ) -> FairShare {
             let limits = FairShare.Limits(
                 total: total, perClient: perClient, waitingPerClient: waiting, waitTime: time)
             return FairShare(name, limits, on: lane)
         }
-        requests = share("requests", total: 1_024, perClient: 32, waiting: 256, for: .seconds(30))
-        watchers = share("watchers", total: 16_384, perClient: 64, waiting: 0, for: .zero)
+        self.lane = lane
+        let (connections, patience) = (settings.connections, Duration.seconds(30))
+        openRequests = share(
+            "open requests", total: 2 * connections,
+            perClient: min(
+                max(connections / 8, 16),
+                12 * settings.requestsPerClient + 2 * settings.watchersPerClient))
+        requests = share(
+            "requests", total: 256 * settings.requestsPerClient,
+            perClient: settings.requestsPerClient, waiting: 8 * settings.requestsPerClient,
+            for: patience)
+        watchers = share("watchers", total: connections, perClient: settings.watchersPerClient)
         memory = share(
-            "memory", total: 256 << 20, perClient: 48 << 20, waiting: 64, for: .seconds(30))
+            "memory", total: settings.memory, perClient: settings.memoryPerClient, waiting: 64,
+            for: patience)
+        responses = share(
+            "response buffers", total: 64 << 20, perClient: 8 << 20, waiting: 64, for: patience)
         passwordChecks = share(
             "password checks", total: 1, perClient: 1, waiting: 8, for: .seconds(10))
-        thumbnails = share("thumbnails", total: 2, perClient: 1, waiting: 64, for: .seconds(30))
+        thumbnails = share("thumbnails", total: 2, perClient: 1, waiting: 64, for: patience)
+        delayedRefusals = share(
+            "delayed refusals", total: connections / 2, perClient: connections / 4)
     }
 
-    package var shares: [FairShare] { [requests, watchers, memory, passwordChecks, thumbnails] }
+    package var shares: [FairShare] {
+        [
+            openRequests, requests, watchers, memory, responses, passwordChecks, thumbnails,
+            delayedRefusals,
+        ]
+    }
 }

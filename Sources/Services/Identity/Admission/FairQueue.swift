@@ -20,6 +20,8 @@ struct FairQueue<Waiter: Sendable>: Sendable {
 
     private let limits: FairShare.Limits
     private var heldBy: [ClientID: Int] = [:]
+    /// The sum that the links into each drive hold.
+    private var heldByLinks: [UInt64: Int] = [:]
     /// No queue is empty.
     private var queues: [ClientID: [Request]] = [:]
     private var finished: [(Waiter, FairQueueOutcome)] = []
@@ -78,8 +80,12 @@ struct FairQueue<Waiter: Sendable>: Sendable {
         return finished
     }
 
+    func waitingCount(of client: ClientID) -> Int { queues[client]?.count ?? 0 }
+
     private func isWithinShare(_ amount: Int, of client: ClientID) -> Bool {
-        amount <= limits.perClient - heldBy[client, default: 0]
+        guard amount <= limits.perClient - heldBy[client, default: 0] else { return false }
+        guard case .link(_, let drive) = client else { return true }
+        return amount <= 2 * limits.perClient - heldByLinks[drive, default: 0]
     }
 
     /// The client that holds least, of those whose first request is within their share.
@@ -103,7 +109,8 @@ struct FairQueue<Waiter: Sendable>: Sendable {
     private mutating func refuse(at index: Int, of client: ClientID) {
         let request = remove(at: index, of: client)
         let isOwnFault =
-            request.amount > limits.perClient || heldBy[client] != nil || queues[client] != nil
+            !isWithinShare(request.amount, of: client) || heldBy[client] != nil
+            || queues[client] != nil
         refusedCount += 1
         finished.append((request.waiter, isOwnFault ? .overShare : .overloaded))
     }
@@ -119,5 +126,8 @@ struct FairQueue<Waiter: Sendable>: Sendable {
         let sum = heldBy[client, default: 0] + amount
         heldBy[client] = sum == 0 ? nil : sum
         held += amount
+        guard case .link(_, let drive) = client else { return }
+        let sumOfLinks = heldByLinks[drive, default: 0] + amount
+        heldByLinks[drive] = sumOfLinks == 0 ? nil : sumOfLinks
     }
 }

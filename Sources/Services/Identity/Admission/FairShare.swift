@@ -4,8 +4,8 @@ package import World
 /// The owner of a share: an account, else a link, else an address.
 package enum ClientID: Hashable, Sendable {
     case account(AccountID)
-    /// The hash of the link's code.
-    case link([UInt8])
+    /// The hash of the link's code, and the drive that the link leads into.
+    case link([UInt8], drive: UInt64 = 0)
     case address(String)
 }
 
@@ -15,6 +15,8 @@ package enum ClientID: Hashable, Sendable {
 /// 2. A request that doesn't fit waits. Each client's requests are served in order.
 /// 3. The waiting client that holds least is served first, so a busy client can't starve another.
 /// 4. Waiting is bounded, in time and in the number of requests.
+/// 5. All links into one drive together hold at most two shares, because links cost nothing to
+///    create.
 package final class FairShare: Sendable {
     package struct Limits: Sendable {
         package var total: Int
@@ -81,6 +83,10 @@ package final class FairShare: Sendable {
         }
     }
 
+    func waitingCount(of client: ClientID) -> Int {
+        state.withLock { $0.waitingCount(of: client) }
+    }
+
     /// Returns nil instead of waiting.
     package func tryAcquire(_ amount: Int = 1, for client: ClientID) -> Lease? {
         guard state.withLock({ $0.take(amount, for: client) }) else { return nil }
@@ -90,6 +96,7 @@ package final class FairShare: Sendable {
     /// Waits for the client's turn. Throws a `ServiceError` if the wait would be too long.
     package func acquire(_ amount: Int = 1, for client: ClientID) async throws -> Lease {
         if let lease = tryAcquire(amount, for: client) { return lease }
+        RequestTicket.current?.endWork()
         let deadline = lane.clock.now() + limits.waitTime
         let outcome = await withCheckedContinuation { continuation in
             update { $0.enqueue(continuation, amount, for: client, until: deadline) }

@@ -35,6 +35,7 @@ extension Authenticator {
             caller.credential = code.text
         }
         caller.actor.link = link.actor
+        caller.linkDrive = code.drive
         caller.link = Caller.Link(
             isUploadOnly: row.isUploadOnly == true, hasDownloadLimit: row.downloadCountMax != nil)
         return caller

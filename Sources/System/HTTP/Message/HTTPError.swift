@@ -84,7 +84,7 @@ extension HTTPError {
             details: ["byteCount": "\(byteCount)", "byteCountMax": "\(byteCountMax)"])
     }
 
-    static let internalError = HTTPError(
+    package static let internalError = HTTPError(
         status: 500, code: "internal", message: "internal server error; see the server log")
 
     static func tooManyConnections(_ countMax: Int) -> HTTPError {
@@ -95,7 +95,7 @@ extension HTTPError {
 
     static func tooManyConnectionsFromAddress(_ countMax: Int) -> HTTPError {
         HTTPError(
-            status: 503, code: "too_many_connections_from_address",
+            status: 429, code: "too_many_connections_from_address",
             message: "more than \(countMax) connections from one address; close some of them")
     }
 

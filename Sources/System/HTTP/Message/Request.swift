@@ -20,7 +20,11 @@ package import World
     let loop: EventLoop
     let expectsContinue: Bool
     let byteCountBodyMax: Int
-    private(set) var byteCountReceived = 0
+    package private(set) var byteCountReceived = 0
+    /// The bytes of the response's body that were passed to the connection.
+    package internal(set) var byteCountSent = 0
+    /// Called once, before the handler first waits for the body.
+    package var whenReadingBody: (() -> Void)?
 
     /// The request's progress, which decides how to handle libmicrohttpd's repeated callbacks.
     enum Phase {
@@ -50,6 +54,9 @@ package import World
     /// A copy of the fields, made if the request is still referenced when it ends.
     private var fieldsKept: [HeaderField] = []
     private var remoteKept: Endpoint?
+    private var observers: [(Request) -> Void] = []
+    /// Whether the whole response was sent.
+    package private(set) var isAnswered = false
 
     private struct PendingBodyRead {
         let buffer: AlignedBuffer
@@ -105,22 +112,27 @@ package import World
         guard hasBody, phase != .complete, phase != .answered, buffer.byteCountFree > 0 else {
             return
         }
+        whenReadingBody.take()?()
         try await withCheckedThrowingContinuation { continuation in
             reader = PendingBodyRead(buffer: buffer, continuation: continuation)
             connection?.bodyIsWanted()
         }
     }
 
-    /// Reads the rest of the body.
-    nonisolated(nonsending) package func readAll(byteCountMax: Int) async throws -> [UInt8] {
+    /// Reads the rest of the body. If more than `byteCountFirst` bytes may come, it calls `pause`
+    /// once that many have arrived.
+    nonisolated(nonsending) package func readAll(
+        byteCountMax: Int, pausingAfter byteCountFirst: Int = 256 << 10,
+        _ pause: () async throws -> Void = {}
+    ) async throws -> [UInt8] {
         if let byteCountDeclared, byteCountDeclared > byteCountMax {
             throw HTTPError.bodyTooLarge(byteCountMax: byteCountMax)
         }
         let page = AlignedBuffer.alignment
-        let expected = min(byteCountDeclared ?? 16 * page, 64 * page)
+        let expected = min(byteCountDeclared ?? 16 * page, byteCountFirst)
         let buffer = AlignedBuffer(capacity: max(1, (expected + page - 1) / page) * page)
         var bytes: [UInt8] = []
-        bytes.reserveCapacity(expected)
+        var needsPause = byteCountDeclared ?? byteCountMax > byteCountFirst
         while true {
             try await read(into: buffer)
             if buffer.byteCount == 0 { return bytes }
@@ -134,6 +146,10 @@ package import World
                 }
             }
             buffer.removeAll()
+            if needsPause, bytes.count >= byteCountFirst {
+                needsPause = false
+                try await pause()
+            }
         }
     }
 
@@ -225,6 +241,20 @@ package import World
         task = nil
         server?.taskEnded()
         server = nil
+        finishIfDone()
+    }
+
+    /// Calls `observer` when the handler has returned, and the response is sent or the connection
+    /// is gone. Only the handler's task may call this.
+    package func whenFinished(_ observer: @escaping (Request) -> Void) {
+        loop.checkIsolated()
+        observers.append(observer)
+    }
+
+    private func finishIfDone() {
+        guard task == nil, connection == nil else { return }
+        for observer in observers { observer(self) }
+        observers = []
     }
 
     /// The connection's last callback. `reason` is nil if the whole response was sent.
@@ -238,7 +268,9 @@ package import World
         endBody(reason ?? .closed)
         writer?.ended(reason ?? .closed)
         writer = nil
+        isAnswered = reason == nil
         if reason != nil { task?.cancel() }
+        finishIfDone()
     }
 }
 

@@ -140,6 +140,7 @@ package import World
             }
         }
         pending.byteCountTaken += count
+        request?.byteCountSent += count
         connection.extendDownloadDeadline(byteCount: count)
         if pending.byteCountTaken == pending.byteCount {
             pending.continuation?.resume()

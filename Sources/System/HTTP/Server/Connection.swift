@@ -260,6 +260,7 @@ internal import World
         case .none:
             return unsafe MHD_create_response_from_buffer(0, nil, .RESPMEM_PERSISTENT)
         case .bytes(let bytes) where bytes.count <= Self.byteCountCopiedMax:
+            if request.method != "HEAD" { request.byteCountSent = bytes.count }
             return unsafe bytes.withUnsafeBytes { bytes in
                 unsafe MHD_create_response_from_buffer(
                     bytes.count, UnsafeMutableRawPointer(mutating: bytes.baseAddress),

@@ -162,6 +162,8 @@ package final class Log: Sendable {
         }
     }
 
+    func writeAlways(_ line: LogLine) { deliver { append(line, to: &$0) } }
+
     private func finishRepeats(_ queue: inout Queue, _ next: (inout LogRateLimiter) -> LogLine?) {
         while let summary = next(&queue.repeats) { append(summary, to: &queue) }
     }

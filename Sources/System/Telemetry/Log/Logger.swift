@@ -61,6 +61,14 @@ package struct Logger: Sendable {
         if isOn(.error) { write(.error, message, fields()) }
     }
 
+    /// Writes a line whatever the level, and however often it repeats. This is for access logs.
+    package func record(_ message: StaticString, _ fields: LogFields) {
+        log.writeAlways(
+            LogLine(
+                component: component, level: .info, group: group, trace: trace, message: message,
+                fields: fields))
+    }
+
     private func write(_ level: LogSeverity, _ message: StaticString, _ fields: LogFields) {
         log.write(
             LogLine(
@@ -91,6 +99,8 @@ package struct LogFields: ExpressibleByDictionaryLiteral, Sendable {
     package init(dictionaryLiteral items: (String, LogValue)...) {
         self.items = items
     }
+
+    package mutating func append(_ key: String, _ value: LogValue) { items.append((key, value)) }
 }
 
 package enum LogValue: Sendable {

@@ -24,10 +24,11 @@ package final class MetricsRegistry: Sendable {
         counter(name, help, labels: []).child()
     }
 
-    package func counter(_ name: String, _ help: String, labels: [String]) -> MetricFamily<Counter>
-    {
+    package func counter(
+        _ name: String, _ help: String, labels: [String], childCountMax: Int? = nil
+    ) -> MetricFamily<Counter> {
         precondition(name.hasSuffix("_total"), "\(name): the name must end in _total")
-        return family(name, help, labels) { Counter() }
+        return family(name, help, labels, childCountMax) { Counter() }
     }
 
     package func gauge(_ name: String, _ help: String) -> Gauge {
@@ -60,15 +61,17 @@ package final class MetricsRegistry: Sendable {
     }
 
     package func histogram(
-        _ name: String, _ help: String, _ buckets: HistogramBuckets, labels: [String]
+        _ name: String, _ help: String, _ buckets: HistogramBuckets, labels: [String],
+        childCountMax: Int? = nil
     ) -> MetricFamily<Histogram> {
         precondition(
             name.hasSuffix(buckets.unit.suffix), "\(name): the name must end in the unit")
-        return family(name, help, labels) { Histogram(buckets) }
+        return family(name, help, labels, childCountMax) { Histogram(buckets) }
     }
 
     private func family<M: Metric>(
-        _ name: String, _ help: String, _ labels: [String], _ make: @escaping @Sendable () -> M
+        _ name: String, _ help: String, _ labels: [String], _ childCountMax: Int? = nil,
+        _ make: @escaping @Sendable () -> M
     ) -> MetricFamily<M> {
         precondition(isName(name, mayHaveColons: true), "\(name): not a metric's name")
         for label in labels {
@@ -83,7 +86,8 @@ package final class MetricsRegistry: Sendable {
                 return same
             }
             let new = MetricFamily(
-                name: name, help: help, labels: labels, childCountMax: childCountMax, make: make)
+                name: name, help: help, labels: labels,
+                childCountMax: childCountMax ?? self.childCountMax, make: make)
             families[name] = new
             return new
         }

@@ -32,9 +32,14 @@ struct HTTPEventRecorder: Sendable {
             logger.info("client too slow", ["with": .text("\(slowness)")])
         case .handlerFailed(let method, let path, let reason):
             events.child("handler_failed").add()
+            // The rest of a path may contain a link's code.
+            let start = path.split(separator: "/").prefix(path.hasPrefix("/api/") ? 3 : 1)
             logger.error(
                 "request failed",
-                ["method": .text(method), "path": .text(path), "reason": .text(reason)])
+                [
+                    "method": .text(method), "path": .text("/" + start.joined(separator: "/")),
+                    "reason": .text(reason),
+                ])
         case .note(let text):
             logger.debug("http engine", ["note": .text(text)])
         }

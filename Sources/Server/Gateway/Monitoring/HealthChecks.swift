@@ -1,0 +1,59 @@
+internal import HTTP
+internal import JSON
+internal import Node
+
+/// The health checks for load balancers. They cost nothing, so they are public.
+enum HealthChecks {
+    /// Returns nil if the request isn't for one of them.
+    static func answer(_ request: Request, of node: NodeServer) throws -> Response? {
+        let path = request.target.path
+        guard ["/health", "/health/live", "/health/ready"].contains(path) else { return nil }
+        try requireRead(request)
+        if path != "/health/live", let obstacle = node.readiness.obstacle {
+            throw HTTPError(status: 503, code: "not_ready", message: obstacle)
+        }
+        return path == "/health" ? json(object([("status", .string("healthy"))])) : .text("ok\n")
+    }
+
+    static func requireRead(_ request: Request) throws {
+        guard request.method != "GET", request.method != "HEAD" else { return }
+        throw HTTPError(
+            status: 405, code: "method_not_allowed", message: "only GET and HEAD work here")
+    }
+
+    static func json(_ value: JSONValue, status: Int = 200) -> Response {
+        Response(
+            status: status, headers: [HeaderField("Content-Type", "application/json")],
+            body: .bytes(Array((value.text + "\n").utf8)))
+    }
+}
+
+extension Health {
+    /// The health report, such as
+    /// `{"status":"degraded","node":1,"parts":{"disk":"warning",…},"problems":[…]}`.
+    var json: JSONValue {
+        object([
+            ("status", .string(state.rawValue)), ("node", number(node)),
+            (
+                "parts",
+                object(
+                    Self.parts.map { part in
+                        let worst = problems.filter { $0.part == part }.map(\.severity).max()
+                        return (part, .string(worst?.name ?? "healthy"))
+                    }
+                ).content
+            ),
+            (
+                "problems",
+                array(
+                    problems.map { problem in
+                        object([
+                            ("part", .string(problem.part)),
+                            ("severity", .string(problem.severity.name)),
+                            ("message", .string(problem.message)),
+                        ])
+                    })
+            ),
+        ])
+    }
+}

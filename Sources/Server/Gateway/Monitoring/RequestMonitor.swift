@@ -1,0 +1,119 @@
+internal import Files
+internal import HTTP
+internal import Identity
+internal import Platform
+internal import REST
+internal import Telemetry
+internal import World
+
+/// Records each API request in the metrics, the history and the access log.
+final class RequestMonitor: Sendable {
+    /// A request whose response is ready.
+    struct Outcome {
+        var record = RequestRecord()
+        let trace: TraceID
+        let address: String
+        let began: Instant
+        var status = 0
+        /// The error's code, if the request failed.
+        var code: String?
+    }
+
+    /// The status that nginx has made customary for a client that left before the response.
+    static let clientLeftStatus = 499
+    private static let seriesCountMax = 2_048
+    private static let latencyBuckets = HistogramBuckets(
+        .seconds, [1, 2, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 10_000].map { $0 * 1_000_000 })
+
+    private let history: ActivityHistory
+    private let accessLog: Logger?
+    private let logger: Logger
+    private let requests: MetricFamily<Counter>
+    private let latencies: MetricFamily<Histogram>
+    private let received: Counter
+    private let sent: Counter
+
+    init(_ history: ActivityHistory, registry: MetricsRegistry, log: Log, logsAccess: Bool) {
+        self.history = history
+        accessLog = logsAccess ? log.logger(for: "access") : nil
+        logger = log.logger(for: "http")
+        requests = registry.counter(
+            "cairn_api_requests_total", "API requests, by operation and HTTP status.",
+            labels: ["operation", "status"], childCountMax: Self.seriesCountMax)
+        latencies = registry.histogram(
+            "cairn_api_request_seconds",
+            "Time until a response begins. Only the kind interactive is up to the server alone.",
+            Self.latencyBuckets, labels: ["operation", "kind"], childCountMax: Self.seriesCountMax)
+        received = registry.counter(
+            "cairn_api_received_bytes_total", "Body bytes of finished API requests.")
+        sent = registry.counter(
+            "cairn_api_sent_bytes_total", "Body bytes of finished API responses.")
+    }
+
+    /// Runs the request, and records it once it has finished.
+    func respond(to request: Request, from origin: RequestOrigin, with api: RESTService) async
+        -> Response
+    {
+        let trace =
+            request.header("traceparent").flatMap { TraceID(traceparent: $0) }
+            ?? TraceID(high: .random(in: 1 ... .max), low: .random(in: 0 ... .max))
+        var outcome = Outcome(
+            trace: trace, address: origin.address, began: SystemClock.shared.now())
+        var response: Response
+        do {
+            response = try await api.respond(to: request, from: origin, noting: &outcome.record)
+        } catch {
+            let failure = describe(error, outcome)
+            outcome.code = failure.code
+            response = failure.response
+        }
+        outcome.status = response.status
+        count(outcome)
+        request.whenFinished { [self, outcome] in finish($0, outcome) }
+        response.headers.append(HeaderField("Cairn-Trace-Id", trace.text))
+        return response
+    }
+
+    private func describe(_ error: any Error, _ outcome: Outcome) -> HTTPError {
+        if let error = error as? HTTPError { return error }
+        if error is ConnectionError || error is CancellationError {
+            return HTTPError(
+                status: Self.clientLeftStatus, code: "connection_closed",
+                message: "the connection ended before the response")
+        }
+        logger.with(trace: outcome.trace).error(
+            "request failed",
+            ["operation": .text(outcome.record.operation), "reason": .text("\(error)")])
+        return .internalError
+    }
+
+    private func count(_ outcome: Outcome) {
+        let (record, latency) = (outcome.record, SystemClock.shared.now() - outcome.began)
+        requests.child(record.operation, "\(outcome.status)").add()
+        // Refusals may be late on purpose, so they say nothing about the server's speed.
+        let isTimed = !(400..<500).contains(outcome.status)
+        if isTimed { latencies.child(record.operation, record.kind.rawValue).observe(latency) }
+        history.add(
+            status: outcome.status, latency: isTimed && record.kind == .interactive ? latency : nil)
+    }
+
+    private func finish(_ request: Request, _ outcome: Outcome) {
+        received.add(UInt64(request.byteCountReceived))
+        sent.add(UInt64(request.byteCountSent))
+        guard let accessLog else { return }
+        // The target isn't logged, because it may contain a link's code and key.
+        let record = outcome.record
+        var fields: LogFields = [
+            "operation": .text(record.operation), "status": .number(outcome.status),
+            "seconds": .duration(SystemClock.shared.now() - outcome.began),
+            "bytes_received": .number(request.byteCountReceived),
+            "bytes_sent": .number(request.byteCountSent), "address": .text(outcome.address),
+        ]
+        if let user = record.user { fields.append("user", .text(user)) }
+        if case .link = record.client { fields.append("guest", true) }
+        if let item = record.item { fields.append("item", .text("\(item)")) }
+        if let code = outcome.code { fields.append("code", .text(code)) }
+        if !request.isAnswered, outcome.status != 101 { fields.append("aborted", true) }
+        accessLog.with(trace: outcome.trace).record("request", fields)
+    }
+}

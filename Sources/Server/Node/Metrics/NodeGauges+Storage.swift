@@ -1,0 +1,55 @@
+internal import Schema
+
+extension GaugeList {
+    /// Each partition is counted by one node, so sums over all nodes describe the cluster.
+    mutating func addStorage() {
+        storageGauge("cairn_storage_chunks", "Chunks stored on this node.") { $0.chunkCount }
+        storageGauge("cairn_storage_bytes", "Size of the chunks on this node.") { $0.byteCount }
+        storageGauge("cairn_storage_free_bytes", "Free space for chunks.") { $0.byteCountFree }
+        storageGauge("cairn_storage_disk_failed", "1 while the disk for chunks is out of service.")
+        {
+            $0.diskFailure == nil ? 0 : 1
+        }
+        storageGauge(
+            "cairn_storage_chunks_below_target",
+            "Chunks with too few replicas, in the partitions that this node counts."
+        ) { $0.belowTargetCount }
+        storageGauge(
+            "cairn_storage_chunks_lost", "Chunks known to have no readable replica, up to 100."
+        ) { UInt64($0.lost.count) }
+        storageGauge(
+            "cairn_storage_repair_pending_chunks",
+            "Estimated chunks that this node must still fetch."
+        ) { $0.missingCount ?? 0 }
+        storageGauge(
+            "cairn_storage_repair_remaining_seconds", "Estimated time until it has fetched them."
+        ) { $0.secondsLeft ?? 0 }
+        storageGauge(
+            "cairn_storage_partitions_pending", "Partitions that this node has yet to take over."
+        ) { UInt64($0.awaitedCount) }
+        storageCounter("cairn_storage_repaired_chunks_total", "Replicas repaired by this node.") {
+            $0.repairedCount
+        }
+        storageCounter("cairn_storage_repaired_bytes_total", "Size of the repaired replicas.") {
+            $0.repairedByteCount
+        }
+        storageCounter("cairn_storage_scrubbed_chunks_total", "Chunks verified by the scrub.") {
+            $0.verifiedCount
+        }
+        storageCounter("cairn_storage_damaged_chunks_total", "Replicas found damaged.") {
+            $0.damagedCount
+        }
+    }
+
+    private mutating func storageGauge(
+        _ name: String, _ help: String, _ value: @escaping @Sendable (StorageReport) -> UInt64
+    ) {
+        gauge(name, help) { $0.storage.map { Int(clamping: value($0)) } }
+    }
+
+    private mutating func storageCounter(
+        _ name: String, _ help: String, _ value: @escaping @Sendable (StorageReport) -> UInt64
+    ) {
+        counter(name, help) { $0.storage.map { Int(clamping: value($0)) } }
+    }
+}

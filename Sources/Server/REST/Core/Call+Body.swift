@@ -1,0 +1,43 @@
+internal import HTTP
+internal import Identity
+internal import JSON
+internal import World
+
+// Reads JSON bodies within the client's share of memory.
+extension Call {
+    private static let bodyByteCountMax = 1 << 20
+    /// Nobody answers for an anonymous request's memory. Logins are far smaller than this.
+    private static let anonymousBodyByteCountMax = 4 << 10
+    /// Bodies up to this size aren't charged, so they never wait for the client's transfers. The
+    /// limit on open requests bounds their sum.
+    private static let freeByteCount = 16 << 10
+    /// A parsed value takes up to `bytesPerValue`, though its text may have only two bytes.
+    private static let valueCountMax = 1 << 16
+    private static let bytesPerValue = 96
+
+    /// Reads the whole body. The request gives up its slot while it waits for the client.
+    func readBody(isAnonymous: Bool, charging memory: FairShare) async throws -> [UInt8] {
+        guard request.hasBody else { return [] }
+        let limit = isAnonymous ? Self.anonymousBodyByteCountMax : Self.bodyByteCountMax
+        ticket.endWork()
+        // The rest is charged in one step. Bodies that each held a part could wait for each other.
+        let expected = request.byteCountDeclared ?? limit
+        let body = try await request.readAll(byteCountMax: limit, pausingAfter: Self.freeByteCount)
+        {
+            let parsed = min(expected / 2, Self.valueCountMax) * Self.bytesPerValue
+            bodyMemory = try await memory.acquire(2 * expected + parsed, for: ticket.client)
+        }
+        try await ticket.beginWork()
+        return body
+    }
+
+    /// Parses JSON from a request. No bytes count as an empty object.
+    static func json(_ bytes: [UInt8]) throws -> JSONValue {
+        guard !bytes.isEmpty else { return object([]) }
+        let limits = JSONLimits(
+            byteCountMax: bodyByteCountMax, depthMax: 16, valueCountMax: valueCountMax)
+        do {
+            return try JSONValue(parsing: bytes, limits: limits)
+        } catch { throw HTTPError(status: 400, code: "bad_json", message: "\(error)") }
+    }
+}

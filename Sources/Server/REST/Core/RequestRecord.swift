@@ -1,0 +1,24 @@
+package import Files
+package import Identity
+
+/// What the API has found out about a request, for metrics and the access log. It has no secrets.
+package struct RequestRecord: Sendable {
+    /// Tells whether a request's latency says anything about the server.
+    package enum Kind: String, Sendable {
+        case interactive
+        /// The response comes after the whole file has arrived.
+        case upload
+        /// The response comes when something has changed.
+        case wait
+    }
+
+    /// The operation's name, or `unknown`.
+    package var operation = "unknown"
+    package var kind = Kind.interactive
+    package var user: String?
+    package var client: ClientID?
+    /// The file or folder in the request's path.
+    package var item: ItemID?
+
+    package init() {}
+}

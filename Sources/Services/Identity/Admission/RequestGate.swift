@@ -1,0 +1,199 @@
+internal import Synchronization
+internal import World
+
+/// Decides when the gateway works on each request, whatever its protocol.
+///
+/// 1. A request counts as open until its response is sent. It holds a slot only while the gateway
+///    works on it, and not while it waits for its client or for another resource. So slow
+///    transfers never block the same client's listings.
+/// 2. Credentials that were valid before are charged to their account or link at once. Others are
+///    charged to their address until they prove valid. So a flood from a shared address doesn't
+///    delay the users who are logged in there.
+/// 3. A client that is alone may use all of its slots. While others are active it gets an eighth,
+///    because their requests queue behind its requests on the cluster's threads.
+/// 4. If a client floods the gateway while others are active, its slots rest after each request.
+///    The rest grows with the request's duration, so that expensive requests gain nothing.
+/// 5. A client that keeps being refused gets its refusals late, which limits their rate.
+package final class RequestGate: Sendable {
+    private struct State {
+        /// The owners of recently valid credentials, by the credentials' hash.
+        var owners = RecentValues<Int, ClientID>()
+        /// The time at which each client's allowance of prompt refusals is full again.
+        var refusalsPaidAt = RecentValues<ClientID, Instant>()
+        var latest: (client: ClientID, time: Instant)?
+        /// The last activity of any client other than `latest`.
+        var previous: Instant?
+    }
+
+    /// The time for which a client counts as active after a request.
+    private static let activeTime = Duration.milliseconds(500)
+    /// More waiting requests than this are a flood. Clients of Cairn send far fewer at a time.
+    private static let backlogMax = 32
+    private static let restFactorMax = 30
+    private static let restMax = Duration.seconds(1)
+    /// Refusals are prompt for a burst of 100, and then for 50 a second.
+    private static let refusalInterval = Duration.milliseconds(20)
+    private static let refusalBurst = 100
+    private static let refusalDelayMax = Duration.seconds(2)
+
+    private let admission: Admission
+    private let lane: any Lane
+    private let state = Mutex(State())
+
+    package init(_ admission: Admission) {
+        self.admission = admission
+        lane = admission.lane
+    }
+
+    /// The client that a request is charged to until it is authenticated (invariant 2).
+    package func presumedClient(of credentials: Credentials) -> ClientID {
+        state.withLock { $0.owners[credentials.fingerprint] } ?? .address(credentials.address)
+    }
+
+    /// Records whom the credentials belong to. Nil means that they are invalid.
+    package func remember(_ credentials: Credentials, as client: ClientID?) {
+        state.withLock { $0.owners[credentials.fingerprint] = client }
+    }
+
+    /// Throws if the client has too many open requests.
+    package func open(for client: ClientID) async throws -> RequestTicket {
+        RequestTicket(client, try await admission.openRequests.acquire(for: client), self)
+    }
+
+    /// Returns when a refusal may be sent (invariant 5).
+    package func delayRefusal(to client: ClientID) async {
+        let delay = chargeRefusal(to: client)
+        guard delay > .zero, let lease = admission.delayedRefusals.tryAcquire(for: client) else {
+            return
+        }
+        await Task(executorPreference: lane) { [lane] in await lane.sleep(delay) }.value
+        lease.release()
+    }
+
+    private func chargeRefusal(to client: ClientID) -> Duration {
+        let now = lane.clock.now()
+        let allowance = Self.refusalInterval * Self.refusalBurst
+        return state.withLock { state in
+            let paidAt = min(
+                max(state.refusalsPaidAt[client] ?? now, now) + Self.refusalInterval,
+                now + allowance + Self.refusalDelayMax)
+            state.refusalsPaidAt[client] = paidAt
+            return paidAt - now - allowance
+        }
+    }
+
+    // MARK: Slots
+
+    struct Slot {
+        let lease: FairShare.Lease
+        let began: Instant
+    }
+
+    func takeSlot(for client: ClientID) async throws -> Slot {
+        let requests = admission.requests
+        let amount = areOthersActive(than: client) ? min(8, requests.limits.perClient) : 1
+        let lease = try await requests.acquire(amount, for: client)
+        return Slot(lease: lease, began: lane.clock.now())
+    }
+
+    /// Frees the slot, after its rest if it needs one (invariant 4).
+    func release(_ slot: Slot, of client: ClientID) {
+        let excess = admission.requests.waitingCount(of: client) - Self.backlogMax
+        guard excess > 0, areOthersActive(than: client) else { return slot.lease.release() }
+        let factor = min(1 + excess / 4, Self.restFactorMax)
+        let rest = min((lane.clock.now() - slot.began) * factor, Self.restMax)
+        Task(executorPreference: lane) { [lane] in
+            await lane.sleep(rest)
+            slot.lease.release()
+        }
+    }
+
+    func noteActivity(of client: ClientID) {
+        let now = lane.clock.now()
+        state.withLock { state in
+            if let latest = state.latest, latest.client != client { state.previous = latest.time }
+            state.latest = (client, now)
+        }
+    }
+
+    private func areOthersActive(than client: ClientID) -> Bool {
+        let time = state.withLock { $0.latest?.client == client ? $0.previous : $0.latest?.time }
+        return time.map { lane.clock.now() - $0 < Self.activeTime } ?? false
+    }
+}
+
+/// One open request's claim on the gateway.
+package final class RequestTicket: Sendable {
+    private struct State {
+        var client: ClientID
+        var open: FairShare.Lease
+        var slot: RequestGate.Slot?
+    }
+
+    /// The request that the current task works on. It gives up its slot when it has to wait for a
+    /// `FairShare`.
+    @TaskLocal package static var current: RequestTicket?
+
+    private let gate: RequestGate
+    private let state: Mutex<State>
+
+    fileprivate init(_ client: ClientID, _ open: FairShare.Lease, _ gate: RequestGate) {
+        self.gate = gate
+        state = Mutex(State(client: client, open: open))
+    }
+
+    package var client: ClientID { state.withLock { $0.client } }
+
+    /// Waits for a slot, unless the request has one.
+    package func beginWork() async throws {
+        guard state.withLock({ $0.slot == nil }) else { return }
+        let slot = try await gate.takeSlot(for: client)
+        state.withLock { $0.slot = slot }
+    }
+
+    package func endWork() {
+        guard let slot = state.withLock({ $0.slot.take() }) else { return }
+        gate.release(slot, of: client)
+    }
+
+    /// Charges the request to its real client, once authentication has found out who that is.
+    package func confirm(_ client: ClientID) async throws {
+        gate.noteActivity(of: client)
+        guard client != self.client else { return }
+        endWork()
+        let open = try await gate.open(for: client).state.withLock { $0.open }
+        state.withLock { $0 = State(client: client, open: open) }
+        try await beginWork()
+    }
+
+    package func close() {
+        endWork()
+        state.withLock { $0.open }.release()
+    }
+}
+
+extension Credentials {
+    /// A hash with the process's secret seed, so that the gate stores no secrets.
+    fileprivate var fingerprint: Int {
+        var hasher = Hasher()
+        for part in [token, link?.code, link?.key] { hasher.combine(part) }
+        return hasher.finalize()
+    }
+}
+
+/// A dictionary of bounded size, which forgets the entries that weren't set for the longest time.
+private struct RecentValues<Key: Hashable, Value> {
+    private static var generationCountMax: Int { 16_384 }
+
+    private var young: [Key: Value] = [:]
+    private var old: [Key: Value] = [:]
+
+    subscript(key: Key) -> Value? {
+        get { young[key] ?? old[key] }
+        set {
+            if young.count >= Self.generationCountMax { (young, old) = ([:], young) }
+            young[key] = newValue
+            old[key] = nil
+        }
+    }
+}
