@@ -362,6 +362,37 @@ extension Model {
         return accessChanged(number)
     }
 
+    mutating func update(_ update: UpdateGrant) throws(Refusal) -> DriveResult {
+        let number = try shareable(update.item)
+        if isMalformed(update.principal) { throw Refusal(code: .principalMalformed) }
+        let found = items[number]?.grants.first { Self.isSame($0.principal, update.principal) }
+        guard let old = found, old.expires ?? .max > time else { throw Refusal(code: .noGrant) }
+        var new = GrantAccess(
+            item: update.item, principal: update.principal, role: old.role, expires: old.expires,
+            tell: old.told)
+        if let role = update.role { new.role = role }
+        if let expires = update.expires { new.expires = expires.value }
+        return try grant(new)
+    }
+
+    mutating func update(_ update: UpdateLink) throws(Refusal) -> DriveResult {
+        let number = try shareable(update.item)
+        guard let old = links[update.token], old.item == number else {
+            throw Refusal(code: .noLink)
+        }
+        var new = PutLink(
+            item: update.item, token: update.token, role: old.role, expires: old.expires,
+            password: old.password, downloadCountMax: old.downloadCountMax,
+            isDisabled: old.isDisabled, isUploadOnly: old.isUploadOnly == true ? true : nil)
+        if let role = update.role { new.role = role }
+        if let expires = update.expires { new.expires = expires.value }
+        if let password = update.password { new.password = password.isEmpty ? nil : password }
+        if let limit = update.downloadCountMax { new.downloadCountMax = limit.value }
+        if let isDisabled = update.isDisabled { new.isDisabled = isDisabled }
+        if let isUploadOnly = update.isUploadOnly { new.isUploadOnly = isUploadOnly ? true : nil }
+        return try put(new)
+    }
+
     mutating func remove(_ remove: RemoveLink) throws(Refusal) -> DriveResult {
         guard let link = links[remove.token] else { throw Refusal(code: .noLink) }
         let number = try shareable(.item(link.item))

@@ -23,6 +23,13 @@ extension Model {
             }
         case .putLink(let put):
             audit(.linkPut, result) { ($0.link, $0.role) = (put.token, put.role) }
+        case .updateGrant(let update):
+            let grants = items[result.item ?? 0]?.grants ?? []
+            let role = grants.first { $0.principal == update.principal }?.role
+            audit(.granted, result) { ($0.principal, $0.role) = (update.principal, role) }
+        case .updateLink(let update):
+            let role = links[update.token]?.role
+            audit(.linkPut, result) { ($0.link, $0.role) = (update.token, role) }
         case .removeLink(let remove):
             let role = before.links[remove.token]?.role
             audit(.linkRemoved, result) { ($0.link, $0.role) = (remove.token, role) }

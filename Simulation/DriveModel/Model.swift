@@ -253,6 +253,8 @@ package struct Model {
         case .revokeAccess(let revoke): return try self.revoke(revoke)
         case .putLink(let put): return try self.put(put)
         case .removeLink(let remove): return try self.remove(remove)
+        case .updateGrant(let update): return try self.update(update)
+        case .updateLink(let update): return try self.update(update)
         case .countDownload: return try countDownload()
         case .putComment(let put): return try self.put(put)
         case .removeComment(let remove): return try self.remove(remove)

@@ -198,10 +198,20 @@ package struct Workload {
             }
             let item = draws.pick(granted)
             let principal = draws.pick(model.items[item]?.grants ?? []).principal
+            if draws.chance(30) {
+                return .updateGrant(
+                    UpdateGrant(
+                        item: .item(item), principal: principal,
+                        role: draws.chance(60) ? role() : nil,
+                        expires: draws.chance(40) ? OptionalNumber(value: expires(model)) : nil))
+            }
             return .revokeAccess(RevokeAccess(item: .item(item), principal: principal))
         case 29..<38:
             let token = draws.pick(Self.tokens)
             let known = model.links[token]?.item
+            if let known, draws.chance(40) {
+                return .updateLink(linkUpdate(token, on: known, model))
+            }
             return .putLink(
                 PutLink(
                     item: known.map { draws.chance(80) ? .item($0) : reference(model) }
@@ -213,6 +223,22 @@ package struct Workload {
         case 38..<40: return .removeLink(RemoveLink(token: draws.pick(Self.tokens)))
         default: return .countDownload(CountDownload())
         }
+    }
+
+    private mutating func linkUpdate(_ token: FixedBytes<32>, on item: UInt64, _ model: Model)
+        -> UpdateLink
+    {
+        var update = UpdateLink(
+            item: draws.chance(90) ? .item(item) : reference(model), token: token)
+        if draws.chance(30) { update.role = role() }
+        if draws.chance(30) { update.expires = OptionalNumber(value: expires(model)) }
+        if draws.chance(30) { update.password = draws.pick([[], [0], [1]]) }
+        if draws.chance(30) {
+            update.downloadCountMax = OptionalNumber(value: draws.pick([nil, 0, 2]))
+        }
+        if draws.chance(40) { update.isDisabled = draws.chance(30) }
+        if draws.chance(20) { update.isUploadOnly = draws.chance(50) }
+        return update
     }
 
     private mutating func peopleAction(_ model: Model) -> DriveOperationAction {

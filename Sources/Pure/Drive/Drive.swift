@@ -403,6 +403,8 @@ extension Transaction {
         case .revokeAccess(let revoke): try self.revoke(revoke)
         case .putLink(let put): try putLink(put)
         case .removeLink(let remove): try self.remove(remove)
+        case .updateGrant(let update): try self.update(update)
+        case .updateLink(let update): try self.update(update)
         case .countDownload: try countDownload()
         case .putComment(let put): try putComment(put)
         case .removeComment(let remove): try self.remove(remove)

@@ -60,6 +60,9 @@ typedef struct Cairn__EmptyTrash Cairn__EmptyTrash;
 typedef struct Cairn__GrantAccess Cairn__GrantAccess;
 typedef struct Cairn__RevokeAccess Cairn__RevokeAccess;
 typedef struct Cairn__PutLink Cairn__PutLink;
+typedef struct Cairn__UpdateGrant Cairn__UpdateGrant;
+typedef struct Cairn__UpdateLink Cairn__UpdateLink;
+typedef struct Cairn__OptionalNumber Cairn__OptionalNumber;
 typedef struct Cairn__RemoveLink Cairn__RemoveLink;
 typedef struct Cairn__CountDownload Cairn__CountDownload;
 typedef struct Cairn__PutComment Cairn__PutComment;
@@ -552,6 +555,8 @@ typedef enum {
   CAIRN__DRIVE_OPERATION__ACTION_REVOKE_ACCESS = 19,
   CAIRN__DRIVE_OPERATION__ACTION_PUT_LINK = 20,
   CAIRN__DRIVE_OPERATION__ACTION_REMOVE_LINK = 21,
+  CAIRN__DRIVE_OPERATION__ACTION_UPDATE_GRANT = 150,
+  CAIRN__DRIVE_OPERATION__ACTION_UPDATE_LINK = 151,
   CAIRN__DRIVE_OPERATION__ACTION_COUNT_DOWNLOAD = 22,
   CAIRN__DRIVE_OPERATION__ACTION_PUT_COMMENT = 23,
   CAIRN__DRIVE_OPERATION__ACTION_REMOVE_COMMENT = 24,
@@ -600,6 +605,8 @@ struct  Cairn__DriveOperation
     Cairn__RevokeAccess *revoke_access;
     Cairn__PutLink *put_link;
     Cairn__RemoveLink *remove_link;
+    Cairn__UpdateGrant *update_grant;
+    Cairn__UpdateLink *update_link;
     Cairn__CountDownload *count_download;
     Cairn__PutComment *put_comment;
     Cairn__RemoveComment *remove_comment;
@@ -1210,6 +1217,67 @@ struct  Cairn__PutLink
     , NULL, {0,NULL}, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, 0, 0, 0, {0,NULL}, 0, 0, 0, 0, 0 }
 
 
+/*
+ * Changes an unexpired grant. Absent fields keep their values.
+ */
+struct  Cairn__UpdateGrant
+{
+  ProtobufCMessage base;
+  Cairn__ItemReference *item;
+  Cairn__Principal *principal;
+  protobuf_c_boolean has_role;
+  Cairn__AccessRole role;
+  Cairn__OptionalNumber *expires;
+};
+#define CAIRN__UPDATE_GRANT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__update_grant__descriptor) \
+    , NULL, NULL, 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, NULL }
+
+
+/*
+ * Changes a link, also a disabled or expired one. Absent fields keep their values.
+ */
+struct  Cairn__UpdateLink
+{
+  ProtobufCMessage base;
+  Cairn__ItemReference *item;
+  /*
+   * SHA-256 of the token. Exactly 32 bytes.
+   */
+  ProtobufCBinaryData token;
+  protobuf_c_boolean has_role;
+  Cairn__AccessRole role;
+  Cairn__OptionalNumber *expires;
+  /*
+   * An empty value removes the password. At most 256 bytes.
+   */
+  protobuf_c_boolean has_password;
+  ProtobufCBinaryData password;
+  Cairn__OptionalNumber *download_count_max;
+  protobuf_c_boolean has_is_disabled;
+  protobuf_c_boolean is_disabled;
+  protobuf_c_boolean has_is_upload_only;
+  protobuf_c_boolean is_upload_only;
+};
+#define CAIRN__UPDATE_LINK__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__update_link__descriptor) \
+    , NULL, {0,NULL}, 0, CAIRN__ACCESS_ROLE__ACCESS_ROLE_DENIED, NULL, 0, {0,NULL}, NULL, 0, 0, 0, 0 }
+
+
+/*
+ * The new value of an optional field. Without a value, the field is cleared.
+ */
+struct  Cairn__OptionalNumber
+{
+  ProtobufCMessage base;
+  protobuf_c_boolean has_value;
+  uint64_t value;
+};
+#define CAIRN__OPTIONAL_NUMBER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&cairn__optional_number__descriptor) \
+    , 0, 0 }
+
+
 struct  Cairn__RemoveLink
 {
   ProtobufCMessage base;
@@ -1613,6 +1681,15 @@ void   cairn__revoke_access__init
 /* Cairn__PutLink methods */
 void   cairn__put_link__init
                      (Cairn__PutLink         *message);
+/* Cairn__UpdateGrant methods */
+void   cairn__update_grant__init
+                     (Cairn__UpdateGrant         *message);
+/* Cairn__UpdateLink methods */
+void   cairn__update_link__init
+                     (Cairn__UpdateLink         *message);
+/* Cairn__OptionalNumber methods */
+void   cairn__optional_number__init
+                     (Cairn__OptionalNumber         *message);
 /* Cairn__RemoveLink methods */
 void   cairn__remove_link__init
                      (Cairn__RemoveLink         *message);
@@ -1783,6 +1860,15 @@ typedef void (*Cairn__RevokeAccess_Closure)
 typedef void (*Cairn__PutLink_Closure)
                  (const Cairn__PutLink *message,
                   void *closure_data);
+typedef void (*Cairn__UpdateGrant_Closure)
+                 (const Cairn__UpdateGrant *message,
+                  void *closure_data);
+typedef void (*Cairn__UpdateLink_Closure)
+                 (const Cairn__UpdateLink *message,
+                  void *closure_data);
+typedef void (*Cairn__OptionalNumber_Closure)
+                 (const Cairn__OptionalNumber *message,
+                  void *closure_data);
 typedef void (*Cairn__RemoveLink_Closure)
                  (const Cairn__RemoveLink *message,
                   void *closure_data);
@@ -1872,6 +1958,9 @@ extern const ProtobufCMessageDescriptor cairn__empty_trash__descriptor;
 extern const ProtobufCMessageDescriptor cairn__grant_access__descriptor;
 extern const ProtobufCMessageDescriptor cairn__revoke_access__descriptor;
 extern const ProtobufCMessageDescriptor cairn__put_link__descriptor;
+extern const ProtobufCMessageDescriptor cairn__update_grant__descriptor;
+extern const ProtobufCMessageDescriptor cairn__update_link__descriptor;
+extern const ProtobufCMessageDescriptor cairn__optional_number__descriptor;
 extern const ProtobufCMessageDescriptor cairn__remove_link__descriptor;
 extern const ProtobufCMessageDescriptor cairn__count_download__descriptor;
 extern const ProtobufCMessageDescriptor cairn__put_comment__descriptor;

@@ -775,6 +775,8 @@ package enum DriveOperationAction: Equatable, Sendable {
     case revokeAccess(RevokeAccess)
     case putLink(PutLink)
     case removeLink(RemoveLink)
+    case updateGrant(UpdateGrant)
+    case updateLink(UpdateLink)
     case countDownload(CountDownload)
     case putComment(PutComment)
     case removeComment(RemoveComment)
@@ -852,6 +854,10 @@ package struct DriveOperation: Message {
             action = unsafe try .putLink(PutLink(Native(c.pointee.put_link)))
         case 21:
             action = unsafe try .removeLink(RemoveLink(Native(c.pointee.remove_link)))
+        case 150:
+            action = unsafe try .updateGrant(UpdateGrant(Native(c.pointee.update_grant)))
+        case 151:
+            action = unsafe try .updateLink(UpdateLink(Native(c.pointee.update_link)))
         case 22:
             action = unsafe try .countDownload(CountDownload(Native(c.pointee.count_download)))
         case 23:
@@ -952,6 +958,12 @@ package struct DriveOperation: Message {
         case .removeLink(let value):
             unsafe c.pointee.action_case = .init(rawValue: 21)
             unsafe c.pointee.remove_link = try value.fill(arena).bound(to: Cairn__RemoveLink.self)
+        case .updateGrant(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 150)
+            unsafe c.pointee.update_grant = try value.fill(arena).bound(to: Cairn__UpdateGrant.self)
+        case .updateLink(let value):
+            unsafe c.pointee.action_case = .init(rawValue: 151)
+            unsafe c.pointee.update_link = try value.fill(arena).bound(to: Cairn__UpdateLink.self)
         case .countDownload(let value):
             unsafe c.pointee.action_case = .init(rawValue: 22)
             unsafe c.pointee.count_download = try value.fill(arena).bound(
@@ -2117,6 +2129,157 @@ package struct PutLink: Message {
         if let isUploadOnly {
             unsafe c.pointee.has_is_upload_only = 1
             unsafe c.pointee.is_upload_only = isUploadOnly ? 1 : 0
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Changes an unexpired grant. Absent fields keep their values.
+package struct UpdateGrant: Message {
+    package var item: ItemReference
+    package var principal: Principal
+    package var role: AccessRole?
+    package var expires: OptionalNumber?
+
+    package init(
+        item: ItemReference, principal: Principal, role: AccessRole? = nil,
+        expires: OptionalNumber? = nil
+    ) {
+        self.item = item
+        self.principal = principal
+        self.role = role
+        self.expires = expires
+    }
+
+    package static let layout = unsafe Layout(cairn__update_grant__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__UpdateGrant.self)
+        item = unsafe try ItemReference(Native(c.pointee.item))
+        principal = unsafe try Principal(Native(c.pointee.principal))
+        role =
+            unsafe try c.pointee.has_role != 0
+            ? readValue(c.pointee.role.rawValue, "UpdateGrant.role") : nil
+        expires =
+            unsafe try c.pointee.expires != nil ? OptionalNumber(Native(c.pointee.expires)) : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__update_grant__init, for: "UpdateGrant")
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
+        unsafe c.pointee.principal = try principal.fill(arena).bound(to: Cairn__Principal.self)
+        if let role {
+            unsafe c.pointee.has_role = 1
+            unsafe c.pointee.role = Cairn__AccessRole(rawValue: role.rawValue)
+        }
+        if let expires {
+            unsafe c.pointee.expires = try expires.fill(arena).bound(to: Cairn__OptionalNumber.self)
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// Changes a link, also a disabled or expired one. Absent fields keep their values.
+package struct UpdateLink: Message {
+    package var item: ItemReference
+    /// SHA-256 of the token. Exactly 32 bytes.
+    package var token: FixedBytes<32>
+    package var role: AccessRole?
+    package var expires: OptionalNumber?
+    /// An empty value removes the password. At most 256 bytes.
+    package var password: [UInt8]?
+    package var downloadCountMax: OptionalNumber?
+    package var isDisabled: Bool?
+    package var isUploadOnly: Bool?
+
+    package init(
+        item: ItemReference, token: FixedBytes<32>, role: AccessRole? = nil,
+        expires: OptionalNumber? = nil, password: [UInt8]? = nil,
+        downloadCountMax: OptionalNumber? = nil, isDisabled: Bool? = nil, isUploadOnly: Bool? = nil
+    ) {
+        self.item = item
+        self.token = token
+        self.role = role
+        self.expires = expires
+        self.password = password
+        self.downloadCountMax = downloadCountMax
+        self.isDisabled = isDisabled
+        self.isUploadOnly = isUploadOnly
+    }
+
+    package static let layout = unsafe Layout(cairn__update_link__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__UpdateLink.self)
+        item = unsafe try ItemReference(Native(c.pointee.item))
+        token = unsafe try readFixedBytes(c.pointee.token, "UpdateLink.token")
+        role =
+            unsafe try c.pointee.has_role != 0
+            ? readValue(c.pointee.role.rawValue, "UpdateLink.role") : nil
+        expires =
+            unsafe try c.pointee.expires != nil ? OptionalNumber(Native(c.pointee.expires)) : nil
+        password =
+            unsafe try c.pointee.has_password != 0
+            ? readBytes(c.pointee.password, max: 256, "UpdateLink.password") : nil
+        downloadCountMax =
+            unsafe try c.pointee.download_count_max != nil
+            ? OptionalNumber(Native(c.pointee.download_count_max)) : nil
+        isDisabled = unsafe c.pointee.has_is_disabled != 0 ? c.pointee.is_disabled != 0 : nil
+        isUploadOnly =
+            unsafe c.pointee.has_is_upload_only != 0 ? c.pointee.is_upload_only != 0 : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__update_link__init, for: "UpdateLink")
+        unsafe c.pointee.item = try item.fill(arena).bound(to: Cairn__ItemReference.self)
+        unsafe c.pointee.token = try arena.bytes(token, "UpdateLink.token")
+        if let role {
+            unsafe c.pointee.has_role = 1
+            unsafe c.pointee.role = Cairn__AccessRole(rawValue: role.rawValue)
+        }
+        if let expires {
+            unsafe c.pointee.expires = try expires.fill(arena).bound(to: Cairn__OptionalNumber.self)
+        }
+        if let password {
+            unsafe c.pointee.has_password = 1
+            unsafe c.pointee.password = try arena.bytes(password, max: 256, "UpdateLink.password")
+        }
+        if let downloadCountMax {
+            unsafe c.pointee.download_count_max = try downloadCountMax.fill(arena).bound(
+                to: Cairn__OptionalNumber.self)
+        }
+        if let isDisabled {
+            unsafe c.pointee.has_is_disabled = 1
+            unsafe c.pointee.is_disabled = isDisabled ? 1 : 0
+        }
+        if let isUploadOnly {
+            unsafe c.pointee.has_is_upload_only = 1
+            unsafe c.pointee.is_upload_only = isUploadOnly ? 1 : 0
+        }
+        return unsafe Native(c)
+    }
+}
+
+/// The new value of an optional field. Without a value, the field is cleared.
+package struct OptionalNumber: Message {
+    package var value: UInt64?
+
+    package init(value: UInt64? = nil) {
+        self.value = value
+    }
+
+    package static let layout = unsafe Layout(cairn__optional_number__init)
+
+    package init(_ native: Native) throws(SchemaError) {
+        let c = unsafe native.bound(to: Cairn__OptionalNumber.self)
+        value = unsafe c.pointee.has_value != 0 ? c.pointee.value : nil
+    }
+
+    package func fill(_ arena: Arena) throws(SchemaError) -> Native {
+        let c = unsafe try arena.make(cairn__optional_number__init, for: "OptionalNumber")
+        if let value {
+            unsafe c.pointee.has_value = 1
+            unsafe c.pointee.value = value
         }
         return unsafe Native(c)
     }

@@ -135,7 +135,7 @@ extension Transaction {
         try put(row)
     }
 
-    private func shareable(_ reference: ItemReference) throws(Failure) -> AncestorWalk {
+    func shareable(_ reference: ItemReference) throws(Failure) -> AncestorWalk {
         let walk = try visible(reference)
         try requireInTreeOrRoot(walk)
         return walk

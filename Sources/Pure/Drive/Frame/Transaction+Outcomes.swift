@@ -23,14 +23,20 @@ extension Transaction {
     ) throws(Failure) -> DriveQueryAnswerAnswer {
         var access = AccessAnswer(owner: drive.owner, isCut: false)
         switch action {
-        case .grantAccess(let granted):
-            guard let grant = try liveGrant(to: granted.principal, on: item) else { break }
-            let role = try self.role(of: grant.principal, on: walk(from: item))
-            access.grants = [GrantInfo(item: item, grant: grant, role: role)]
+        case .grantAccess(let grant): access.grants = try info(of: grant.principal, on: item)
+        case .updateGrant(let update): access.grants = try info(of: update.principal, on: item)
         case .putLink(let put):
             access.links = [try info(ofLink: put.token, on: walk(from: item))]
+        case .updateLink(let update):
+            access.links = [try info(ofLink: update.token, on: walk(from: item))]
         default: return .stat(try stat(StatQuery(item: item)))
         }
         return .access(access)
+    }
+
+    private func info(of principal: Principal, on item: UInt64) throws(Failure) -> [GrantInfo] {
+        guard let grant = try liveGrant(to: principal, on: item) else { return [] }
+        let role = try self.role(of: grant.principal, on: walk(from: item))
+        return [GrantInfo(item: item, grant: grant, role: role)]
     }
 }

@@ -1,3 +1,234 @@
+internal import APIModel
+internal import Files
+internal import HTTP
+internal import Identity
+internal import World
+
+// Handlers for sharing. A share is either a grant to a user, group or domain, or a link.
 extension RESTService {
-    static let sharingRoutes: [Route] = []
+    static let sharingRoutes = [
+        Route(listShares), Route(createShares), Route(createLink), Route(getShare),
+        Route(updateShare), Route(revokeShare), Route(listSharedWithMe), Route(listSharedByMe),
+        Route(getLink), Route(openLink), Route(listAuditTrail), Route(listLinkLog),
+        Route(listAllLinks), Route(revokeAnyLink),
+    ]
+
+    private func listShares(_ input: API.ListShares, _ call: Call) async throws -> API.AccessList {
+        let list = try await files.accessList(of: call.item(input.item), for: call.caller)
+        let ownerName = await directory.name(of: list.owner)
+        return API.AccessList {
+            ($0.owner.id, $0.owner.name) = ("\(list.owner)", ownerName)
+            $0.permission = API.SharePermission(list.role)
+            $0.items = list.shares.map { API.Share($0) }
+            $0.isTruncated = list.isTruncated
+        }
+    }
+
+    private func createShares(_ input: API.CreateShares, _ call: Call) async throws -> API.NewShares
+    {
+        guard case .role(let role) = ShareAccess(input.permission) else {
+            throw ServiceError.onlyForLinks
+        }
+        let shares = try await files.share(
+            call.item(input.item), with: input.recipients, as: role, until: input.expires,
+            for: call.caller
+        ).map { API.Share($0) }
+        return API.NewShares { ($0.first, $0.items) = (shares[0], shares) }
+    }
+
+    private func createLink(_ input: API.CreateLink, _ call: Call) async throws -> API.NewLink {
+        let settings = ShareSettings(
+            access: ShareAccess(input.permission), expires: input.expires, password: input.password,
+            downloadLimit: input.downloadLimit.map { UInt64($0) }, isDisabled: input.isDisabled)
+        let link = try await files.createLink(to: call.item(input.item), settings, for: call.caller)
+        return API.NewLink {
+            $0.share = API.Share(link.share)
+            ($0.url, $0.code) = ("\(call.origin.url)/s/\(link.code)", link.code)
+        }
+    }
+
+    private func getShare(_ input: API.GetShare, _ call: Call) async throws -> API.Share {
+        API.Share(try await files.share(call.share(input.id), for: call.caller))
+    }
+
+    private func updateShare(_ input: API.UpdateShare, _ call: Call) async throws -> API.Share {
+        let settings = ShareSettings(
+            access: input.permission.map { ShareAccess($0) }, expires: input.expires,
+            password: input.password,
+            downloadLimit: input.downloadLimit.map { $0.map { UInt64($0) } },
+            isDisabled: input.isDisabled)
+        return API.Share(
+            try await files.updateShare(call.share(input.id), settings, for: call.caller))
+    }
+
+    private func revokeShare(_ input: API.RevokeShare, _ call: Call) async throws -> API.NoContent {
+        try await files.revokeShare(call.share(input.id), for: call.caller)
+        return API.NoContent()
+    }
+
+    private func listSharedWithMe(_ input: API.ListSharedWithMe, _ call: Call) async throws
+        -> API.Page<API.IncomingShare>
+    {
+        let page = try await files.sharedWithMe(PageRequest(input.paging), for: call.caller)
+        return await API.Page(page) { share in
+            var described = API.IncomingShare()
+            (described.id, described.name) = ("\(share.item)", share.name)
+            described.kind = share.isFolder ? .folder : .file
+            described.permission = API.SharePermission(share.role)
+            described.sharedBy = await directory.name(of: share.sharedBy)
+            described.sharedByUser = await directory.userName(of: share.sharedBy)
+            (described.shared, described.expires) = (share.shared, share.expires)
+            return described
+        }
+    }
+
+    private func listSharedByMe(_ input: API.ListSharedByMe, _ call: Call) async throws
+        -> API.Page<API.OutgoingShare>
+    {
+        let page = try await files.sharedByMe(PageRequest(input.paging), for: call.caller)
+        return await API.Page(page) { shared in
+            API.OutgoingShare {
+                $0.item = API.Item(shared.item)
+                $0.shared = shared.shares.map(\.granted).max() ?? .zero
+                $0.shares = shared.shares.map { API.Share($0) }
+            }
+        }
+    }
+
+    private func getLink(_ input: API.GetLink, _ call: Call) async throws -> API.LinkDescription {
+        let link = try await files.describeLink(
+            input.code, key: Credentials.linkKey(of: call.request), for: call.caller)
+        return API.LinkDescription {
+            ($0.needsPassword, $0.expires) = (link.needsPassword, link.expires)
+            $0.permission = API.SharePermission(link.access)
+            guard let target = link.target else { return }
+            ($0.item, $0.name, $0.sharedBy) = ("\(target.id)", target.name, target.sharedByName)
+            $0.kind = target.isFolder ? .folder : .file
+        }
+    }
+
+    private func openLink(_ input: API.OpenLink, _ call: Call) async throws -> API.LinkKey {
+        let key = try await authenticator.openLink(
+            input.code, password: input.password, from: call.caller.address)
+        return API.LinkKey { $0.key = key }
+    }
+
+    private func listAuditTrail(_ input: API.ListAuditTrail, _ call: Call) async throws
+        -> API.Page<API.AuditEvent>
+    {
+        let page = try await files.auditTrail(PageRequest(input.paging), for: call.caller)
+        return await API.Page(page) { API.AuditEvent($0) }
+    }
+
+    private func listLinkLog(_ input: API.ListLinkLog, _ call: Call) async throws
+        -> API.Page<API.AuditEvent>
+    {
+        let page = try await files.accessLog(
+            of: call.share(input.id), PageRequest(input.paging), for: call.caller)
+        return await API.Page(page) { API.AuditEvent($0) }
+    }
+
+    private func listAllLinks(_ input: API.ListAllLinks, _ call: Call) async throws
+        -> API.Page<API.Share>
+    {
+        let page = try await files.allLinks(PageRequest(input.paging), for: call.caller)
+        return await API.Page(page) { API.Share($0) }
+    }
+
+    private func revokeAnyLink(_ input: API.RevokeAnyLink, _ call: Call) async throws
+        -> API.NoContent
+    {
+        try await files.revokeAnyLink(call.share(input.id), for: call.caller)
+        return API.NoContent()
+    }
+}
+
+extension Call {
+    /// Parses a share's id, which is an item's id, a dot and the recipient.
+    fileprivate func share(_ id: String) throws -> ShareID {
+        let parts = id.split(separator: ".", maxSplits: 1)
+        guard parts.count == 2, let share = ShareID(try item(String(parts[0])), recipient: parts[1])
+        else { throw HTTPError(status: 404, code: "no_share", message: "this is not a share id") }
+        return share
+    }
+}
+
+extension ShareAccess {
+    fileprivate init(_ permission: API.SharePermission) {
+        self =
+            switch permission {
+            case .denied: .role(.denied)
+            case .read: .role(.viewer)
+            case .comment: .role(.commenter)
+            case .write: .role(.editor)
+            case .owner: .role(.owner)
+            case .upload: .uploadOnly
+            }
+    }
+}
+
+extension API.SharePermission {
+    fileprivate init(_ role: Role) { self.init(.role(role)) }
+
+    fileprivate init(_ access: ShareAccess) {
+        self =
+            switch access {
+            case .role(.denied): .denied
+            case .role(.viewer): .read
+            case .role(.commenter): .comment
+            case .role(.editor): .write
+            case .role(.owner): .owner
+            case .uploadOnly: .upload
+            }
+    }
+}
+
+extension API.Share {
+    init(_ share: Share) {
+        self.init()
+        (id, item, itemName) = ("\(share.id)", "\(share.id.item)", share.itemName)
+        switch share.recipient {
+        case .user(let account): (kind, user) = (.user, "\(account)")
+        case .group: kind = .group
+        case .domain: kind = .domain
+        case .link: kind = .link
+        }
+        name = share.recipientName
+        permission = API.SharePermission(share.access)
+        effectivePermission = share.effectiveRole.map { API.SharePermission($0) }
+        if let link = share.link {
+            (hasPassword, isDisabled) = (link.hasPassword, link.isDisabled)
+            downloadLimit = .some(link.downloadLimit.map { Int(clamping: $0) })
+            downloadCount = Int(clamping: link.downloadCount)
+        }
+        (expires, grantedBy, granted) = (share.expires, share.grantedByName, share.granted)
+    }
+}
+
+extension API.AuditEvent {
+    fileprivate init(_ event: AuditEvent) {
+        self.init()
+        action =
+            switch event.action {
+            case .shared: .shared
+            case .unshared: .unshared
+            case .linkSaved: .linkSaved
+            case .linkRemoved: .linkRemoved
+            case .linkDownloaded: .linkDownloaded
+            case .deleted: .deleted
+            case .versionDeleted: .versionDeleted
+            case .deviceAdded: .deviceAdded
+            case .deviceRemoved: .deviceRemoved
+            }
+        (time, user, userName) = (event.time, "\(event.user)", event.userName)
+        (address, device) = (event.address, event.device.map { String($0, radix: 16) })
+        (item, itemName) = (event.item?.description, event.itemName)
+        (share, recipient) = (event.share?.description, event.recipientName)
+        permission = event.role.map { API.SharePermission($0) }
+        if event.action == .versionDeleted {
+            version = event.number.map { Int(clamping: $0) }
+        } else {
+            affectedDevice = event.number.map { String($0, radix: 16) }
+        }
+    }
 }

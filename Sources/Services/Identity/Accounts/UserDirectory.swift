@@ -77,7 +77,7 @@ package final class UserDirectory: ControlClient {
     // MARK: Finding
 
     /// Accounts whose names contain the text. The cursor is the `after` of the next page, if there is one.
-    func accounts(
+    package func accounts(
         matching text: String = "", after: UInt64 = 0, countMax: Int, withDisabled: Bool = false
     ) async throws -> (accounts: [AccountInfo], cursor: UInt64?) {
         let text = text.lowercased()

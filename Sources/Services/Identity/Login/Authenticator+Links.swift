@@ -1,7 +1,7 @@
 internal import Accounts
 internal import Cluster
 internal import Control
-internal import Schema
+package import Schema
 internal import World
 
 // Authenticates guests, who have a link instead of an account.
@@ -10,6 +10,7 @@ internal import World
 // 2. A link that an editor created is valid as long as the editor could still create it. The drive
 //    decides that, and needs to know the editor's groups.
 // 3. Unknown links and wrong passwords count as failed logins, which slows down guessing.
+// 4. A link that is disabled, expired or used up admits no request, whatever the operation.
 extension Authenticator {
     struct Link {
         let code: PublicLinkSecret
@@ -46,25 +47,39 @@ extension Authenticator {
             _ = failed(from: address)
             throw Self.noLink
         }
+        // Invariant 4. The drive has refused a disabled or expired link already.
+        if let limit = found.link.downloadCountMax, found.link.downloadCount >= limit,
+            found.link.isUploadOnly != true
+        {
+            throw ServiceError(
+                .forbidden, "link_exhausted",
+                "the link has reached its download limit; ask whoever sent it for another one")
+        }
         return (code, found.link)
     }
 
-    /// Returns the link's stored row, including its password hash.
-    func row(ofLink token: FixedBytes<32>, in drive: UInt64) async throws -> LinkRow {
-        let query = DriveQueryQuestion.link(LinkQuery(token: token))
-        let answer = try await groups.query(
-            drive: drive, by: Schema.Actor(user: 0), query, until: deadline)
-        guard case .link(let found) = answer else { throw Self.noLink }
-        return found.link
+    /// Looks up a link for its landing page. `guest` is nil until the password's key is presented.
+    package func inspectLink(_ text: String, key: String?, from address: String) async throws -> (
+        drive: DriveID, row: LinkRow, guest: Caller?
+    ) {
+        let (code, row) = try await link(text, from: address)
+        let guest = try await link(code, row, key: key).map { link in
+            var guest = Caller(guestFrom: address)
+            guest.actor.link = link.actor
+            return guest
+        }
+        return (DriveID(rawValue: code.drive), row, guest)
     }
 
     /// Whether the cluster's settings allow links.
-    var allowsLinks: Bool {
+    package var allowsLinks: Bool {
         get async throws { try await settings()[.linksAllowed].flag ?? true }
     }
 
     /// Checks a link's password, and returns the key that the guest presents from then on.
-    func openLink(_ text: String, password: String, from address: String) async throws -> String {
+    package func openLink(_ text: String, password: String, from address: String) async throws
+        -> String
+    {
         let (code, row) = try await link(text, from: address)
         guard let stored = row.password else { return "" }
         let verifier = PasswordVerifier(algorithm: PasswordHash.algorithm, verifier: stored)
@@ -75,11 +90,11 @@ extension Authenticator {
         return code.key(forPassword: stored)
     }
 
-    func stored(linkPassword password: String) async throws -> [UInt8] {
+    package func stored(linkPassword password: String) async throws -> [UInt8] {
         try await checker.make(password).verifier
     }
 
-    static let noLink = ServiceError(
+    package static let noLink = ServiceError(
         .notFound, "no_link", "this link doesn't work any more; ask whoever sent it for another one"
     )
 }

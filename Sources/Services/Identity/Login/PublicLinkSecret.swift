@@ -1,14 +1,15 @@
 internal import Coding
 internal import Crypto
-internal import Schema
+package import Schema
+package import World
 
 /// The secret at the end of a link's URL: 8 bytes that identify the drive, and 16 random bytes.
 /// Only its hash is stored.
-struct PublicLinkSecret {
-    let text: String
+package struct PublicLinkSecret: Sendable {
+    package let text: String
     let drive: UInt64
 
-    var token: FixedBytes<32> {
+    package var token: FixedBytes<32> {
         let digest = unsafe SHA256.digest(of: Array(text.utf8).span.bytes)
         return FixedBytes(bytes: digest.bytes)
     }
@@ -20,9 +21,9 @@ struct PublicLinkSecret {
     }
 
     /// Generates a new code.
-    init(for drive: UInt64) throws {
+    package init(for drive: UInt64, random: any RandomSource) {
         let start = (0..<8).map { UInt8(truncatingIfNeeded: drive >> (56 - 8 * UInt64($0))) }
-        text = Base64URL.encode(start + (try Random.bytes(count: 16)))
+        text = Base64URL.encode(start + random.bytes(count: 16))
         self.drive = drive
     }
 

@@ -1,0 +1,216 @@
+package import World
+
+// Operations on shares and public links.
+extension API {
+    package struct ListShares: APIOperation {
+        package typealias Output = AccessList
+        package static let definition = OperationDefinition(
+            .get, "shares", "List an item's own and inherited shares.", access: .read)
+
+        package var item = "root"
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .defaulted("resource_id", \.item, in: .query, "Defaults to your root folder.")
+        ]
+    }
+
+    package struct CreateShares: APIOperation {
+        package typealias Output = NewShares
+        package static let definition = OperationDefinition(
+            .post, "shares", "Share with users, `group:NAME` or `domain:NAME`.", access: .write,
+            status: 201)
+
+        package var item = ""
+        package var recipients: [String] = []
+        package var permission = SharePermission.read
+        package var expires: WallTime?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("resource_id", \.item),
+            .required(
+                "share_with", \.recipients,
+                "Names, addresses, `user:ID`, `group:NAME` or `domain:NAME`."
+            ).limited(to: 1...100),
+            .defaulted("permission", \.permission), .optional("expiry", \.expires),
+        ]
+    }
+
+    package struct CreateLink: APIOperation {
+        package typealias Output = NewLink
+        package static let definition = OperationDefinition(
+            .post, "shares/public", "Create a public link. It is shown only once.", access: .write,
+            status: 201)
+
+        package var item = ""
+        package var permission = SharePermission.read
+        package var expires: WallTime?
+        package var password: String?
+        package var downloadLimit: Int?
+        package var isDisabled: Bool?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .required("resource_id", \.item), .defaulted("permission", \.permission),
+            .optional("expiry", \.expires), .optional("password", \.password),
+            .optional("download_limit", \.downloadLimit), .optional("is_disabled", \.isDisabled),
+        ]
+    }
+
+    package struct GetShare: APIOperation {
+        package typealias Output = Share
+        package static let definition = OperationDefinition(
+            .get, "shares/{share_id}", "Get a share.", access: .read)
+
+        package var id = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("share_id", \.id)]
+    }
+
+    package struct UpdateShare: APIOperation {
+        package typealias Output = Share
+        package static let definition = OperationDefinition(
+            .patch, "shares/{share_id}",
+            "Update a share. Null removes an expiry, a password or a limit.", access: .write)
+
+        package var id = ""
+        package var permission: SharePermission?
+        package var expires: WallTime??
+        package var password: String??
+        package var downloadLimit: Int??
+        package var isDisabled: Bool?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .path("share_id", \.id), .optional("permission", \.permission),
+            .clearable("expiry", \.expires), .clearable("password", \.password),
+            .clearable("download_limit", \.downloadLimit), .optional("is_disabled", \.isDisabled),
+        ]
+    }
+
+    package struct RevokeShare: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .delete, "shares/{share_id}", "Revoke a share immediately.", access: .write)
+
+        package var id = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("share_id", \.id)]
+    }
+
+    package struct ListSharedWithMe: PagedOperation {
+        package typealias Output = Page<IncomingShare>
+        package static let definition = OperationDefinition(
+            .get, "shared-with-me", "List the items that are shared with you.", access: .read)
+
+        package var paging = Paging()
+
+        package init() {}
+        package static let fields: [Field<Self>] = Field.embedding(\.paging, Paging.fields)
+    }
+
+    package struct ListSharedByMe: PagedOperation {
+        package typealias Output = Page<OutgoingShare>
+        package static let definition = OperationDefinition(
+            .get, "shared-by-me",
+            "List the items that you share, each with its `shares`, newest first. `limit` is the "
+                + "approximate number of shares per page.", access: .read)
+
+        package var paging = Paging()
+
+        package init() {}
+        package static let fields: [Field<Self>] = Field.embedding(\.paging, Paging.fields)
+    }
+
+    // MARK: For guests
+
+    package struct GetLink: APIOperation {
+        package typealias Output = LinkDescription
+        package static let definition = OperationDefinition(
+            .get, "links/{code}",
+            "Get a link. Requests for its files carry `?link=CODE`, and `&key=` if it has a "
+                + "password.", access: .anonymous)
+
+        package var code = ""
+        package var key: String?
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .path("code", \.code),
+            .optional("Cairn-Link-Key", \.key, in: .header, "The same as `?key=`."),
+        ]
+    }
+
+    package struct OpenLink: APIOperation {
+        package typealias Output = LinkKey
+        package static let definition = OperationDefinition(
+            .post, "links/{code}/open", "Get the key for a link's password.", access: .anonymous,
+            retryWithoutKey: OperationDefinition.changesNothing)
+
+        package var code = ""
+        package var password = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [
+            .path("code", \.code), .required("password", \.password),
+        ]
+    }
+
+    // MARK: Trails
+
+    package struct ListAuditTrail: PagedOperation {
+        package typealias Output = Page<AuditEvent>
+        package static let definition = OperationDefinition(
+            .get, "audit",
+            "List the changes of access and the permanent deletions in your drive, newest first.",
+            access: .read)
+
+        package var paging = Paging()
+
+        package init() {}
+        package static let fields: [Field<Self>] = Field.embedding(\.paging, Paging.fields)
+    }
+
+    package struct ListLinkLog: PagedOperation {
+        package typealias Output = Page<AuditEvent>
+        package static let definition = OperationDefinition(
+            .get, "shares/{share_id}/log",
+            "List the downloads through a link into your drive, newest first.", access: .read)
+
+        package var id = ""
+        package var paging = Paging()
+
+        package init() {}
+        package static let fields: [Field<Self>] =
+            [.path("share_id", \.id)] + Field.embedding(\.paging, Paging.fields)
+    }
+
+    // MARK: For administrators
+
+    package struct ListAllLinks: PagedOperation {
+        package typealias Output = Page<Share>
+        package static let definition = OperationDefinition(
+            .get, "admin/links",
+            "List all links, without their secrets. A page may be empty and have a cursor.",
+            access: .administrator)
+
+        package var paging = Paging()
+
+        package init() {}
+        package static let fields: [Field<Self>] = Field.embedding(\.paging, Paging.fields)
+    }
+
+    package struct RevokeAnyLink: APIOperation {
+        package typealias Output = NoContent
+        package static let definition = OperationDefinition(
+            .delete, "admin/links/{share_id}", "Revoke any user's link.", access: .administrator)
+
+        package var id = ""
+
+        package init() {}
+        package static let fields: [Field<Self>] = [.path("share_id", \.id)]
+    }
+}

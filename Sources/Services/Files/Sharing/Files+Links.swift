@@ -1,0 +1,150 @@
+internal import Control
+package import Identity
+internal import KeyValue
+internal import Schema
+package import World
+
+/// What a guest learns about a link.
+package struct LinkDescription: Sendable {
+    package struct Target: Sendable {
+        package let id: ItemID
+        package let name: String
+        package let isFolder: Bool
+        package let sharedByName: String
+    }
+
+    package let needsPassword: Bool
+    package let access: ShareAccess
+    package let expires: WallTime?
+    /// Nil until the guest has entered the password.
+    package let target: Target?
+}
+
+// Public links.
+extension Files {
+    /// Creates a link. Its code is returned only here, and to retries of the same request.
+    package func createLink(to id: ItemID, _ settings: ShareSettings, for caller: Caller)
+        async throws -> (share: Share, code: String)
+    {
+        let secret = PublicLinkSecret(for: id.drive.rawValue, random: authenticator.random)
+        let request = try caller.request?.keeping(secret.text)
+        let answer = try await change(in: id.drive, caller, request: request) {
+            guard try await authenticator.allowsLinks else {
+                throw ServiceError(
+                    .forbidden, "links_disabled",
+                    "public links are disabled in this cluster; share with users instead")
+            }
+            let put = PutLink(
+                item: id.reference, token: secret.token,
+                role: settings.access?.storedRole ?? .viewer, expires: settings.expires??.stored,
+                password: try await hash(ofLinkPassword: settings.password ?? nil, caller),
+                downloadCountMax: settings.downloadLimit ?? nil,
+                isDisabled: settings.isDisabled ?? false,
+                isUploadOnly: settings.access == .uploadOnly ? true : nil)
+            return [DriveOperation(wantsOutcome: true, action: .putLink(put))]
+        }
+        let code = try request?.secret(in: answer.memo) ?? secret.text
+        return (try await shares(changedBy: answer, in: id.drive)[0], code)
+    }
+
+    /// Returns nil for no password, or an empty one.
+    func hash(ofLinkPassword password: String?, _ caller: Caller) async throws -> [UInt8]? {
+        guard let password, !password.isEmpty else { return nil }
+        return try await authenticator.stored(linkPassword: password)
+    }
+
+    /// `key` comes from `Authenticator.openLink`. The caller needs no account.
+    package func describeLink(_ code: String, key: String?, for caller: Caller) async throws
+        -> LinkDescription
+    {
+        let (drive, row, guest) = try await authenticator.inspectLink(
+            code, key: key, from: caller.address)
+        var target: LinkDescription.Target?
+        if let guest {
+            let found = try await linkedItem(row, in: drive, guest)
+            target = LinkDescription.Target(
+                id: found.id, name: found.name, isFolder: found.isFolder,
+                sharedByName: await directory.name(of: AccountID(rawValue: row.grantedBy)))
+        }
+        return LinkDescription(
+            needsPassword: row.password != nil, access: ShareAccess(row),
+            expires: row.expires.map { WallTime(stored: $0) }, target: target)
+    }
+
+    private func linkedItem(_ row: LinkRow, in drive: DriveID, _ guest: Caller) async throws -> Item
+    {
+        let id = ItemID(drive: drive, number: row.item)
+        guard row.isUploadOnly == true else { return try await item(id, for: guest) }
+        // An upload-only link can't read, so its folder is looked up with the rights that back the
+        // link.
+        var backer = guest
+        backer.actor = Schema.Actor(
+            user: row.isFirm == true ? drive.owner.rawValue : row.grantedBy,
+            groups: guest.actor.link?.groups ?? [], domain: guest.actor.link?.domain)
+        let folder = try await item(id, for: backer)
+        guard folder.details?.role ?? .denied >= .editor else { throw Authenticator.noLink }
+        return folder
+    }
+
+    // MARK: For administrators
+
+    /// Lists the links of all accounts, without their secrets. A page covers at most 100 accounts.
+    package func allLinks(_ page: PageRequest, for caller: Caller) async throws -> Page<Share> {
+        try requireLinkAdministrator(caller)
+        let scope = CursorScope("all-links", [], for: caller)
+        // A position is the last finished account and, optionally, a place in the next one's drive.
+        var reader = KeyReader((try await position(of: page.cursor, in: scope) ?? [])[...])
+        var finished: UInt64 = reader.fixed() ?? 0
+        var before: UInt64? = reader.fixed()
+        let accounts = try await directory.accounts(
+            after: finished, countMax: 100, withDisabled: true)
+        var links: [Share] = []
+        func ending(at numbers: [UInt64]?) async throws -> Page<Share> {
+            let position = numbers?.flatMap { [UInt8](fixed: $0) }
+            return Page(elements: links, cursor: try await cursor(at: position, in: scope))
+        }
+        for account in accounts.accounts.map(\.account) {
+            guard links.count < page.limit else { return try await ending(at: [finished]) }
+            let drive = DriveID(rawValue: SharedWithMeDrives.drive(ofAccount: account))
+            do {
+                let found = try await sharedItems(
+                    in: drive, before: before.take(), page.limit, Caller(actingAsOwnerOf: drive))
+                let names = try await names(in: [], found.items.flatMap(\.links))
+                for shared in found.items {
+                    let itemNames = [shared.info.entry.item: shared.info.name]
+                    links += shares([], shared.links, in: drive, itemNames: itemNames, names)
+                }
+                if let rest = found.before { return try await ending(at: [finished, rest]) }
+            } catch let error as DriveError where error.code == .noDrive {
+                // The account has never used its drive.
+            }
+            finished = account
+        }
+        return try await ending(at: accounts.cursor.map { [$0] })
+    }
+
+    /// Removes any user's link. The drive's audit trail names the administrator.
+    package func revokeAnyLink(_ id: ShareID, for caller: Caller) async throws {
+        try requireLinkAdministrator(caller)
+        guard !caller.isReadOnly else { throw ServiceError.readOnly }
+        guard case .link = id.target else { throw DriveError(code: .noLink) }
+        var owner = Caller(actingAsOwnerOf: id.item.drive)
+        owner.actor.address = AuditEvent.administratorPrefix + "\(caller.account)"
+        owner.request = caller.request
+        try await revokeShare(id, for: owner)
+    }
+
+    private func requireLinkAdministrator(_ caller: Caller) throws {
+        guard caller.isAdministrator else {
+            throw ServiceError(
+                .forbidden, "forbidden", "only administrators of the cluster may do that")
+        }
+    }
+}
+
+extension Caller {
+    /// Has the owner's rights, but never creates the drive, whose quota isn't known.
+    fileprivate init(actingAsOwnerOf drive: DriveID) {
+        self.init(account: drive.owner, name: "", drive: DriveID(rawValue: 0), quota: 0)
+    }
+}

@@ -1,0 +1,186 @@
+package import Identity
+internal import Schema
+package import World
+
+/// Who has access to an item.
+package struct AccessList: Sendable {
+    package let owner: AccountID
+    /// The caller's own role.
+    package let role: Role
+    /// The item's own shares and those of its ancestors, nearest first.
+    package let shares: [Share]
+    /// Whether the farthest shares were left out, because there are too many.
+    package let isTruncated: Bool
+}
+
+/// An item of the caller's drive with its own shares.
+package struct OutgoingShare: Sendable {
+    package let item: Item
+    package let shares: [Share]
+}
+
+// Listing, creating, changing and revoking shares.
+extension Files {
+    package static let recipientCountMax = 100
+
+    // MARK: Reading
+
+    package func accessList(of id: ItemID, for caller: Caller) async throws -> AccessList {
+        let access = try await access(to: id, caller)
+        let found = try await item(id, for: caller)
+        let sharedItems = Set(access.grants.map(\.item) + access.links.map(\.link.item))
+        let ancestors = sharedItems.subtracting([id.number]).sorted()
+        let ancestorNames = try await concurrently(ancestors) { number -> String? in
+            do {
+                return try await item(ItemID(drive: id.drive, number: number), for: caller).name
+            } catch let error as DriveError where error.code == .noItem { return nil }
+        }
+        var itemNames = [id.number: found.name]
+        for (number, name) in zip(ancestors, ancestorNames) { itemNames[number] = name }
+        let names = try await names(in: access.grants, access.links)
+        return AccessList(
+            owner: AccountID(rawValue: access.owner), role: found.details?.role ?? .viewer,
+            shares: shares(access.grants, access.links, in: id.drive, itemNames: itemNames, names),
+            isTruncated: access.isCut)
+    }
+
+    package func share(_ id: ShareID, for caller: Caller) async throws -> Share {
+        let (access, number) = (try await access(to: id.item, caller), id.item.number)
+        let grants = access.grants.filter {
+            $0.item == number && id.target == .principal($0.grant.principal)
+        }
+        let links = access.links.filter { $0.link.item == number && id.target == .link($0.token) }
+        let itemNames = [number: try await item(id.item, for: caller).name]
+        let names = try await names(in: grants, links)
+        guard
+            let share = shares(grants, links, in: id.item.drive, itemNames: itemNames, names).first
+        else {
+            throw ServiceError(.notFound, "no_share", "nothing is shared under this id any more")
+        }
+        return share
+    }
+
+    private func access(to id: ItemID, _ caller: Caller) async throws -> AccessAnswer {
+        let answer = try await query(.access(AccessQuery(item: id.number)), in: id.drive, caller)
+        guard case .access(let access) = answer else { throw ServiceError.unexpectedAnswer }
+        return access
+    }
+
+    /// Lists the shared items of the caller's drive, newest first. The limit counts shares, and the
+    /// last item of a page comes with all of its own.
+    package func sharedByMe(_ page: PageRequest, for caller: Caller) async throws -> Page<
+        OutgoingShare
+    > {
+        let scope = CursorScope("shared-by-me", [], for: caller)
+        let before = try await number(of: page.cursor, in: scope)
+        let found = try await sharedItems(in: caller.drive, before: before, page.limit, caller)
+        let names = try await names(in: found.items.flatMap(\.grants), found.items.flatMap(\.links))
+        let elements = found.items.map { shared in
+            OutgoingShare(
+                item: Item(shared.info, in: caller.drive),
+                shares: shares(
+                    shared.grants, shared.links, in: caller.drive,
+                    itemNames: [shared.info.entry.item: shared.info.name], names))
+        }
+        return Page(elements: elements, cursor: try await cursor(atNumber: found.before, in: scope))
+    }
+
+    func sharedItems(in drive: DriveID, before: UInt64?, _ limit: Int, _ caller: Caller)
+        async throws -> SharesAnswer
+    {
+        let question = SharesQuery(before: before, countMax: UInt32(clamping: limit))
+        guard case .shares(let found) = try await query(.shares(question), in: drive, caller) else {
+            throw ServiceError.unexpectedAnswer
+        }
+        return found
+    }
+
+    // MARK: Changing
+
+    /// Shares an item with all recipients, or with none. A recipient is an account's name, its email
+    /// address, `user:ID`, `group:NAME` or `domain:NAME`. Returns one share for each recipient.
+    package func share(
+        _ id: ItemID, with recipients: [String], as role: Role, until expires: WallTime? = nil,
+        for caller: Caller
+    ) async throws -> [Share] {
+        guard (1...Self.recipientCountMax).contains(recipients.count) else {
+            throw ServiceError(
+                .invalid, "bad_field", "name 1 to \(Self.recipientCountMax) users or groups")
+        }
+        let answer = try await change(in: id.drive, caller, request: caller.request) {
+            try await concurrently(recipients) { name in
+                let (principal, list) = try await directory.principal(name)
+                let grant = GrantAccess(
+                    item: id.reference, principal: principal, role: role.stored,
+                    expires: expires?.stored, tell: list == id.drive.rawValue ? nil : list)
+                return DriveOperation(wantsOutcome: true, action: .grantAccess(grant))
+            }
+        }
+        return try await shares(changedBy: answer, in: id.drive)
+    }
+
+    /// Changes the given settings, and keeps the others.
+    package func updateShare(_ id: ShareID, _ settings: ShareSettings, for caller: Caller)
+        async throws -> Share
+    {
+        let answer = try await change(in: id.item.drive, caller, request: caller.request) {
+            [DriveOperation(wantsOutcome: true, action: try await update(of: id, settings, caller))]
+        }
+        return try await shares(changedBy: answer, in: id.item.drive)[0]
+    }
+
+    private func update(of id: ShareID, _ settings: ShareSettings, _ caller: Caller) async throws
+        -> DriveOperationAction
+    {
+        let expires = settings.expires.map { OptionalNumber(value: $0?.stored) }
+        switch id.target {
+        case .principal(let principal):
+            guard settings.access != .uploadOnly, (settings.password ?? nil) == nil,
+                (settings.downloadLimit ?? nil) == nil, settings.isDisabled != true
+            else { throw ServiceError.onlyForLinks }
+            return .updateGrant(
+                UpdateGrant(
+                    item: id.item.reference, principal: principal,
+                    role: settings.access?.storedRole, expires: expires))
+        case .link(let token):
+            var update = UpdateLink(
+                item: id.item.reference, token: token, role: settings.access?.storedRole,
+                expires: expires,
+                downloadCountMax: settings.downloadLimit.map { OptionalNumber(value: $0) },
+                isDisabled: settings.isDisabled,
+                isUploadOnly: settings.access.map { $0 == .uploadOnly })
+            if let password = settings.password {
+                update.password = try await hash(ofLinkPassword: password, caller) ?? []
+            }
+            return .updateLink(update)
+        }
+    }
+
+    /// Revokes a grant or removes a link. No request that starts after the return can use it.
+    package func revokeShare(_ id: ShareID, for caller: Caller) async throws {
+        let action: DriveOperationAction =
+            switch id.target {
+            case .link(let token): .removeLink(RemoveLink(token: token))
+            case .principal(let principal):
+                .revokeAccess(RevokeAccess(item: id.item.reference, principal: principal))
+            }
+        _ = try await change(action, in: id.item.drive, caller, request: caller.request)
+    }
+
+    /// Returns the shares as a command left them, one for each operation. The list is never empty.
+    func shares(changedBy answer: DriveAnswer, in drive: DriveID) async throws -> [Share] {
+        let outcomes = answer.results.compactMap(\.access)
+        let (grants, links) = (outcomes.flatMap(\.grants), outcomes.flatMap(\.links))
+        guard let result = answer.results.first, let item = result.item,
+            !grants.isEmpty || !links.isEmpty
+        else { throw ServiceError.unexpectedAnswer }
+        let names = try await names(in: grants, links)
+        return shares(grants, links, in: drive, itemNames: [item: result.name ?? ""], names)
+    }
+}
+
+extension ServiceError {
+    package static let onlyForLinks = ServiceError(
+        .invalid, "bad_field",
+        "only a link can be upload-only, have a password or a download limit, or be disabled")
+}

@@ -1,0 +1,193 @@
+internal import Crypto
+package import Identity
+internal import Schema
+package import World
+
+/// Identifies a share by its item and its recipient.
+package struct ShareID: Equatable, Sendable, CustomStringConvertible {
+    enum Target: Equatable {
+        case principal(Principal)
+        /// The hash of the link's secret.
+        case link(FixedBytes<32>)
+    }
+
+    package let item: ItemID
+    let target: Target
+
+    init(_ item: ItemID, _ target: Target) {
+        self.item = item
+        self.target = target
+    }
+
+    /// Parses the part of `description` that follows the item's id and the dot.
+    package init?(_ item: ItemID, recipient text: Substring) {
+        let value = String(text.dropFirst())
+        switch text.first {
+        case "u", "g":
+            guard let number = UInt64(value) else { return nil }
+            target = .principal(Principal(kind: text.first == "u" ? .user : .group, number: number))
+        case "d" where value.utf8.count <= 253:
+            target = .principal(Principal(kind: .domain, domain: value))
+        case "a": target = .principal(Principal(kind: .link))
+        case "l":
+            guard let digest = Digest(hex: value) else { return nil }
+            target = .link(FixedBytes(bytes: digest.bytes))
+        default: return nil
+        }
+        self.item = item
+    }
+
+    package var description: String {
+        switch target {
+        case .link(let token): "\(item).l\(Digest(bytes: token.bytes))"
+        case .principal(let principal):
+            switch principal.kind {
+            case .user: "\(item).u\(principal.number ?? 0)"
+            case .group: "\(item).g\(principal.number ?? 0)"
+            case .domain: "\(item).d\(principal.domain ?? "")"
+            case .link: "\(item).a"
+            }
+        }
+    }
+}
+
+/// What a share allows.
+package enum ShareAccess: Equatable, Sendable {
+    case role(Role)
+    /// A link to a folder accepts files, and shows none.
+    case uploadOnly
+
+    init(_ link: LinkRow) {
+        self = link.isUploadOnly == true ? .uploadOnly : .role(Role(link.role))
+    }
+
+    /// The role that a link's row stores.
+    var storedRole: AccessRole {
+        if case .role(let role) = self { role.stored } else { .viewer }
+    }
+}
+
+/// A grant to a user, group or domain, or a public link.
+package struct Share: Sendable {
+    package enum Recipient: Equatable, Sendable {
+        case user(AccountID)
+        case group
+        case domain
+        case link
+
+        init(_ principal: Principal) {
+            self =
+                switch principal.kind {
+                case .user: .user(AccountID(rawValue: principal.number ?? 0))
+                case .group: .group
+                case .domain: .domain
+                case .link: .link
+                }
+        }
+    }
+
+    package struct Link: Sendable {
+        package let hasPassword: Bool
+        package let downloadLimit: UInt64?
+        package let downloadCount: UInt64
+        package let isDisabled: Bool
+    }
+
+    package let id: ShareID
+    /// Nil if the share is inherited from a folder that the caller can't see.
+    package let itemName: String?
+    package let recipient: Recipient
+    package let recipientName: String
+    package let access: ShareAccess
+    /// The result of all grants to this recipient. Nil for a link.
+    package let effectiveRole: Role?
+    package let link: Link?
+    package let expires: WallTime?
+    package let grantedByName: String
+    package let granted: WallTime
+}
+
+/// The settings of a new share, or a change to a share. Nil keeps a setting, or chooses its default,
+/// and `.some(nil)` removes it. Only links have a password, a download limit and `isDisabled`.
+package struct ShareSettings: Sendable {
+    package var access: ShareAccess?
+    package var expires: WallTime??
+    package var password: String??
+    package var downloadLimit: UInt64??
+    package var isDisabled: Bool?
+
+    package init(
+        access: ShareAccess? = nil, expires: WallTime?? = nil, password: String?? = nil,
+        downloadLimit: UInt64?? = nil, isDisabled: Bool? = nil
+    ) {
+        self.access = access
+        self.expires = expires
+        self.password = password
+        self.downloadLimit = downloadLimit
+        self.isDisabled = isDisabled
+    }
+}
+
+/// The display names of many principals, which are looked up together.
+struct PrincipalNames {
+    private var names: [String: String] = [:]
+
+    init(_ principals: [Principal], _ directory: UserDirectory) async throws {
+        var seen: Set<String> = []
+        let distinct = principals.filter { seen.insert(Self.key(of: $0)).inserted }
+        let found = try await concurrently(distinct) { await directory.name(of: $0) }
+        for (principal, name) in zip(distinct, found) { names[Self.key(of: principal)] = name }
+    }
+
+    subscript(principal: Principal) -> String { names[Self.key(of: principal)] ?? "" }
+
+    private static func key(of principal: Principal) -> String {
+        "\(principal.kind.rawValue) \(principal.number ?? 0) \(principal.domain ?? "")"
+    }
+}
+
+extension Principal {
+    init(account: UInt64) { self.init(kind: .user, number: account) }
+}
+
+extension Files {
+    /// Looks up the names that `shares(_:_:in:itemNames:_:)` needs.
+    func names(in grants: [GrantInfo], _ links: [ShareLinkInfo]) async throws -> PrincipalNames {
+        let sharers = grants.map(\.grant.grantedBy) + links.map(\.link.grantedBy)
+        return try await PrincipalNames(
+            grants.map(\.grant.principal) + sharers.map { Principal(account: $0) }
+                + [Principal(kind: .link)], directory)
+    }
+
+    func shares(
+        _ grants: [GrantInfo], _ links: [ShareLinkInfo], in drive: DriveID,
+        itemNames: [UInt64: String], _ names: PrincipalNames
+    ) -> [Share] {
+        let grantShares = grants.map { info in
+            let grant = info.grant
+            return Share(
+                id: ShareID(ItemID(drive: drive, number: info.item), .principal(grant.principal)),
+                itemName: itemNames[info.item], recipient: Share.Recipient(grant.principal),
+                recipientName: names[grant.principal], access: .role(Role(grant.role)),
+                effectiveRole: Role(info.role ?? .denied), link: nil,
+                expires: grant.expires.map { WallTime(stored: $0) },
+                grantedByName: names[Principal(account: grant.grantedBy)],
+                granted: WallTime(stored: grant.granted))
+        }
+        let linkShares = links.map { info in
+            let link = info.link
+            return Share(
+                id: ShareID(ItemID(drive: drive, number: link.item), .link(info.token)),
+                itemName: itemNames[link.item], recipient: .link,
+                recipientName: names[Principal(kind: .link)], access: ShareAccess(link),
+                effectiveRole: nil,
+                link: Share.Link(
+                    hasPassword: link.password != nil, downloadLimit: link.downloadCountMax,
+                    downloadCount: link.downloadCount, isDisabled: link.isDisabled),
+                expires: link.expires.map { WallTime(stored: $0) },
+                grantedByName: names[Principal(account: link.grantedBy)],
+                granted: WallTime(stored: link.granted))
+        }
+        return grantShares + linkShares
+    }
+}
